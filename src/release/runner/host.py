@@ -36,7 +36,12 @@ def machine(alone: bool = False) -> Iterator[None]:
 
 def read(file: Path) -> str:
     """Returns the file's text, which is empty if the file does not exist."""
-    return file.read_text(encoding="utf-8-sig") if file.exists() else ""
+    try:
+        return file.read_text(encoding="utf-8-sig")
+    except FileNotFoundError:
+        return ""
+    except UnicodeDecodeError as problem:
+        raise Refusal(f"{file} is not UTF-8") from problem
 
 
 def replace(file: Path, text: str) -> None:

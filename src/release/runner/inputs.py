@@ -28,6 +28,7 @@ SORTED_BY_SYSTEM = re.compile(
     r"(golden(/monitoring)?|templates|src/main/java/dev/statefulstack|src/main/texts/settings(/types)?"
     r"|src/nodes(/images/files|/images|/servers)?|src/test/charts)/"
 )
+OWNERS = {"golden/connect/captured-database.approved.yaml": "postgresql"}
 NO_INPUT = re.compile(r"[^/]*\.md$|(\.ci|\.github|golden/released|src/(benchmark|doc|it|release|settings|site))/")
 TESTS = "src/test/java/"
 EXTENSIONS = "src/test/resources/META-INF/services/"
@@ -48,7 +49,7 @@ def is_input(path: str, systems: str) -> bool:
     if NO_INPUT.match(path) or (path.startswith(TESTS) and path.endswith(".java")):
         return False
     folder = SORTED_BY_SYSTEM.match(path)
-    owner = system_named(path[folder.end() :]) if folder else None
+    owner = OWNERS.get(path) or (system_named(path[folder.end() :]) if folder else None)
     return owner is None or systems == ALL or owner in systems.split(",")
 
 

@@ -14,6 +14,7 @@ from build import Build
 from host import CACHE, Refusal, git, lock
 from inputs import NO_INPUT, Inputs
 from junit import Test, list_tests
+from page import write_page
 from report import print_status
 from results import Results
 from runs import overloaded_stages, read_results, repeat_alone, run
@@ -24,6 +25,7 @@ def parse() -> argparse.Namespace:
     add = parser.add_argument
     add("regex", nargs="?", default="", metavar="REGEX", help="select the tests whose Class#method contains a match")
     add("--status", action="store_true", help="only print each test's state, and the hours of both tags")
+    add("--page", action="store_true", help="only generate the downtime tables in testing.md")
     add("--extended", action="store_true", help="add the tests with the tag extended")
     add("--again", action="store_true", help="also run the tests that have passed")
     add("--jobs", type=int, default=1, metavar="N", help="run N tests at once")
@@ -64,6 +66,10 @@ def run_all(build: Build, tests: list[Test], options: argparse.Namespace) -> Non
 
 def main(options: argparse.Namespace) -> int:
     CACHE.mkdir(parents=True, exist_ok=True)
+    if options.page:
+        with lock("results"):
+            write_page(Results().stages)
+        return 0
     inputs, results = Inputs(), Results()
     if any(not NO_INPUT.match(line[3:]) for line in git("--no-optional-locks", "status", "--porcelain").splitlines()):
         print(f"using commit {inputs.commit[:12]}, without your uncommitted changes")
@@ -79,6 +85,7 @@ def main(options: argparse.Namespace) -> int:
             # A later commit may have tests that this one lacks.
             if git("rev-parse", "HEAD") == inputs.commit:
                 Results().retain({test.name for test in tests})
+            write_page(Results().stages)
         if due := [test for test in selected if is_due(test, inputs, options) or overloaded_stages(results, test, inputs)]:
             run_all(build(), due, options)
         if options.properties:

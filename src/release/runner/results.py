@@ -12,7 +12,8 @@ RESULTS = Path("src/release/results.tsv")
 STAGES = Path("src/release/stages.tsv")
 # From best to worst. "overloaded" is behind "known-fault", because its repeat may still fail.
 VERDICTS = ("passed", "known-fault", "overloaded", "failed")
-FORMATS = {"seconds": r"\d+(\.\d+)?", "downtime": r"-|\d+(\.\d+)?", "verdict": "|".join(VERDICTS)}
+NUMBER = r"\d+(\.\d+)?"
+FORMATS = {"seconds": NUMBER, "downtime": f"-|{NUMBER}", "lost": r"-|\d+", "load": NUMBER, "verdict": "|".join(VERDICTS)}
 
 
 class Result(NamedTuple):

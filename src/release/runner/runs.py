@@ -7,6 +7,7 @@ from build import Build
 from host import Refusal, lock, machine
 from inputs import Inputs
 from junit import Test, launch
+from page import write_page
 from report import print_run
 from results import VERDICTS, Result, Results, Stage
 
@@ -91,3 +92,7 @@ def record(test: Test, result: Result, stages: list[Stage]) -> None:
         if old and result.result == "skipped":
             result, stages = result._replace(seconds=old.seconds), results.stages_of(test.name)
         results.put(result, stages)
+        try:
+            write_page(results.stages)
+        except Refusal as problem:
+            print(f"{problem}; then run tests.sh --page")

@@ -1,6 +1,7 @@
 package dev.statefulstack;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,21 +17,24 @@ final class ReleaseTestLauncher implements TestExecutionListener {
     /** From best to worst. */
     private static final List<String> OUTCOMES = List.of("passed", "skipped", "known-fault", "failed");
 
+    private final PrintStream log;
     private int worst = -1;
 
-    private ReleaseTestLauncher() {}
+    private ReleaseTestLauncher(PrintStream log) {
+        this.log = log;
+    }
 
     /** Takes the method's selector, and the file for the outcome. */
     public static void main(String[] arguments) throws IOException {
         // The test's cluster ends with this JVM, which must not outlive a killed runner.
         var unused = ProcessHandle.current().parent().orElseThrow().onExit().thenRun(() -> System.exit(1));
-        Files.writeString(Path.of(arguments[1]), run(arguments[0]));
+        Files.writeString(Path.of(arguments[1]), run(arguments[0], System.out));
         System.exit(0);
     }
 
     /** Returns the worst outcome of the method's invocations. */
-    static String run(String selector) {
-        var listener = new ReleaseTestLauncher();
+    static String run(String selector, PrintStream log) {
+        var listener = new ReleaseTestLauncher(log);
         var request = LauncherDiscoveryRequestBuilder.request().selectors(DiscoverySelectors.selectMethod(selector));
         LauncherFactory.create().execute(request.build(), listener);
         return listener.worst < 0 ? "skipped" : OUTCOMES.get(listener.worst);
@@ -39,7 +43,7 @@ final class ReleaseTestLauncher implements TestExecutionListener {
     @Override
     public void executionSkipped(TestIdentifier test, String reason) {
         add(test, "skipped");
-        System.out.println(reason);
+        log.println(reason);
     }
 
     @Override
@@ -53,7 +57,7 @@ final class ReleaseTestLauncher implements TestExecutionListener {
         } else if (test.isTest()) {
             add(test, "passed");
         }
-        result.getThrowable().ifPresent(problem -> problem.printStackTrace(System.out));
+        result.getThrowable().ifPresent(problem -> problem.printStackTrace(log));
     }
 
     private static boolean isKnown(Throwable problem) {
@@ -63,6 +67,6 @@ final class ReleaseTestLauncher implements TestExecutionListener {
 
     private synchronized void add(TestIdentifier test, String outcome) {
         worst = Math.max(worst, OUTCOMES.indexOf(outcome));
-        System.out.println(outcome + ": " + test.getDisplayName());
+        log.println(outcome + ": " + test.getDisplayName());
     }
 }
