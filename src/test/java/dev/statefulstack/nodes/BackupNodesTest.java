@@ -99,7 +99,9 @@ class BackupNodesTest {
         try (BackupRun run = new BackupRun("etcd")) {
             run.scenario.cannotAnswer("-- (hostname|getent) ");
             run.scenario.start(etcd.yaml());
-            run.scenario.update("one member fewer", etcd.replicas(1).yaml());
+            run.scenario
+                    .restarting("etcd-1/etcd")
+                    .update("one member fewer", etcd.replicas(1).yaml());
 
             assertThat(run.scenario.type("grep -E '^ *[0-9]+:[0-9]+ ' apply.log"))
                     .containsSubsequence("create job etcd-backup-before-change", "member remove", "delete pvc");

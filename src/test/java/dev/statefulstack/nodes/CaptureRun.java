@@ -126,7 +126,7 @@ final class CaptureRun {
 
     void loseMembersAndAWorker() {
         String primary = members.primary();
-        scenario.expecting(".*");
+        scenario.expecting(".*").within(Budget.FAILURE).restarting(primary + "/.*");
         stage(
                 "a killed primary",
                 () -> killUntil(
@@ -140,7 +140,7 @@ final class CaptureRun {
         stage("the promotion of that member", () -> command("switchover db -n production --yes --to " + primary));
         stage("the primary's pod is deleted", () -> scenario.kubectl("delete pod " + primary));
         String worker = worker();
-        scenario.expecting(".*");
+        scenario.expecting(".*").restarting(worker + "/.*");
         stage("a killed worker", () -> killUntil(worker, () -> {}));
     }
 

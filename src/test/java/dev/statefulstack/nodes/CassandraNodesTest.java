@@ -166,19 +166,22 @@ class CassandraNodesTest {
             scenario.update("three again", three.yaml());
             scenario.typeStepsBetween("3.11.17", "4.1.11");
             scenario.expecting("it cannot stream its data while other nodes are down");
-            scenario.expecting("the container cassandra keeps exiting").stage("the disk of cassandra-2 is lost", () -> {
-                List<String> commands =
-                        Pages.block("cassandra", "removenode").lines().toList();
-                scenario.deleteDisk("cassandra-2");
-                String id = scenario.type("until " + commands.get(0)
-                                + " | grep ^DN >down; do sleep 3; done; awk '{ print $(NF - 1) }' down")
-                        .strip();
-                // Its first try fails.
-                scenario.type("kubectl -n production wait pod/cassandra-2 --for=create --timeout=10m");
-                scenario.type(
-                        "kubectl -n production wait pod/cassandra-2 --timeout=10m --for=jsonpath='{.status.containerStatuses[0].lastState.terminated.exitCode}'");
-                scenario.type(commands.get(1).replace("HOST-ID", id));
-            });
+            scenario.expecting("the container cassandra keeps exiting")
+                    .within(Budget.FAILURE)
+                    .restarting("cassandra-2/cassandra")
+                    .stage("the disk of cassandra-2 is lost", () -> {
+                        List<String> commands =
+                                Pages.block("cassandra", "removenode").lines().toList();
+                        scenario.deleteDisk("cassandra-2");
+                        String id = scenario.type("until " + commands.get(0)
+                                        + " | grep ^DN >down; do sleep 3; done; awk '{ print $(NF - 1) }' down")
+                                .strip();
+                        // Its first try fails.
+                        scenario.type("kubectl -n production wait pod/cassandra-2 --for=create --timeout=10m");
+                        scenario.type(
+                                "kubectl -n production wait pod/cassandra-2 --timeout=10m --for=jsonpath='{.status.containerStatuses[0].lastState.terminated.exitCode}'");
+                        scenario.type(commands.get(1).replace("HOST-ID", id));
+                    });
             hasItsOwnCopy(scenario, "cassandra-2");
         }
     }

@@ -122,6 +122,7 @@ class CassandraRacksNodesTest {
             List<String> before = ring(scenario);
 
             scenario.expecting("the container cassandra keeps exiting")
+                    .restarting("cassandra-dc1-r[12]-1/cassandra")
                     .update(
                             "the current manifests",
                             two.image("cassandra:5.0.7").yaml());

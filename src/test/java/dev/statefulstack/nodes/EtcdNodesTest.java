@@ -91,23 +91,27 @@ class EtcdNodesTest {
         scenario.deleteByForce(leader(scenario));
         scenario.drainNodeOf(leader(scenario));
         scenario.update("an update", updated.yaml());
-        scenario.expecting("the container etcd keeps exiting").stage("the disk of etcd-0 is lost", () -> {
-            scenario.deleteDisk("etcd-0");
-            scenario.awaitCause(
-                    "pod etcd-0: the container etcd keeps exiting.*\\n  why: +this member has lost its data");
-            if (isSecure) {
-                scenario.type(NamespaceAdmin.allowMovingData(Namespace.NAME));
-                scenario.expecting(".*")
-                        .type(Pages.block("day-2-operations", "statefulstack replace")
-                                .replace("cassandra-1", "etcd-0 --yes"));
-                return;
-            }
-            String id = scenario.type(ETCDCTL + "member list | grep ', etcd-0,' | cut -d, -f1")
-                    .strip();
-            String commands = Pages.block("day-2-operations", "member remove").replace(" ID", " " + id);
-            scenario.type(commands);
-            scenario.deleteDisk("etcd-0");
-        });
+        scenario.expecting("the container etcd keeps exiting")
+                .within(Budget.FAILURE)
+                .restarting("etcd-0/etcd")
+                .stage("the disk of etcd-0 is lost", () -> {
+                    scenario.deleteDisk("etcd-0");
+                    scenario.awaitCause(
+                            "pod etcd-0: the container etcd keeps exiting.*\\n  why: +this member has lost its data");
+                    if (isSecure) {
+                        scenario.type(NamespaceAdmin.allowMovingData(Namespace.NAME));
+                        scenario.expecting(".*")
+                                .type(Pages.block("day-2-operations", "statefulstack replace")
+                                        .replace("cassandra-1", "etcd-0 --yes"));
+                        return;
+                    }
+                    String id = scenario.type(ETCDCTL + "member list | grep ', etcd-0,' | cut -d, -f1")
+                            .strip();
+                    String commands =
+                            Pages.block("day-2-operations", "member remove").replace(" ID", " " + id);
+                    scenario.type(commands);
+                    scenario.deleteDisk("etcd-0");
+                });
     }
 
     @Test
@@ -125,14 +129,16 @@ class EtcdNodesTest {
             scenario.afterEachStage(() -> members(scenario, 3));
             // A member ends when it is removed.
             scenario.expecting("the container etcd keeps exiting")
+                    .restarting("etcd-3/etcd")
                     .updateWithKills("three again", FOUNDED.yaml(), "member remove", "delete pvc");
             String larger = FOUNDED.storage("100Gi").yaml();
             scenario.growDisks(larger, "100Gi");
-            scenario.failedUpdateAndRevert(
-                    FOUNDED.storage("100Gi")
-                            .env("ETCD_HEARTBEAT_INTERVAL", "1s")
-                            .yaml(),
-                    larger);
+            scenario.restarting("etcd-2/etcd")
+                    .failedUpdateAndRevert(
+                            FOUNDED.storage("100Gi")
+                                    .env("ETCD_HEARTBEAT_INTERVAL", "1s")
+                                    .yaml(),
+                            larger);
         }
     }
 

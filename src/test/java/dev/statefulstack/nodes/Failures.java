@@ -35,6 +35,9 @@ final class Failures {
     private final List<String> lost;
     private final String survivor;
 
+    /** The members' containers. Servers exit on a full volume, with a bad setting, or if they find no quorum. */
+    private final String members;
+
     Failures(Scenario scenario, String set) {
         this.scenario = scenario;
         this.set = set;
@@ -42,6 +45,7 @@ final class Failures {
         pods = List.of(set + "-0", set + "-1", set + "-2");
         lost = pods.subList(0, 2);
         survivor = pods.get(2);
+        members = set + "-[012]/.*";
     }
 
     /** Call it before the first apply, with the size of the stack's volumes. */
@@ -60,7 +64,7 @@ final class Failures {
 
     /** @param recovery what the manual tells users to do once the volumes have room */
     void allVolumesFull(Runnable flood, Runnable recovery) {
-        scenario.expecting(".*").stage("all volumes are full", () -> {
+        scenario.expecting(".*").within(Budget.FULL_VOLUMES).restarting(members).stage("all volumes are full", () -> {
             disks.fill(pods);
             scenario.eventually("doctor names a full volume", () -> {
                 String refusal = "";
@@ -81,6 +85,7 @@ final class Failures {
             recovery.run();
         });
         scenario.expecting(".*")
+                .within(Budget.FULL_STOP)
                 .stage(
                         "all pods restart after that",
                         () -> kubectl("delete pod " + String.join(" ", pods) + " --grace-period=1"));
@@ -96,33 +101,39 @@ final class Failures {
 
     /** Two members lose their disks while the third runs. */
     void twoDisksLost() {
-        scenario.expecting(".*").stage("two disks are lost, the survivor runs", () -> {
-            scenario.whileNobodyWrites(() -> {
-                disks.lose(lost);
-                kubectl("delete pod " + String.join(" ", lost) + " --grace-period=1");
-            });
-            recover("two-disks-lost");
-        });
+        scenario.expecting(".*")
+                .within(Budget.LOST_QUORUM)
+                .restarting(members)
+                .stage("two disks are lost, the survivor runs", () -> {
+                    scenario.whileNobodyWrites(() -> {
+                        disks.lose(lost);
+                        kubectl("delete pod " + String.join(" ", lost) + " --grace-period=1");
+                    });
+                    recover("two-disks-lost");
+                });
     }
 
     /** All members stop, two lose their disks, and these two start first. They must not take a write. */
     void twoDisksLostEmptyPairFirst() {
-        scenario.expecting(".*").stage("two disks are lost, the empty pair starts first", () -> {
-            scenario.whileNobodyWrites(() -> {
-                kubectl("scale statefulset " + set + " --replicas=0");
-                kubectl("delete pod " + String.join(" ", pods) + " --grace-period=1 --ignore-not-found");
-                disks.lose(lost);
-                kubectl("wait --for=delete pvc/data-" + String.join(" pvc/data-", lost));
-            });
-            int before = scenario.acknowledged();
-            kubectl("scale statefulset " + set + " --replicas=2");
-            LockSupport.parkNanos(TIME_TO_GO_WRONG.toNanos());
-            assertThat(scenario.acknowledged())
-                    .as("writes that the empty pair took")
-                    .isEqualTo(before);
-            kubectl("scale statefulset " + set + " --replicas=3");
-            recover("empty-pair-first");
-        });
+        scenario.expecting(".*")
+                .within(Budget.LOST_QUORUM)
+                .restarting(members)
+                .stage("two disks are lost, the empty pair starts first", () -> {
+                    scenario.whileNobodyWrites(() -> {
+                        kubectl("scale statefulset " + set + " --replicas=0");
+                        kubectl("delete pod " + String.join(" ", pods) + " --grace-period=1 --ignore-not-found");
+                        disks.lose(lost);
+                        kubectl("wait --for=delete pvc/data-" + String.join(" pvc/data-", lost));
+                    });
+                    int before = scenario.acknowledged();
+                    kubectl("scale statefulset " + set + " --replicas=2");
+                    LockSupport.parkNanos(TIME_TO_GO_WRONG.toNanos());
+                    assertThat(scenario.acknowledged())
+                            .as("writes that the empty pair took")
+                            .isEqualTo(before);
+                    kubectl("scale statefulset " + set + " --replicas=3");
+                    recover("empty-pair-first");
+                });
     }
 
     /** Either the system heals by itself, or {@code doctor} names the survivor and its commands are typed as printed. */
@@ -175,7 +186,7 @@ final class Failures {
                     .isTrue();
         });
         scenario.saveState("bad-change");
-        scenario.update("a bad change and its revert", good, () -> {
+        scenario.within(Budget.LOST_QUORUM).restarting(members).update("a bad change and its revert", good, () -> {
             restartContainer(pods.get(0));
             // From 1.37 on, the controller of a Parallel set replaces an old pod as soon as it is not ready.
             scenario.eventually("the old pod is ready again, or replaced", () -> {

@@ -3,7 +3,6 @@ package dev.statefulstack.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,6 +38,7 @@ class GitOpsNodesTest {
                 GitOpsRun delivery = new GitOpsRun(name, run.scenario)) {
             backups = run;
             scenario = run.scenario;
+            scenario.diagnose(false);
             tool = delivery;
             tool.deliver(shop.yaml(scenario));
             tool.install(false);
@@ -125,14 +125,12 @@ class GitOpsNodesTest {
     }
 
     private void stage(String what, Runnable action) {
-        long begin = System.nanoTime();
-
-        action.run();
-        tool.awaitSynced();
-        // Superseded Jobs and ConfigMaps may be left.
-        scenario.type(
-                "statefulstack plan --live --details --fail-on rejected,at-risk,ignored,rolls,in-place,edited,created manifests.yaml");
-
-        scenario.say(what + ": " + Duration.ofNanos(System.nanoTime() - begin).toSeconds() + " s");
+        scenario.stage(what, () -> {
+            action.run();
+            tool.awaitSynced();
+            // Superseded Jobs and ConfigMaps may be left.
+            scenario.type(
+                    "statefulstack plan --live --details --fail-on rejected,at-risk,ignored,rolls,in-place,edited,created manifests.yaml");
+        });
     }
 }

@@ -55,7 +55,7 @@ class GitOpsProceduresNodesTest {
             assertThat(tool.spec()).isEqualTo(spec);
 
             tool.write(NEWER.storage("20Gi").yaml() + NOTES.formatted("a: b"));
-            scenario.stage("the major upgrade", () -> upgrade(scenario, tool));
+            scenario.within(Budget.FULL_STOP).stage("the major upgrade", () -> upgrade(scenario, tool));
             assertThat(members.atPrimary("orders", "SHOW server_version")).startsWith("18");
             assertThat(tool.spec()).isEqualTo(spec);
             scenario.type("statefulstack status -n production");

@@ -7,6 +7,7 @@ import dev.statefulstack.StatefulStack;
 import dev.statefulstack.connect.KafkaConnectStack;
 import dev.statefulstack.kafka.KafkaStack;
 import java.io.IOException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -56,18 +57,21 @@ class KafkaConnectNodesTest {
         assertThat(refused.exitCode()).isOne();
     }
 
-    /** A run takes long, so later stages continue after a failure, which is printed at once. */
-    private static Executable stage(Scenario scenario, String name, Executable stage) {
+    /** A run takes long, so later parts continue after a failure, which is printed at once. */
+    private static Executable part(Scenario scenario, Executable part) {
         return () -> {
             try {
-                if (name.matches(System.getProperty("connect.only", ".*"))) {
-                    stage.execute();
-                }
+                part.execute();
             } catch (AssertionError e) {
                 scenario.say("failed: " + e.getMessage());
                 throw e;
             }
         };
+    }
+
+    /** Returns a part that no later one depends on. It runs if one of its stages is selected. */
+    private static Executable optional(Scenario scenario, Executable part, String... stages) {
+        return Stream.of(stages).anyMatch(RunRecord::selects) ? part(scenario, part) : () -> {};
     }
 
     @Test
@@ -76,12 +80,28 @@ class KafkaConnectNodesTest {
             CaptureRun run = new CaptureRun(scenario);
             run.startBeforeTheMigration();
             assertAll(
-                    stage(scenario, "switchover", run::switchOverWithAControl),
-                    stage(scenario, "failures", run::loseMembersAndAWorker),
-                    stage(scenario, "tables", run::addTables),
-                    stage(scenario, "rotation", run::rotate),
-                    stage(scenario, "gap", run::recoverFromAGap),
-                    stage(scenario, "removal", run::remove));
+                    optional(scenario, run::switchOverWithAControl, "a switchover"),
+                    optional(
+                            scenario,
+                            run::loseMembersAndAWorker,
+                            "a killed primary",
+                            "a replaced member",
+                            "the promotion of that member",
+                            "the primary's pod is deleted",
+                            "a killed worker"));
+        }
+    }
+
+    @Test
+    void aCaptureIsChangedRepairedAndRemoved() throws IOException {
+        try (Scenario scenario = new Scenario("kafka", "kafka-connect", "postgresql", "kcat", "monitoring")) {
+            CaptureRun run = new CaptureRun(scenario);
+            run.startBeforeTheMigration();
+            assertAll(
+                    optional(scenario, run::addTables, "another table"),
+                    optional(scenario, run::rotate, "a rotation"),
+                    optional(scenario, run::recoverFromAGap, "a new snapshot"),
+                    optional(scenario, run::remove, "the capture is removed"));
         }
     }
 
@@ -91,9 +111,9 @@ class KafkaConnectNodesTest {
             MirrorRun run = new MirrorRun(scenario);
             run.start();
             assertAll(
-                    stage(scenario, "cutover", run::cutOver),
-                    stage(scenario, "outside", run::loseAnOutsideSource),
-                    stage(scenario, "connector", run::runAnotherConnector));
+                    part(scenario, run::cutOver),
+                    part(scenario, run::loseAnOutsideSource),
+                    part(scenario, run::runAnotherConnector));
         }
     }
 }

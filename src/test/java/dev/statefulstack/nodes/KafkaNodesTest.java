@@ -228,21 +228,23 @@ class KafkaNodesTest {
     private static void thePreStopHookWaits(Scenario scenario, Client orders) {
         Runnable twoInSync = () ->
                 assertThat(orders.ask("in-sync", SECURE_BOOTSTRAP, "orders")).isEqualTo("3/2");
-        scenario.expecting(".*").stage("a broker is deleted while another is unavailable", () -> {
-            scenario.type("""
+        scenario.expecting(".*")
+                .within(Budget.FAILURE)
+                .stage("a broker is deleted while another is unavailable", () -> {
+                    scenario.type("""
                     kubectl -n production scale statefulset kafka-broker --replicas=2
                     kubectl -n production wait --for=delete --timeout=10m pod/kafka-broker-102
                     """);
-            scenario.eventually("two replicas are left", twoInSync);
-            assertThat(scenario.type("""
+                    scenario.eventually("two replicas are left", twoInSync);
+                    assertThat(scenario.type("""
                     kubectl -n production delete --wait=false pod/kafka-broker-101
                     sleep 25
                     kubectl -n production get pod/kafka-broker-101
                     """)).contains("Terminating");
-            twoInSync.run();
-            orders.ask("put", SECURE_BOOTSTRAP, "orders", "meanwhile");
-            scenario.type("kubectl -n production scale statefulset kafka-broker --replicas=3");
-        });
+                    twoInSync.run();
+                    orders.ask("put", SECURE_BOOTSTRAP, "orders", "meanwhile");
+                    scenario.type("kubectl -n production scale statefulset kafka-broker --replicas=3");
+                });
     }
 
     @Test
@@ -287,9 +289,10 @@ class KafkaNodesTest {
             scenario.expecting("the PodDisruptionBudget kafka blocks evictions, although");
             scenario.updateWithKills("three again", THREE.yaml(), "reassigning", "unregister");
             assertThat(client.insist("brokers", BOOTSTRAP).split(",")).hasSize(3);
-            scenario.stage(
-                    "all stop at once",
-                    () -> scenario.type("kubectl -n production delete pod kafka-{0,1,2} --grace-period=30"));
+            scenario.within(Budget.FULL_STOP)
+                    .stage(
+                            "all stop at once",
+                            () -> scenario.type("kubectl -n production delete pod kafka-{0,1,2} --grace-period=30"));
         }
     }
 
@@ -335,13 +338,15 @@ class KafkaNodesTest {
             start(scenario, THREE.yaml());
             scenario.type(NamespaceAdmin.allowMovingData(Namespace.NAME));
             scenario.type(shell + "kafka-features.sh upgrade --feature kraft.version=1");
-            scenario.expecting(".*").stage("a controller loses its disk, and is replaced", () -> {
-                scenario.deleteDisk("kafka-2");
-                scenario.eventually(
-                        "by itself, it only observes",
-                        () -> assertThat(scenario.type(quorum)).containsPattern("(?m)^2\\s.*Observer"));
-                scenario.type("statefulstack replace kafka-2 -n production --delete-data --repair --yes");
-            });
+            scenario.expecting(".*")
+                    .within(Budget.FAILURE)
+                    .stage("a controller loses its disk, and is replaced", () -> {
+                        scenario.deleteDisk("kafka-2");
+                        scenario.eventually(
+                                "by itself, it only observes",
+                                () -> assertThat(scenario.type(quorum)).containsPattern("(?m)^2\\s.*Observer"));
+                        scenario.type("statefulstack replace kafka-2 -n production --delete-data --repair --yes");
+                    });
             // The others have a majority only with its vote.
             scenario.expecting(".*")
                     .stage(
@@ -356,6 +361,8 @@ class KafkaNodesTest {
     /** The quorum fences broker 0 first, so the last known leader of each partition is one that has lost its disk. */
     private static void theFirstNodeSurvives(Scenario scenario) {
         scenario.expecting(".*")
+                .within(Budget.LOST_QUORUM)
+                .restarting("kafka-[012]/kafka")
                 .stage(
                         "two disks are lost, all start together",
                         () -> scenario.whileNobodyWrites(() -> {

@@ -77,7 +77,10 @@ class PostgreSqlBackupNodesTest {
                     until pgrep -f '^postgres -D /home/postgres/pgdata/restoring/'; do sleep 0.05; done
                     pkill -KILL -f 'backup.sh restore$'
                     """);
-            run.scenario.expecting("the container restore keeps exiting").update("a restore that was killed", restored);
+            run.scenario
+                    .expecting("the container restore keeps exiting")
+                    .restarting("shop-[012]/restore")
+                    .update("a restore that was killed", restored);
             for (int i = 0; i < 3; i++) {
                 assertThat(rows(run, "shop-" + i)).isEqualTo("2000|2001000");
             }
@@ -90,7 +93,11 @@ class PostgreSqlBackupNodesTest {
                 writeSegments(run, "shop-0", 2001, 2003);
                 run.scenario.type(
                         "pkill -KILL -f '^postgres: shop-patroni: archiver'; kubectl -n production delete pvc/data-shop-0 pod/shop-0 --force --grace-period=0");
-                run.scenario.expecting(".*").stage("the primary is lost while the archive lags", () -> {});
+                run.scenario
+                        .expecting(".*")
+                        .within(Budget.FAILURE)
+                        .restarting("shop-0/.*")
+                        .stage("the primary is lost while the archive lags", () -> {});
             });
             awaitNewBackup(run, BackupRun.newest(list));
             run.succeeds("--test");

@@ -37,6 +37,8 @@ class PostgreSqlCutOffNodesTest {
             PostgreSqlMembers members = PostgreSqlMembers.start(scenario, stack.yaml(), stack.clientView());
             promise.apply(scenario)
                     .expecting("the container shop ")
+                    .within(Budget.FAILURE)
+                    .restarting(members.primary() + "/shop")
                     .stage("the primary is killed", () -> kill(scenario, members));
             promise.apply(scenario).deleteByForce(members.primary());
 
@@ -64,6 +66,7 @@ class PostgreSqlCutOffNodesTest {
                             }));
 
             scenario.expecting(SILENT)
+                    .within(Budget.FAILURE)
                     .stage(
                             "the primary's node loses the API server",
                             () -> silent(scenario, node, List.of(api(address)), () -> {
@@ -83,6 +86,7 @@ class PostgreSqlCutOffNodesTest {
                             List.of("from " + address + " to " + other, "from " + other + " to " + address)));
             promise.apply(scenario)
                     .expecting(SILENT)
+                    .within(Budget.FAILURE)
                     .stage(
                             "only clients reach the primary",
                             () -> silent(scenario, node, routes, () -> {

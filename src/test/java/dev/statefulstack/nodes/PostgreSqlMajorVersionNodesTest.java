@@ -48,7 +48,7 @@ class PostgreSqlMajorVersionNodesTest {
                     """);
             awaitAdvice(scenario, "shop-0");
 
-            scenario.stage("the old manifests", () -> {
+            scenario.restarting("shop-[01]/.*").stage("the old manifests", () -> {
                 revert(scenario, older);
                 // doctor reports the failed restore test until one passes.
                 run.succeeds("--test");
@@ -57,9 +57,11 @@ class PostgreSqlMajorVersionNodesTest {
 
             scenario.expecting(".*").apply(newer.replicas(3).yaml());
             awaitAdvice(scenario, "shop-2");
-            scenario.stage(
-                    "the old image for the new member",
-                    () -> revert(scenario, newer.replicas(3).image(image).yaml()));
+            scenario.restarting("shop-[12]/.*")
+                    .stage(
+                            "the old image for the new member",
+                            () -> revert(
+                                    scenario, newer.replicas(3).image(image).yaml()));
             for (String pod : List.of("shop-0", "shop-1", "shop-2")) {
                 assertThat(members.in(pod, "psql -XAtc '" + identity + "'")).isEqualTo(before);
             }

@@ -339,14 +339,15 @@ class PostgreSqlNodesTest {
             PostgreSqlMembers members = PostgreSqlMembers.start(
                     scenario, etcd.yaml() + "---\n" + SMALL.replicas(2).yaml(), stack.clientView());
             scenario.file("manifests.yaml", etcd.yaml() + "---\n" + stack.yaml());
-            scenario.stage("the lock moves", new Applies(scenario, "--accept-risk service-deleted")::run);
+            scenario.within(Budget.FULL_STOP)
+                    .stage("the lock moves", new Applies(scenario, "--accept-risk service-deleted")::run);
             scenario.mayLoseWrites().deleteByForce(members.primary());
-            scenario.stage("the etcd is away for a minute", () -> scenario.type("""
+            scenario.within(Budget.FAILURE).stage("the etcd is away for a minute", () -> scenario.type("""
         kubectl -n production scale statefulset/etcd --replicas=0
         sleep 60
         kubectl -n production scale statefulset/etcd --replicas=1
         """));
-            scenario.stage("the etcd loses its data", () -> {
+            scenario.within(Budget.FULL_STOP).stage("the etcd loses its data", () -> {
                 scenario.deleteDisk("etcd-0");
                 scenario.type(Pages.block(SYSTEM, "delete pod -l"));
             });
@@ -370,6 +371,7 @@ class PostgreSqlNodesTest {
             scenario.cannotAnswer("etcd.*-- (hostname|getent) ");
             // Patroni exits until etcd has its login.
             scenario.expecting("the container shop keeps exiting")
+                    .restarting("shop-[01]/shop")
                     .start(etcd.clientsFrom(stack).yaml() + "---\n" + stack.yaml());
             PostgreSqlMembers members = new PostgreSqlMembers(scenario, "shop");
             new PostgreSqlLoginClient(scenario, members, stack.clientView()).keepWriting();
@@ -384,7 +386,7 @@ class PostgreSqlNodesTest {
 
     private static void startEmpty(Scenario scenario, String cure) {
         scenario.type("kubectl -n production delete statefulset/shop pvc/data-shop-0 pvc/data-shop-1");
-        scenario.stage("a start with empty volumes", () -> {
+        scenario.within(Budget.FULL_STOP).stage("a start with empty volumes", () -> {
             scenario.type("kubectl apply -f manifests.yaml");
             scenario.eventually(
                     "they wait",

@@ -77,7 +77,7 @@ class PostgreSqlPoolerNodesTest {
             shell.ask("(for i in {1..60}; do [ -e /tmp/stop ] || " + pgbench + "-n -c 8 -R 50 -T 10 '" + url(POOLER)
                     + "'; sleep 1; done) >/tmp/load 2>&1 </dev/null & true");
             scenario.stage("a switchover under load", () -> members.handOverTo("shop-1"));
-            scenario.expecting(".*").stage("a failover under load", () -> {
+            scenario.expecting(".*").within(Budget.FAILURE).stage("a failover under load", () -> {
                 // Patroni gets no chance to release its lock, and its pod cannot return before another member has it.
                 scenario.type("kubectl cordon -l kubernetes.io/hostname");
                 members.in("shop-1", "bash -c 'kill -STOP -1'");

@@ -93,7 +93,7 @@ class PostgreSqlUpgradeNodesTest {
             PostgreSqlMembers members = start(run.scenario, older(NEWER).yaml(), NEWER.clientView(), scale);
             String checksums = members.atPrimary("orders", CHECKSUMS);
             members.handOverTo("shop-1");
-            run.scenario.update("the upgrade", NEWER.yaml());
+            run.scenario.within(Budget.FULL_STOP).update("the upgrade", NEWER.yaml());
             isUpgraded(members, checksums, "shop-0", "shop-1", "shop-2");
         }
     }
@@ -140,7 +140,7 @@ class PostgreSqlUpgradeNodesTest {
             BackupSource oldHistory = run.printedCall();
 
             Applies applies = new Applies(scenario);
-            scenario.stage("a rollback after a killed pg_upgrade", () -> {
+            scenario.within(Budget.INTERRUPTED_STOP).stage("a rollback after a killed pg_upgrade", () -> {
                 applies.killAt("job/shop-pg-upgrade: running");
                 scenario.type("kubectl -n production wait job/shop-pg-upgrade --for=condition=Complete --timeout=5m");
                 disableOldCluster(scenario);
@@ -154,7 +154,7 @@ class PostgreSqlUpgradeNodesTest {
             String fallback = "kubectl -n production get pvc data-shop-2 -o jsonpath={.metadata.uid}";
             String volume = scenario.type(fallback);
             scenario.file("manifests.yaml", newer.yaml());
-            scenario.stage("the upgrade, killed in each step", () -> {
+            scenario.within(Budget.INTERRUPTED_STOP).stage("the upgrade, killed in each step", () -> {
                 Stream.of(
                                 "pg-check: running",
                                 "wait .*before-change",
@@ -215,8 +215,12 @@ class PostgreSqlUpgradeNodesTest {
                 .leaderIn(etcd.clientView());
         try (Scenario scenario = new Scenario("postgresql", "postgresql-older", "etcd")) {
             scenario.cannotAnswer("etcd.*-- (hostname|getent) ");
+            // Patroni exits until etcd has its login.
             PostgreSqlMembers members = start(
-                    scenario.expecting(".*"), Manifests.of(etcd, older(newer)).yaml(), newer.clientView(), 1);
+                    scenario.expecting(".*").restarting("shop-0/shop"),
+                    Manifests.of(etcd, older(newer)).yaml(),
+                    newer.clientView(),
+                    1);
             String checksums = members.atPrimary("orders", CHECKSUMS);
             // The two images have different versions of TimescaleDB.
             members.atPrimary("postgres", "CREATE DATABASE series");
@@ -231,7 +235,8 @@ class PostgreSqlUpgradeNodesTest {
                             .out())
                     .contains("the database series uses $libdir/timescaledb-");
             members.atPrimary("postgres", "DROP DATABASE series (FORCE)");
-            scenario.update("the upgrade", Manifests.of(etcd, newer).yaml());
+            scenario.within(Budget.FULL_STOP)
+                    .update("the upgrade", Manifests.of(etcd, newer).yaml());
             isUpgraded(members, checksums, "shop-0");
         }
     }

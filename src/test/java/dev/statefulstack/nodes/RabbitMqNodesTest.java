@@ -195,9 +195,10 @@ class RabbitMqNodesTest {
                                     "docker run --rm -it \\S+",
                                     "kubectl -n production exec -i rabbitmq-0 -c rabbitmq --")))
                     .containsPattern("[A-Za-z0-9+/]{48}");
-            scenario.stage(
-                    "all stop at once",
-                    () -> scenario.type("kubectl -n production delete pod rabbitmq-{0,1,2} --grace-period=1"));
+            scenario.within(Budget.FULL_STOP)
+                    .stage(
+                            "all stop at once",
+                            () -> scenario.type("kubectl -n production delete pod rabbitmq-{0,1,2} --grace-period=1"));
         }
     }
 

@@ -8,7 +8,9 @@ import dev.statefulstack.kube.Procedure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -41,6 +43,7 @@ public final class Scenario extends Workspace {
     private final Rounds rounds;
     private final Resident statefulstack;
     private final Applies applies = new Applies(this);
+    private final Map<String, Integer> stageNames = new HashMap<>();
     private @Nullable Writes writes;
     private Runnable caughtUp = () -> {};
     private String unanswered = "";
@@ -80,9 +83,11 @@ public final class Scenario extends Workspace {
     }
 
     /** Whether a container has been OOM-killed in this stage. */
-boolean hasOomKill() { return pods.hasOomKill(); }
+    boolean hasOomKill() {
+        return pods.hasOomKill();
+    }
 
-/** See {@link Stages#describeWorkload}. */
+    /** See {@link Stages#describeWorkload}. */
     void describeWorkload(Supplier<String> description) {
         stages.describeWorkload(description);
     }
@@ -333,12 +338,14 @@ boolean hasOomKill() { return pods.hasOomKill(); }
         return commands;
     }
 
-    /** Does something to the system, waits until it has recovered, and checks it. */
+    /** Does something to the system, waits until it has recovered, and checks it. A repeated name is recorded with a number. */
     public void stage(String what, Runnable action) {
         Expectation expected = next;
         next = Expectation.PLANNED;
+        int count = stageNames.merge(what, 1, Integer::sum);
+        String name = count == 1 ? what : what + " (" + count + ")";
         try {
-            stages.run(what, expected, writes, () -> runAndRecover(what, action), () -> check(what));
+            stages.run(name, expected, writes, () -> runAndRecover(what, action), () -> check(what));
         } finally {
             rounds.expectNothing();
         }

@@ -50,7 +50,7 @@ record SearchCluster(String url) {
                 kubectl -n production scale statefulsets --all --replicas=0
                 kubectl -n production wait pods -l apps.kubernetes.io/pod-index --for=delete --timeout=10m
                 """);
-        scenario.stage("a full restart", () -> scenario.apply(yaml));
+        scenario.within(Budget.FULL_STOP).stage("a full restart", () -> scenario.apply(yaml));
         assertThat(scenario.type("kubectl -n production exec statefulset/$(kubectl -n production get statefulsets"
                         + " -o jsonpath={.items[0].metadata.name}) -- env"))
                 .contains("discovery.seed_hosts=")

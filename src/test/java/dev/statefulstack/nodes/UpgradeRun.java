@@ -58,14 +58,21 @@ final class UpgradeRun {
 
     void rollBackHalfway() {
         scenario.file("manifests.yaml", path.yaml(path.newer()));
-        scenario.expecting("2 of 3 pods run an old revision").stage("half of the upgrade, and its rollback", () -> {
-            if (path.stack() instanceof PostgreSqlStack) {
-                stopAfterPgUpgrade();
-            } else {
-                stopAfterOneMember();
-            }
-            apply(path.older(), ACCEPT_DOWNGRADE);
-        });
+        scenario.expecting("2 of 3 pods run an old revision")
+                .within(budget())
+                .stage("half of the upgrade, and its rollback", () -> {
+                    if (path.stack() instanceof PostgreSqlStack) {
+                        stopAfterPgUpgrade();
+                    } else {
+                        stopAfterOneMember();
+                    }
+                    apply(path.older(), ACCEPT_DOWNGRADE);
+                });
+    }
+
+    /** pg_upgrade needs all servers stopped. */
+    private Budget budget() {
+        return path.stack() instanceof PostgreSqlStack ? Budget.FULL_STOP : Budget.PLANNED;
     }
 
     private void stopAfterPgUpgrade() {
@@ -89,7 +96,7 @@ final class UpgradeRun {
 
     void upgrade() {
         beforeUpgrade = numbers();
-        scenario.stage("the upgrade", () -> apply(path.newer(), path.flags()));
+        scenario.within(budget()).stage("the upgrade", () -> apply(path.newer(), path.flags()));
         assertThat(backups.in("db-0", path.upgraded().command()))
                 .containsPattern(path.upgraded().pattern());
         assertThat(application.refusals).as("the application was refused").isEmpty();

@@ -66,7 +66,8 @@ class ValkeyFrozenNodesTest {
 
         void stayFrozen() {
             String pod = primary(client);
-            scenario.expecting("the kubelet keeps restarting the container cache, because its liveness probe fails");
+            scenario.expecting("the kubelet keeps restarting the container cache, because its liveness probe fails")
+                    .restarting(pod + "/cache");
             freeze("a primary stays frozen", pod, pid -> {
                 long begin = System.nanoTime();
                 scenario.type("kubectl -n production wait pod/" + pod
@@ -82,7 +83,7 @@ class ValkeyFrozenNodesTest {
                     + status(pod, "containerID").replace("containerd://", "") + "/init.pid");
             assertThat(scenario.type("cat /proc/" + pid + "/comm")).startsWith("valkey-server");
             // Replication is asynchronous, and the server may stop between its answer and its message to the replicas.
-            scenario.mayLoseWrites().stage(what, () -> {
+            scenario.mayLoseWrites().within(Budget.FAILURE).stage(what, () -> {
                 proxied.begin();
                 int before = scenario.acknowledged();
                 scenario.type("kill -STOP " + pid);

@@ -132,15 +132,17 @@ class ValkeyNodesTest {
                     + " -- sh -c 'head -c 3000000 /dev/urandom | timeout 10 valkey-cli -x set flood'"));
             failures.twoDisksLost();
             failures.twoDisksLostEmptyPairFirst();
-            scenario.expecting(".*").stage("two servers and all Sentinels lose their disks", () -> {
-                String primary = primary(client);
-                String lost = primary + (primary.equals("cache-0") ? " cache-1" : " cache-0")
-                        + " cache-sentinel-0 cache-sentinel-1 cache-sentinel-2";
-                scenario.whileNobodyWrites(() -> {
-                    new Disks(scenario).lose(List.of(lost));
-                    scenario.type("kubectl -n production delete pod " + lost + " --grace-period=1");
-                });
-            });
+            scenario.expecting(".*")
+                    .within(Budget.LOST_QUORUM)
+                    .stage("two servers and all Sentinels lose their disks", () -> {
+                        String primary = primary(client);
+                        String lost = primary + (primary.equals("cache-0") ? " cache-1" : " cache-0")
+                                + " cache-sentinel-0 cache-sentinel-1 cache-sentinel-2";
+                        scenario.whileNobodyWrites(() -> {
+                            new Disks(scenario).lose(List.of(lost));
+                            scenario.type("kubectl -n production delete pod " + lost + " --grace-period=1");
+                        });
+                    });
             failures.badChangeAndRevert(
                     stack.config("loadmodule", "/missing.so").yaml(), stack.yaml());
         }

@@ -166,7 +166,8 @@ class ZooKeeperNodesTest {
         try (Scenario scenario = new Scenario("zookeeper")) {
             Client client = start(scenario);
             scenario.afterEachStage(() -> followers(client, 3));
-            scenario.updateWithKills("a fourth server", THREE.replicas(4).yaml(), "--for=delete");
+            scenario.within(Budget.FULL_STOP)
+                    .updateWithKills("a fourth server", THREE.replicas(4).yaml(), "--for=delete");
             scenario.afterEachStage(() -> followers(client, 2));
             scenario.update("three again", THREE.yaml());
         }
@@ -178,13 +179,14 @@ class ZooKeeperNodesTest {
         try (Scenario scenario = new Scenario("zookeeper")) {
             Client client = start(scenario, THREE.replicas(1).yaml());
             scenario.afterEachStage(() -> followers(client, 1));
-            scenario.update(
-                    "a second server",
-                    THREE.replicas(2)
-                            .allow("quorum-too-small", "on the way to three")
-                            .yaml());
+            scenario.within(Budget.FULL_STOP)
+                    .update(
+                            "a second server",
+                            THREE.replicas(2)
+                                    .allow("quorum-too-small", "on the way to three")
+                                    .yaml());
             scenario.afterEachStage(() -> followers(client, 2));
-            scenario.update("a third server", THREE.yaml());
+            scenario.within(Budget.NO_SPARE_MEMBER).update("a third server", THREE.yaml());
         }
     }
 
