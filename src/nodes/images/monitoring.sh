@@ -12,5 +12,6 @@ done
 once "$cache/jmx-agent-1.0.1" mvn -q --batch-mode org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy \
   -Dartifact=io.prometheus.jmx:jmx_prometheus_javaagent:1.0.1 -DoutputDirectory=.
 golden=$checkout/golden/monitoring/kafka.approved.yaml
+reads "$golden"
 install -D -m 644 "$cache"/jmx-agent-1.0.1/*.jar "agent$(grep -o '/opt/prometheus-jmx-exporter/.*jar' "$golden")"
 image quay.io/strimzi/kafka:agent-1.0.1 '"Env":["PATH='$path'"]' base agent

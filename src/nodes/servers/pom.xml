@@ -20,6 +20,7 @@
     <module>cassandra-5.0</module>
     <module>cassandra-4.1</module>
     <module>clients</module>
+    <module>load</module>
     <module>elasticsearch-8.19</module>
     <module>elasticsearch-8.19-secure</module>
     <module>elasticsearch-9.5</module>

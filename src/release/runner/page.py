@@ -57,7 +57,8 @@ def workload_table(stages: list[Stage]) -> str:
     rows = []
     for system in SYSTEMS:
         own = of_system(stages, system)
-        workloads = dict.fromkeys(stage.workload for stage in own if stage.workload != "-")
+        # Each stage adds the write rate that it has reached.
+        workloads = dict.fromkeys(stage.workload.partition(" (reached ")[0] for stage in own if stage.workload != "-")
         loads = sorted((stage.load for stage in own), key=float)
         rows.append([system, "; ".join(workloads) or "-", f"{loads[0]} to {loads[-1]}"] if own else [system, "not run", "-"])
     return table(["system", "workload", "peak load average of its stages"], rows)

@@ -3,8 +3,8 @@ package dev.statefulstack.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.application.ApplicationStack;
 import dev.statefulstack.kube.Await;
-import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.ServerBase;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -57,7 +57,7 @@ final class Application {
         Client exec(String pod, List<String> program);
     }
 
-    static AnyStack stack(String namespace, Protocol protocol, ServerBase<?> server) {
+    static ApplicationStack stack(String namespace, Protocol protocol, ServerBase<?> server) {
         return StatefulStack.deployment("orders")
                 .namespace(namespace)
                 .image(protocol.image())

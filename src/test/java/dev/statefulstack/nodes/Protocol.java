@@ -133,7 +133,8 @@ record Protocol(String image, String refusal, BiFunction<Map<String, String>, St
                 return client.ask("POST", url, body, token[0]);
             }
         };
-        String range = "{\"key\": \"%s\", \"range_end\": \"%s\"}".formatted(base64("/orders/"), base64("/orders0"));
+        // The colon follows the digits, so the range leaves out the data of a loaded scenario.
+        String range = "{\"key\": \"%s\", \"range_end\": \"%s\"}".formatted(base64("/orders/"), base64("/orders/:"));
         return new Session(
                 () -> call.apply("range", range),
                 number -> call.apply("put", "{\"key\": \"" + base64("/orders/" + number) + "\"}"),
@@ -165,7 +166,7 @@ record Protocol(String image, String refusal, BiFunction<Map<String, String>, St
         return new Session(
                 () -> client.ask("write", address, "orders:first", "x"),
                 number -> client.ask("write", address, "orders:" + number, "x"),
-                () -> client.ask("keys", address));
+                () -> client.ask("keys", address, "orders:[0-9]*"));
     });
 
     static final Protocol RABBITMQ = new Protocol(CLIENT, "ACCESS_REFUSED", (env, pod) -> {

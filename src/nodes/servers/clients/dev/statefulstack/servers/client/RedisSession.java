@@ -60,7 +60,7 @@ final class RedisSession implements Main.Session {
             return switch (command) {
                 case "write" -> primary.set(arguments.get(1), arguments.get(2));
                 case "read" -> String.valueOf(primary.get(arguments.get(1)));
-                case "keys" -> primary.keys("*").toString();
+                case "keys" -> primary.keys(arguments.size() > 1 ? arguments.get(1) : "*").toString();
                 default -> throw new IllegalArgumentException(command);
             };
         }

@@ -1,0 +1,127 @@
+package dev.statefulstack.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The loaded segment of each system. {@link LoadProfile} has the data and the load, and {@code -Dnodes.stages=REGEX} selects stages. */
+@Tag("release")
+class LoadedNodesTest {
+    /** The node may reach every pod, as Prometheus may. */
+    private static final String SCRAPE = """
+            kubectl -n production get pods -o go-template='{{range .items}}{{$address := .status.podIP}}{{range .spec.containers}}\
+            {{range .ports}}{{.name}} {{$address}} {{.containerPort}}{{"\\n"}}{{end}}{{end}}{{end}}' | grep -E '(metrics|prometheus) ' |
+              while read -r _ address port; do
+                [[ $address != *:* ]] || address=[$address]
+                curl -gfsS --noproxy '*' --max-time 60 "http://$address:$port/metrics" | grep -c '^# TYPE'
+              done
+            """;
+
+    @Test
+    void etcd() throws IOException {
+        // 12.5 MB of live data, and 1.1 GB in the Raft log.
+        check(
+                LoadProfile.ETCD,
+                run -> run.stage("large values", () -> run.load.run("overwrite", 0, 50, 250_000, 30, 150)));
+    }
+
+    @Test
+    void postgresql() throws IOException {
+        check(LoadProfile.POSTGRESQL, run -> run.stage("import", new PostgreSqlImport(run)::assertAllWalIsArchived));
+    }
+
+    @Test
+    void valkey() throws IOException {
+        check(LoadProfile.VALKEY, run -> {});
+    }
+
+    @Test
+    void kafka() throws IOException {
+        check(LoadProfile.KAFKA, run -> {});
+    }
+
+    @Test
+    void zookeeper() throws IOException {
+        check(LoadProfile.ZOOKEEPER, run -> {});
+    }
+
+    @Test
+    void rabbitmq() throws IOException {
+        check(LoadProfile.RABBITMQ, run -> {});
+    }
+
+    @Test
+    void elasticsearch() throws IOException {
+        check(LoadProfile.ELASTICSEARCH, run -> {});
+    }
+
+    @Test
+    void cassandra() throws IOException {
+        check(LoadProfile.CASSANDRA, run -> {});
+    }
+
+    /** @param ofSystem the stages that only this system has */
+    private static void check(LoadProfile profile, Consumer<LoadedRun> ofSystem) throws IOException {
+        try (LoadedRun run = new LoadedRun(profile)) {
+            Scenario scenario = run.scenario;
+            run.startAndFill();
+            run.stage("rolling update by apply", run::revise, () -> run.statefulstack("apply --yes manifests.yaml"));
+            run.stage("rolling update by kubectl", run::revise, () -> {
+                scenario.kubectl("apply -f manifests.yaml");
+                scenario.kubectl("rollout status statefulsets --timeout=14m");
+            });
+            run.stage("drain", () -> drain(scenario, run.leader()));
+            run.stage(
+                    "killed leader",
+                    () -> {
+                        scenario.within(Budget.FAILURE).restarting(run.leader() + "/db");
+                        if (profile.replicatesAsynchronously()) {
+                            scenario.mayLoseWrites();
+                        }
+                    },
+                    () -> kill(scenario, run.leader()));
+            run.stage(
+                    "replace",
+                    run::reviseOnce,
+                    () -> run.statefulstack("replace " + run.leader() + " --delete-data --yes -n production"));
+            run.stage("metrics and data", () -> {
+                run.load.assertComplete();
+                scenario.type(SCRAPE);
+            });
+            if (profile.hasBackups()) {
+                Runnable backUp = () -> run.statefulstack("backups --now manifests.yaml");
+                run.stage("backup", backUp);
+                run.stage(
+                        "restore test",
+                        RunRecord.selects("backup") ? () -> {} : backUp,
+                        () -> run.statefulstack("backups --test manifests.yaml"));
+            }
+            ofSystem.accept(run);
+        }
+    }
+
+    /** The application stays, because its own restart would count as downtime. */
+    private static void drain(Scenario scenario, String pod) {
+        String node = scenario.kubectl("get pod " + pod + " -o jsonpath={.spec.nodeName}");
+        try {
+            scenario.type(
+                    Pages.block("day-2-operations", "kubectl drain").strip().replace("NODE", node)
+                            + " --pod-selector app.kubernetes.io/instance=db");
+        } finally {
+            scenario.type("kubectl uncordon " + node);
+        }
+    }
+
+    /** A deleted pod would get SIGTERM, and hand over. */
+    private static void kill(Scenario scenario, String pod) {
+        String id = "get pod " + pod + " -o 'jsonpath={.status.containerStatuses[?(@.name==\"db\")].containerID}'";
+        String container = scenario.kubectl(id);
+        scenario.type("kill -KILL $(cat /run/node-?/containerd/*/k8s.io/" + container.replace("containerd://", "")
+                + "/init.pid)");
+        scenario.eventually(
+                "the container restarts", () -> assertThat(scenario.kubectl(id)).isNotEqualTo(container));
+    }
+}

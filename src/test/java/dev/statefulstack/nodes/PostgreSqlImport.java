@@ -1,0 +1,63 @@
+package dev.statefulstack.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** Four sessions import files that do not compress, faster than the backup store takes their WAL. */
+record PostgreSqlImport(LoadedRun run) {
+    /** 88 transactions of 16 MB write more than a quarter of the volume, and leave no data. */
+    private static final String IMPORT = """
+            exec -i deployment/orders -c writer -- bash -e <<'END'
+            export PGUSER=$DB_USERNAME PGPASSWORD=$DB_PASSWORD
+            for session in 0 1 2 3; do psql "$DB_URL" -c "CREATE TABLE import$session (file bytea STORAGE EXTERNAL)"; done
+            psql "$DB_URL" -c 'CREATE TABLE source AS SELECT value FROM files ORDER BY id DESC LIMIT 18'
+            printf '%s\\n' 'TRUNCATE import:client_id;' 'INSERT INTO import:client_id TABLE source;' | pgbench -n -c 4 -t 22 -R 2 -f - "$DB_URL"
+            END
+            """;
+
+    /** A WAL file's name has the timeline, and then its number in two parts. With files of 16 MB, the second part has one byte. */
+    private static final Pattern WAL_FILE = Pattern.compile("\\b[0-9A-F]{8}([0-9A-F]{8})0{6}([0-9A-F]{2})(-|$)");
+
+    void assertAllWalIsArchived() {
+        // The replicas must keep up, so that only the store is slow.
+        run.throttle.lift();
+        long first = switchWal();
+        run.throttle.withSlowStore(() -> run.scenario.kubectl(IMPORT));
+        long last = switchWal();
+        run.scenario.eventually(
+                "no WAL waits for the archiver",
+                () -> assertThat(query("SELECT name FROM pg_ls_archive_statusdir()"))
+                        .doesNotContain(".ready"));
+        Set<Long> archived = run.backups.objects("db").stream()
+                .flatMap(PostgreSqlImport::numbers)
+                .collect(Collectors.toSet());
+        assertThat(archived).as("the store's WAL files").isNotEmpty();
+        long missing = LongStream.rangeClosed(first, last)
+                .filter(number -> !archived.contains(number))
+                .count();
+        if (missing > 0) {
+            throw new AssertionError(
+                    "the store lacks " + missing + " of the import's " + (last - first + 1) + " WAL files");
+        }
+    }
+
+    /** Returns the number of the file that was just completed. */
+    private long switchWal() {
+        return numbers(query("SELECT pg_walfile_name(pg_switch_wal() - 1)"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static Stream<Long> numbers(String name) {
+        return WAL_FILE.matcher(name).results().map(file -> Long.parseLong(file.group(1) + file.group(2), 16));
+    }
+
+    private String query(String sql) {
+        return run.backups.in(run.leader(), "psql -XAtc '" + sql + "'");
+    }
+}
