@@ -24,7 +24,7 @@ final class Applies {
 
     Applies(Scenario scenario, String flags) {
         this.scenario = scenario;
-        apply = NamespaceAdmin.JAVA + "dev.statefulstack.Main apply --yes --prune " + flags + " manifests.yaml";
+        apply = NamespaceAdmin.MAIN + "apply --yes --prune " + flags + " manifests.yaml";
     }
 
     /** At a manual step, it types the printed commands and continues. Returns the output of the last run. */

@@ -8,6 +8,7 @@ import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.stack.ServerBase;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,58 +67,42 @@ class CertManagerNodesTest {
         }
     }
 
-    /** @param connect the clients' port, and further options of {@code openssl s_client} */
-    private record Server(String system, Protocol protocol, String connect, ServerBase<?> stack) {}
+    private record Server(TestedSystem system, ServerBase<?> stack) {}
 
     private static List<Server> servers() {
         return List.of(
                 new Server(
-                        "cassandra",
-                        Protocol.CASSANDRA,
-                        "9042",
+                        TestedSystem.CASSANDRA,
                         StatefulStack.cassandra("db").replicas(1).memory("2Gi").certificateFrom(ISSUER)),
                 new Server(
-                        "kafka",
-                        Protocol.KAFKA,
-                        "9096",
+                        TestedSystem.KAFKA,
                         StatefulStack.kafka("db")
                                 .replicas(1)
                                 .memory("1Gi")
                                 .topic("orders", 1)
                                 .certificateFrom(ISSUER)),
                 new Server(
-                        "elasticsearch",
-                        Protocol.ELASTICSEARCH,
-                        "9200",
+                        TestedSystem.ELASTICSEARCH,
                         StatefulStack.elasticsearch("db")
                                 .replicas(3)
                                 .memory("1Gi")
                                 .certificateFrom(ISSUER)),
                 new Server(
-                        "zookeeper",
-                        Protocol.ZOOKEEPER,
-                        "2181",
+                        TestedSystem.ZOOKEEPER,
                         StatefulStack.zookeeper("db").replicas(1).memory("1Gi").certificateFrom(ISSUER)),
                 new Server(
-                        "rabbitmq",
-                        Protocol.RABBITMQ,
-                        "5671",
+                        TestedSystem.RABBITMQ,
                         StatefulStack.rabbitmq("db").replicas(1).memory("1Gi").certificateFrom(ISSUER)),
                 new Server(
-                        "postgresql",
-                        Protocol.POSTGRESQL,
-                        "5432 -starttls postgres",
+                        TestedSystem.POSTGRESQL,
                         StatefulStack.postgresql("db")
                                 .replicas(2)
                                 .memory("512Mi")
                                 .certificateFrom(ISSUER)),
                 new Server(
-                        "valkey",
-                        Protocol.VALKEY,
-                        "6379",
+                        TestedSystem.VALKEY,
                         StatefulStack.valkey("db").replicas(3).certificateFrom(ISSUER)),
-                new Server(
-                        "etcd", Protocol.ETCD, "2379", StatefulStack.etcd("db").certificateFrom(ISSUER)));
+                new Server(TestedSystem.ETCD, StatefulStack.etcd("db").certificateFrom(ISSUER)));
     }
 
     /** It mostly waits. Run it alone: Valkey's liveness probe restarts a server that is starved of CPU. */
@@ -125,26 +110,32 @@ class CertManagerNodesTest {
     void allSystemsServePastTheFirstExpiry() throws IOException {
         try (Controller certManager = new Controller("cert-manager")) {
             createIssuer(certManager);
-            Map<Server, SecuringRun> runs = new LinkedHashMap<>();
-            for (Server server : servers()) {
-                runs.put(server, start(server));
+            Map<Server, Scenario> runs = new LinkedHashMap<>();
+            try {
+                for (Server server : servers()) {
+                    runs.put(server, RunningStack.newScenario(server.system(), "renewed"));
+                    start(server, runs.get(server));
+                }
+                runs.forEach((server, run) -> {
+                    run.type("kubectl -n production rollout status statefulsets,deployments", Duration.ofMinutes(20));
+                    writeOnce(server, run, 1001);
+                    run.file("containers", containers(run));
+                    assertThat(run.kubectl(CERTIFICATE))
+                            .as("the servers have started before the renewal")
+                            .isEqualTo(run.type("cat first.crt"));
+                    run.say("it serves");
+                });
+                assertAll(
+                        runs.entrySet().stream().map(each -> () -> servesAfterExpiry(each.getKey(), each.getValue())));
+            } finally {
+                assertAll(runs.values().stream().map(run -> run::close));
             }
-            runs.forEach((server, run) -> {
-                run.kubectl("rollout status --timeout=20m statefulsets,deployments");
-                run.writeOnce(1001);
-                run.file("containers", containers(run));
-                assertThat(run.kubectl(CERTIFICATE))
-                        .as("the servers have started before the renewal")
-                        .isEqualTo(run.type("cat first.crt"));
-                run.say("it serves");
-            });
-            assertAll(runs.entrySet().stream().map(each -> () -> servesAfterExpiry(each.getKey(), each.getValue())));
         }
     }
 
-    private static SecuringRun start(Server server) throws IOException {
-        SecuringRun run = new SecuringRun(server.system(), "renewed", server.protocol());
-        run.manifests(server.stack(), environment -> environment.secure().externalSecrets());
+    private static void start(Server server, Scenario run) {
+        new RunningStack(run, server.system())
+                .declare(server.stack(), environment -> environment.secure().externalSecrets());
         String yaml = Stream.of(run.type("cat manifests.yaml").split("(?m)^---\n", -1))
                 .map(CertManagerNodesTest::shortened)
                 .collect(Collectors.joining("---\n"));
@@ -152,7 +143,6 @@ class CertManagerNodesTest {
         run.kubectl("apply -f " + run.file("manifests.yaml", yaml));
         run.kubectl("wait certificates --all --for=condition=Ready --timeout=10m");
         run.kubectl(CERTIFICATE + " >first.crt");
-        return run;
     }
 
     /**
@@ -167,24 +157,35 @@ class CertManagerNodesTest {
         return object.contains("kafka") ? object.replace("schedule: 17 3 * * *", "schedule: '*/10 * * * *'") : object;
     }
 
-    private static String containers(SecuringRun run) {
+    /** A new client with the pod's current files connects, writes the number, and reads it. */
+    private static void writeOnce(Server server, Scenario run, int number) {
+        Application fresh = new Application(run, server.system().protocol());
+        try {
+            fresh.prepare();
+            run.eventually("a write is acknowledged", () -> fresh.write(Integer.toString(number)));
+            assertThat(fresh.read()).contains(Integer.toString(number));
+        } finally {
+            fresh.end();
+        }
+    }
+
+    private static String containers(Scenario run) {
         return run.kubectl(
                 "get pods -l apps.kubernetes.io/pod-index -o 'jsonpath={..containerStatuses[*].containerID}'");
     }
 
-    private static void servesAfterExpiry(Server server, SecuringRun run) {
-        run.type("while openssl x509 -in first.crt -checkend 0; do sleep 10; done");
+    private static void servesAfterExpiry(Server server, Scenario run) {
+        run.type("while openssl x509 -in first.crt -checkend 0; do sleep 10; done", Duration.ofMinutes(30));
         assertThat(run.type("openssl x509 -in first.crt -checkend 0 || true")).contains("will expire");
         String addresses = run.kubectl(
                 "get pods --no-headers -o custom-columns=:.metadata.name,:.status.podIP | awk '/^db-[0-9] / { print $2 }'");
         assertThat(addresses.lines())
                 .isNotEmpty()
-                .allSatisfy(address -> run.type("{ openssl s_client -connect " + address + ":" + server.connect()
-                        + " </dev/null || true; } | openssl x509 -checkend 0"));
-        run.writeOnce(1002);
-        run.type(SecuringRun.MAIN + "status --timeout 5m manifests.yaml");
+                .allSatisfy(address -> run.type("{ openssl s_client -connect " + address + ":"
+                        + server.system().row().clientPort() + " </dev/null || true; } | openssl x509 -checkend 0"));
+        writeOnce(server, run, 1002);
+        run.type(NamespaceAdmin.MAIN + "status --timeout 5m manifests.yaml");
         assertThat(containers(run)).as("no server has restarted").isEqualTo(run.type("cat containers"));
         run.say("it serves after its first certificate has expired");
-        run.delete();
     }
 }

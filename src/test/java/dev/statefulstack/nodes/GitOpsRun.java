@@ -12,7 +12,7 @@ import java.nio.file.Path;
 final class GitOpsRun implements AutoCloseable {
     /** Applies the working tree. */
     static final String APPLY =
-            SecuringRun.MAIN + "apply --yes --prune --delete-data --end-rollback clone/manifests/production";
+            NamespaceAdmin.MAIN + "apply --yes --prune --delete-data --end-rollback clone/manifests/production";
 
     private static final String URL = "http://127.0.0.1:8418/platform.git";
     private static final String COMMIT =

@@ -39,66 +39,51 @@ class LostNodeNodesTest {
             """;
 
     @Test
+    void kafka() throws IOException {
+        check(TestedSystem.KAFKA);
+    }
+
+    @Test
     void postgresql() throws IOException {
-        check(
-                "postgresql",
-                Protocol.POSTGRESQL,
-                StatefulStack.postgresql("db").memory("512Mi").synchronousReplication());
-    }
-
-    @Test
-    void valkey() throws IOException {
-        check("valkey", Protocol.VALKEY, StatefulStack.valkey("db").replicas(3));
-    }
-
-    @Test
-    void etcd() throws IOException {
-        check("etcd", Protocol.ETCD, StatefulStack.etcd("db"));
-    }
-
-    @Test
-    void zookeeper() throws IOException {
-        check("zookeeper", Protocol.ZOOKEEPER, StatefulStack.zookeeper("db").memory("1Gi"));
+        check(TestedSystem.POSTGRESQL);
     }
 
     @Test
     void rabbitmq() throws IOException {
-        check(
-                "rabbitmq",
-                Protocol.RABBITMQ,
-                StatefulStack.rabbitmq("db").replicas(3).memory("1Gi"));
+        check(TestedSystem.RABBITMQ);
     }
 
     @Test
-    void kafka() throws IOException {
-        check(
-                "kafka",
-                Protocol.KAFKA,
-                StatefulStack.kafka("db").replicas(3).memory("1Gi").topic("orders", 3));
+    void valkey() throws IOException {
+        check(TestedSystem.VALKEY);
     }
 
     @Test
     void cassandra() throws IOException {
-        check(
-                "cassandra",
-                Protocol.CASSANDRA,
-                StatefulStack.cassandra("db").replicas(3).memory("2Gi"));
+        check(TestedSystem.CASSANDRA);
     }
 
     @Test
     void elasticsearch() throws IOException {
-        check(
-                "elasticsearch",
-                Protocol.ELASTICSEARCH,
-                StatefulStack.elasticsearch("db").memory("2Gi"));
+        check(TestedSystem.ELASTICSEARCH);
+    }
+
+    @Test
+    void zookeeper() throws IOException {
+        check(TestedSystem.ZOOKEEPER);
+    }
+
+    @Test
+    void etcd() throws IOException {
+        check(TestedSystem.ETCD);
     }
 
     /** The settings of elasticsearch.md, with which the kernel notices the loss first. */
     @Test
     void elasticsearchWithKeepalives() throws IOException {
         check(
-                "elasticsearch",
-                Protocol.ELASTICSEARCH,
+                TestedSystem.ELASTICSEARCH,
+                Budget.FAILURE,
                 StatefulStack.elasticsearch("db")
                         .memory("2Gi")
                         .config("transport.tcp.keep_idle", "5")
@@ -106,52 +91,59 @@ class LostNodeNodesTest {
                         .config("transport.tcp.keep_count", "4"));
     }
 
-    private static void check(String system, Protocol protocol, ServerBase<?> stack) throws IOException {
-        String namespace = system + "-lost";
-        try (SecuringRun run = new SecuringRun(system, "lost", protocol)) {
-            run.manifests(stack, Environment::secure);
-            run.stage("the first start", () -> run.command("apply --yes"));
-            String node = run.kubectl("get pod " + leader(run, namespace) + " -o jsonpath={.spec.nodeName}");
-            run.stage("the application leaves " + node, () -> {
-                run.kubectl("cordon " + node);
-                run.kubectl("delete pods -l app.kubernetes.io/instance=orders --field-selector spec.nodeName=" + node);
-                run.kubectl("rollout status deployment/orders");
+    private static void check(TestedSystem system) throws IOException {
+        boolean waitsForTimeouts = system.isOneOf(TestedSystem.RABBITMQ, TestedSystem.ELASTICSEARCH);
+        check(system, waitsForTimeouts ? Budget.SILENT_PEER : Budget.FAILURE, system.durableStack());
+    }
+
+    private static void check(TestedSystem system, Budget budget, ServerBase<?> stack) throws IOException {
+        try (Scenario scenario = RunningStack.newScenario(system, "lost")) {
+            RunningStack running = new RunningStack(scenario, system);
+            running.start(stack, Environment::secure);
+            String node = scenario.kubectl("get pod " + leader(scenario) + " -o jsonpath={.spec.nodeName}");
+            scenario.stage("the application leaves the node", () -> {
+                scenario.kubectl("cordon " + node);
+                scenario.kubectl(
+                        "delete pods -l app.kubernetes.io/instance=orders --field-selector spec.nodeName=" + node);
+                scenario.kubectl("rollout status deployment/orders");
             });
             try {
-                run.stage("the node is lost", () -> {
-                    run.whileNobodyWrites(() -> run.type(POWER_OFF.replace("NODE", node)));
+                scenario.within(budget).stage("the node is lost", () -> {
+                    scenario.whileNobodyWrites(() -> scenario.type(POWER_OFF.replace("NODE", node)));
                     // Writes can succeed at first, and stop only when the other members miss their leader.
-                    run.kubectl("wait --for=condition=Ready=Unknown --timeout=2m node/" + node);
+                    scenario.kubectl("wait --for=condition=Ready=Unknown --timeout=2m node/" + node);
                 });
-                run.stage("the node is out of service", () -> {
-                    run.type(taint(run, namespace));
-                    run.eventually("all members run on the other nodes", () -> {
-                        assertThat(run.kubectl("get pods -l apps.kubernetes.io/pod-index -o jsonpath={..nodeName}"))
+                scenario.within(Budget.FAILURE).stage("the node is out of service", () -> {
+                    scenario.type(taint(scenario));
+                    scenario.eventually("all members run on the other nodes", () -> {
+                        assertThat(scenario.kubectl(
+                                        "get pods -l apps.kubernetes.io/pod-index -o jsonpath={..nodeName}"))
                                 .doesNotContain(node);
-                        run.type(SecuringRun.MAIN + "status -n " + namespace);
+                        scenario.type(NamespaceAdmin.MAIN + "status -n " + scenario.namespace);
                     });
                 });
             } finally {
-                run.run(REPLACE.replace("NODE", node));
+                scenario.run(REPLACE.replace("NODE", node));
             }
-            run.finish();
+            running.checkNothingIsLeft();
         }
     }
 
     /** The first pod, in a system without a leader. */
-    private static String leader(SecuringRun run, String namespace) {
+    private static String leader(Scenario scenario) {
         String status = Await.success(
                 "the stack is healthy",
                 Await.LONG,
                 Scenario.PAUSE,
-                () -> run.type(SecuringRun.MAIN + "status db --format json -n " + namespace));
+                () -> scenario.type(NamespaceAdmin.MAIN + "status db --format json -n " + scenario.namespace));
         var leader = new ObjectMapper().readTree(status).findPath("leader");
         return leader.isNull() ? "db-0" : leader.asString();
     }
 
-    private static String taint(SecuringRun run, String namespace) {
+    private static String taint(Scenario scenario) {
         return Await.success("doctor names the lost node", Await.LONG, Scenario.PAUSE, () -> {
-            String report = run.run(SecuringRun.MAIN + "doctor -n " + namespace).out();
+            String report = scenario.run(NamespaceAdmin.MAIN + "doctor -n " + scenario.namespace)
+                    .out();
             Matcher command = TAINT.matcher(report);
             assertThat(command.find()).as(report).isTrue();
             return command.group();

@@ -20,6 +20,9 @@ final class NamespaceAdmin {
     /** Starts a JVM as this user, with the process ID that the shell reports. */
     static final String JAVA = "env KUBECONFIG=\"${" + VARIABLE + ":?}\" " + Processes.JAVA;
 
+    /** Starts statefulstack itself, so that a test can kill it. */
+    static final String MAIN = JAVA + "dev.statefulstack.Main ";
+
     /** A line that gives a shell the command {@code statefulstack}. */
     static final String COMMAND = Processes.COMMAND.replace(Processes.JAVA, JAVA);
 

@@ -3,7 +3,7 @@ package dev.statefulstack.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.kube.ControlPlane;
-import dev.statefulstack.nodes.YearStack.Question;
+import dev.statefulstack.nodes.SequenceStack.Question;
 import dev.statefulstack.script.Processes;
 import dev.statefulstack.sequence.Command;
 import dev.statefulstack.sequence.Declaration;
@@ -37,7 +37,7 @@ final class NodesInstallation implements Installation {
             Set.of(Interruption.Kind.SLOW_FROM, Interruption.Kind.DISCONNECTED_AT, Interruption.Kind.REJECTED_AT);
 
     private final Scenario scenario;
-    private final YearStack stack;
+    private final SequenceStack stack;
     private final List<String> images;
     private final PackedCommand packed = PackedCommand.current();
     private final Map<Declaration, String> manifests = new HashMap<>();
@@ -47,7 +47,7 @@ final class NodesInstallation implements Installation {
 
     private List<JsonNode> objects = List.of();
 
-    NodesInstallation(Scenario scenario, YearStack stack) {
+    NodesInstallation(Scenario scenario, SequenceStack stack) {
         this.scenario = scenario;
         this.stack = stack;
         images = stack.scripts().stream()
@@ -58,12 +58,12 @@ final class NodesInstallation implements Installation {
     /** Generates and applies the first manifests with an older commit, whose {@code apply} needs the cluster's administrator. */
     void installWith(PackedCommand older) {
         scenario.type("kubectl apply -f - <<<'{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: "
-                + YearStack.OTHER_CLASS + "}, provisioner: statefulstack.dev/folder, allowVolumeExpansion: true}'");
+                + SequenceStack.OTHER_CLASS + "}, provisioner: statefulstack.dev/folder, allowVolumeExpansion: true}'");
         scenario.type(NamespaceAdmin.allowMovingData(Namespace.NAME));
         scenario.file(
                 "older.yaml",
                 scenario.type(Processes.JAVA.replace("-cp '", "-cp '" + older.library() + ":")
-                        + String.join(" ", YearStack.class.getName(), stack.name(), images.get(0))));
+                        + String.join(" ", SequenceStack.class.getName(), stack.name(), images.get(0))));
         if (stack.protocol().equals(Protocol.ELASTICSEARCH)) {
             scenario.type(older.words() + "secrets --create older.yaml");
             new SharedDirectory(scenario).claim();
@@ -75,7 +75,7 @@ final class NodesInstallation implements Installation {
     @Override
     public String manifests(Declaration declared) {
         return manifests.computeIfAbsent(
-                declared, each -> stack.yaml(each, images.get(YearStack.isDefault(each, "version") ? 0 : 1), true));
+                declared, each -> stack.yaml(each, images.get(SequenceStack.isDefault(each, "version") ? 0 : 1), true));
     }
 
     @Override
@@ -133,7 +133,7 @@ final class NodesInstallation implements Installation {
 
     @Override
     public void suffer(Event.Incident incident) {
-        assertThat(incident.kind()).as("the only incident of a year").isEqualTo(Event.Incident.Kind.TIME_PASSES);
+        assertThat(incident.kind()).as("the only incident on real nodes").isEqualTo(Event.Incident.Kind.TIME_PASSES);
         scenario.type("kubectl uncordon -l kubernetes.io/os");
         look();
         if (objects.stream().anyMatch(NodesInstallation::isChanging)) {
@@ -233,7 +233,18 @@ final class NodesInstallation implements Installation {
         });
     }
 
-    /** Real harm shows as lost writes, which the scenario counts. */
+    /**
+     * Returns nothing, because the stage around each sequence checks the effects of these three invariants.
+     *
+     * <ul>
+     *   <li>{@link Invariant#DISRUPTS_SAFELY}: two unavailable members of three stop writes, which counts against the stage's
+     *       {@link Budget}. An overlap within that budget is not detected.
+     *   <li>{@link Invariant#KEEPS_DATA}: the stage reads back every acknowledged write, and {@code doctor --ask-servers} must find no
+     *       missing replica.
+     *   <li>{@link Invariant#READABLE_DATA}: such a server exits, and no sequence allows a restart. Patroni outlives its server, which
+     *       fails the stage only if the pod stays unready.
+     * </ul>
+     */
     @Override
     public Map<Invariant, String> harm() {
         return Map.of();

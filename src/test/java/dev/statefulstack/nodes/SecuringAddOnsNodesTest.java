@@ -97,7 +97,7 @@ class SecuringAddOnsNodesTest {
         }
     }
 
-    static ServerBase<?> monitored(ServerBase<?> db) {
+    private static ServerBase<?> monitored(ServerBase<?> db) {
         return db.namespace(Namespace.NAME).cpu("100m").monitoring(Prometheus.withoutOperator());
     }
 
@@ -109,8 +109,7 @@ class SecuringAddOnsNodesTest {
         scenario.diagnoseEvery(Duration.ofMinutes(1));
         scenario.start(plain.yaml());
         Application application = new Application(scenario, protocol);
-        application.prepare();
-        scenario.keepWriting(application::write, application::read);
+        scenario.keepWriting(application);
         return application;
     }
 

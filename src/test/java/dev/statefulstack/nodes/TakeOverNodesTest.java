@@ -26,7 +26,7 @@ class TakeOverNodesTest {
     /** The version rises from 3.9 too. The feature levels stay, so the rollback works. */
     @Test
     void kafka() throws Exception {
-        try (TakeOverRun run = new TakeOverRun("kafka", CLIENT)) {
+        try (ChartMigration run = new ChartMigration("kafka", CLIENT)) {
             Client client = run.start(List.of(
                     "client",
                     "kafka",
@@ -39,7 +39,7 @@ class TakeOverNodesTest {
                     StatefulStack.kafka("kafka")
                             .image("apache/kafka:4.4.0")
                             .takesOver(BitnamiRelease.named("kafka"))
-                            .cpu(TakeOverRun.CPU)
+                            .cpu(ChartMigration.CPU)
                             .memory("1Gi"),
                     new Session(
                             () -> {
@@ -58,16 +58,16 @@ class TakeOverNodesTest {
 
     @Test
     void zookeeper() throws Exception {
-        try (TakeOverRun run = new TakeOverRun("zookeeper", Protocol.ZOOKEEPER.image())) {
+        try (ChartMigration run = new ChartMigration("zookeeper", Protocol.ZOOKEEPER.image())) {
             run.cutOverAndRollBack(
                     StatefulStack.zookeeper("zookeeper")
                             .image("zookeeper:3.9.7")
                             .takesOver(BitnamiRelease.named("zookeeper"))
-                            .cpu(TakeOverRun.CPU)
+                            .cpu(ChartMigration.CPU)
                             .memory("512Mi"),
                     run.connect(Protocol.ZOOKEEPER, "ADDRESS", run.host() + ":2181"),
                     () -> assertThat(
-                                    run.type(
+                                    run.scenario.type(
                                             "for i in 0 1 2; do kubectl -n production exec zookeeper-$i --"
                                                     + " bash -c 'exec 3<>/dev/tcp/127.0.0.1/2181; echo mntr >&3; cat <&3' || true; done"))
                             .contains("zk_synced_followers\t2"));
@@ -76,7 +76,7 @@ class TakeOverNodesTest {
 
     @Test
     void etcd() throws Exception {
-        try (TakeOverRun run = new TakeOverRun("etcd", CLIENT)) {
+        try (ChartMigration run = new ChartMigration("etcd", CLIENT)) {
             String endpoints = String.join(
                     ",",
                     IntStream.range(0, 3)
@@ -86,9 +86,10 @@ class TakeOverNodesTest {
                     StatefulStack.etcd("etcd")
                             .image("quay.io/coreos/etcd:v3.6.17")
                             .takesOver(BitnamiRelease.named("etcd"))
-                            .cpu(TakeOverRun.CPU),
+                            .cpu(ChartMigration.CPU),
                     run.connect(Protocol.ETCD, "URL", "http://" + run.host() + ":2379"),
-                    () -> assertThat(run.type("kubectl -n production exec etcd-0 -- etcdctl endpoint status -w fields"
+                    () -> assertThat(run.scenario
+                                    .type("kubectl -n production exec etcd-0 -- etcdctl endpoint status -w fields"
                                             + " --endpoints " + endpoints + " | grep '\"Leader\"'")
                                     .lines()
                                     .distinct())
@@ -100,19 +101,19 @@ class TakeOverNodesTest {
 
     @Test
     void rabbitmq() throws Exception {
-        try (TakeOverRun run = new TakeOverRun("rabbitmq", CLIENT)) {
+        try (ChartMigration run = new ChartMigration("rabbitmq", CLIENT)) {
             Client client = run.start(List.of("client", "amqp"));
             String uri = "amqp://user:aPassword@" + run.host();
             run.cutOverAndRollBack(
                     StatefulStack.rabbitmq("rabbitmq")
                             .image("rabbitmq:4.3.8-management")
                             .takesOver(BitnamiRelease.named("rabbitmq"))
-                            .cpu(TakeOverRun.CPU),
+                            .cpu(ChartMigration.CPU),
                     new Session(
                             () -> client.ask("declare", uri, "orders"),
                             number -> client.ask("write", uri, "orders", number),
                             () -> client.ask("all", uri, "orders")),
-                    () -> assertThat(run.type(
+                    () -> assertThat(run.scenario.type(
                                     "kubectl -n production exec rabbitmq-0 -- rabbitmqctl list_queues name online"))
                             .containsPattern("orders\\s+\\[(rabbit@[^,]+,?\\s*){3}]"));
         }
@@ -120,7 +121,7 @@ class TakeOverNodesTest {
 
     @Test
     void elasticsearch() throws Exception {
-        try (TakeOverRun run = new TakeOverRun("elasticsearch", CLIENT)) {
+        try (ChartMigration run = new ChartMigration("elasticsearch", CLIENT)) {
             Client client = run.start(List.of("client", "http"));
             String url = "http://" + run.host() + ":9200";
             run.cutOverAndRollBack(
@@ -128,7 +129,7 @@ class TakeOverNodesTest {
                             .image("docker.elastic.co/elasticsearch/elasticsearch:8.19.20")
                             .takesOver(BitnamiRelease.named("elasticsearch"))
                             .insecure()
-                            .cpu(TakeOverRun.CPU)
+                            .cpu(ChartMigration.CPU)
                             .memory("1Gi"),
                     run.connect(Protocol.ELASTICSEARCH, "URL", url),
                     () -> assertThat(client.ask("GET", url + "/_cat/health?h=status,node.total"))
@@ -138,7 +139,7 @@ class TakeOverNodesTest {
 
     @Test
     void cassandra() throws Exception {
-        try (TakeOverRun run = new TakeOverRun("cassandra", CLIENT)) {
+        try (ChartMigration run = new ChartMigration("cassandra", CLIENT)) {
             Client client = run.start(List.of("client", "cassandra"));
             UnaryOperator<String> query =
                     cql -> client.ask("query-in-session", run.host(), "datacenter1", "QUORUM", cql);
@@ -148,21 +149,23 @@ class TakeOverNodesTest {
                     StatefulStack.cassandra("cassandra")
                             .image("cassandra:5.0.7")
                             .takesOver(BitnamiRelease.named("cassandra"))
-                            .cpu(TakeOverRun.CPU)
+                            .cpu(ChartMigration.CPU)
                             .memory("2Gi")
                             .heap("512Mi"),
                     new Session(
                             () -> {
                                 // As the page says. Otherwise, logins fail while the one node with the users restarts.
                                 query.apply("ALTER KEYSPACE system_auth" + copies);
-                                run.type(nodetool + "repair --full system_auth");
+                                run.scenario.type(nodetool + "repair --full system_auth");
                                 query.apply("CREATE KEYSPACE IF NOT EXISTS shop" + copies);
                                 query.apply("CREATE TABLE IF NOT EXISTS shop.orders (id int PRIMARY KEY)");
                             },
                             number -> query.apply("INSERT INTO shop.orders (id) VALUES (" + number + ")"),
                             () -> query.apply("SELECT id FROM shop.orders")),
-                    () -> assertThat(
-                                    run.type(nodetool + "status").lines().filter(line -> line.matches("[UD][NLJM] .*")))
+                    () -> assertThat(run.scenario
+                                    .type(nodetool + "status")
+                                    .lines()
+                                    .filter(line -> line.matches("[UD][NLJM] .*")))
                             .hasSize(3)
                             .allMatch(line -> line.startsWith("UN")));
         }

@@ -1,7 +1,10 @@
 package dev.statefulstack.nodes;
 
+import static dev.statefulstack.nodes.SegmentStage.optional;
+
 import dev.statefulstack.StatefulStack;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -18,12 +21,14 @@ class TopologiesNodesTest {
                 .kubernetesVersion("1.35")
                 .racksFromZones()
                 .topic("orders", 3);
-        try (MovingRun moving = new MovingRun("kafka", Protocol.KAFKA, db.storage("20Gi"))) {
-            moving.expand(db, 3);
-            moving.run.stage("replace a controller", () -> moving.replace("db-controller-0", true));
-            moving.run.stage("replace a broker", () -> moving.replace("db-broker-100", false));
-            moving.run.finish();
-        }
+        RunningStack.runSegment(
+                TestedSystem.KAFKA,
+                "topology",
+                db.storage("20Gi"),
+                List.of(
+                        optional("larger volumes", run -> new DataMoves(run).expand(db, 3)),
+                        MovingStages.replace("replace a controller", "db-controller-0", true),
+                        MovingStages.replace("replace a broker", "db-broker-100", false)));
     }
 
     @Test
@@ -34,12 +39,14 @@ class TopologiesNodesTest {
                 .dedicatedMasters(3)
                 .masterCpu("100m")
                 .masterMemory("1Gi");
-        try (MovingRun moving = new MovingRun("elasticsearch", Protocol.ELASTICSEARCH, db.storage("20Gi"))) {
-            moving.expand(db, 2);
-            moving.run.stage("replace a master", () -> moving.replace("db-master-0", false));
-            moving.run.stage("replace a data node", () -> moving.replace("db-data-0", false));
-            moving.run.finish();
-        }
+        RunningStack.runSegment(
+                TestedSystem.ELASTICSEARCH,
+                "topology",
+                db.storage("20Gi"),
+                List.of(
+                        optional("larger volumes", run -> new DataMoves(run).expand(db, 2)),
+                        MovingStages.replace("replace a master", "db-master-0", false),
+                        MovingStages.replace("replace a data node", "db-data-0", false)));
     }
 
     @Test
@@ -50,10 +57,12 @@ class TopologiesNodesTest {
                 .rack("r1", "zone-0")
                 .rack("r2", "zone-1")
                 .rack("r3", "zone-2");
-        try (MovingRun moving = new MovingRun("cassandra", Protocol.CASSANDRA, db.storage("20Gi"))) {
-            moving.expand(db, 3);
-            moving.run.stage("replace", () -> moving.replace("db-dc1-r2-0", false));
-            moving.run.finish();
-        }
+        RunningStack.runSegment(
+                TestedSystem.CASSANDRA,
+                "topology",
+                db.storage("20Gi"),
+                List.of(
+                        optional("larger volumes", run -> new DataMoves(run).expand(db, 3)),
+                        MovingStages.replace("replace", "db-dc1-r2-0", false)));
     }
 }

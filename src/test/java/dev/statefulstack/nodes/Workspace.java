@@ -57,7 +57,11 @@ public abstract class Workspace implements AutoCloseable, Application.Host {
 
     /** Runs commands that have to succeed, and returns what they print. */
     public String type(String commands) {
-        Result result = run(commands);
+        return type(commands, RealNodes.LONG);
+    }
+
+    String type(String commands, Duration limit) {
+        Result result = run(commands, limit);
         assertThat(result.exitCode())
                 .as("%s%n%s%s%s", commands, result.out(), result.err(), diagnosis())
                 .isZero();

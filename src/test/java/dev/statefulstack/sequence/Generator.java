@@ -28,14 +28,14 @@ public final class Generator {
             "zk replicas=",
             "sts-even-voters"));
 
-    final SplittableRandom random;
-    final List<Declaration> script = new ArrayList<>();
-    final List<Event> events = new ArrayList<>();
+    private final SplittableRandom random;
+    private final List<Declaration> script = new ArrayList<>();
+    private final List<Event> events = new ArrayList<>();
 
     /** Roughly how many writes the edits so far take. */
     private int writes = 1;
 
-    Generator(long seed) {
+    private Generator(long seed) {
         random = new SplittableRandom(seed);
     }
 
@@ -124,7 +124,7 @@ public final class Generator {
         edit(index, setting, otherValue(stack, setting));
     }
 
-    void edit(int index, Setting setting, String value) {
+    private void edit(int index, Setting setting, String value) {
         Declaration stack = script.get(index);
         script.set(index, stack.with(setting.name(), value));
         events.add(new Event.Edit(stack.name(), setting.name(), value));
@@ -138,7 +138,7 @@ public final class Generator {
     }
 
     /** Returns the command that accepts the risks of the edits so far. */
-    Command applyCommand(String only) {
+    private Command applyCommand(String only) {
         Command command = Command.parse("apply " + only);
         for (String edit : RISKS.keySet()) {
             if (events.stream().anyMatch(event -> event.toString().contains(edit))) {
@@ -158,7 +158,7 @@ public final class Generator {
         }
     }
 
-    void command(int index, int percentInterrupted) {
+    private void command(int index, int percentInterrupted) {
         Declaration stack = script.get(index);
         List<String> lines = new ArrayList<>(stack.subject().commands());
         lines.addAll(List.of("restart " + stack.name(), "replace " + pod(stack), "replace " + pod(stack)));
@@ -167,11 +167,11 @@ public final class Generator {
     }
 
     /** Returns roughly how many writes a command other than {@code apply} takes. */
-    static int writes(Command command) {
+    private static int writes(Command command) {
         return command.verb().equals("switchover") ? 1 : 8;
     }
 
-    void run(Command command, int percentInterrupted, int length) {
+    private void run(Command command, int percentInterrupted, int length) {
         events.add(
                 new Event.Run(command, chance(percentInterrupted) ? interruption(command, length) : Interruption.NONE));
     }
@@ -208,11 +208,11 @@ public final class Generator {
         return chance(75) ? 0 : 1;
     }
 
-    boolean chance(int percent) {
+    private boolean chance(int percent) {
         return random.nextInt(100) < percent;
     }
 
-    <T> T pick(List<T> choices) {
+    private <T> T pick(List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
     }
 }

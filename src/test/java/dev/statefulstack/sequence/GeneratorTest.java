@@ -35,29 +35,6 @@ class GeneratorTest {
     }
 
     @Test
-    void aYearHasEveryKindOfOperationAndAThirdOfThemInterrupted() {
-        for (Subject subject : Subject.ALL) {
-            for (int count : List.of(6, 15)) {
-                Declaration stack = Declaration.parse(subject.name());
-                List<Year.Operation> year = Year.operations(count, stack, List.of("login"), count);
-
-                assertThat(year).hasSize(1 + count).isEqualTo(Year.operations(count, stack, List.of("login"), count));
-                assertThat(year).filteredOn(Year.Operation::isInterrupted).hasSize(count / 3);
-                assertThat(List.of(
-                                "memory",
-                                "version",
-                                "replicas|brokers",
-                                "size|class",
-                                "secrets .*",
-                                "replace .*",
-                                "stopped"))
-                        .allMatch(kind ->
-                                year.stream().anyMatch(each -> each.name().matches(kind)));
-            }
-        }
-    }
-
-    @Test
     void shrinkingKeepsOnlyWhatTheFailureNeeds() {
         Sequence sequence = Sequence.parse("""
                 install db memory=6Gi replicas=2

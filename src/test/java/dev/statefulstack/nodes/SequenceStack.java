@@ -22,12 +22,11 @@ import java.util.function.BiFunction;
  * @param members lists the members that the servers know
  * @param temporary lists the settings that only a procedure may have
  */
-record YearStack(
+record SequenceStack(
         Declaration installed,
         List<String> scripts,
         Protocol protocol,
         int mebibytes,
-        List<String> credentials,
         Question members,
         List<Question> temporary,
         BiFunction<Declaration, Boolean, ServerBase<?>> stack) {
@@ -38,13 +37,12 @@ record YearStack(
     /** A command for {@code statefulstack shell}, and a regular expression for each item in its output. */
     record Question(String command, String item) {}
 
-    static final List<YearStack> ALL = List.of(
-            new YearStack(
+    static final List<SequenceStack> ALL = List.of(
+            new SequenceStack(
                     Declaration.parse("db"),
                     List.of("postgresql-older", "postgresql"),
                     Protocol.POSTGRESQL,
                     512,
-                    List.of("db-login-orders", "db-ca", "db:replication-password"),
                     // Patroni keeps the slot of the removed fourth member for 30 minutes.
                     // Source: patroni/global_config.py, member_slots_ttl.
                     new Question(
@@ -56,12 +54,11 @@ record YearStack(
                             .synchronousReplication()
                             .replicas(db.number("replicas"))
                             .backup(store(db))),
-            new YearStack(
+            new SequenceStack(
                     Declaration.parse("kafka brokers=0"),
                     List.of("kafka-4.3", "kafka"),
                     Protocol.KAFKA,
                     1024,
-                    List.of("kafka-login-orders", "kafka-tls", "kafka-admin"),
                     new Question("kafka-cluster.sh list-endpoints --include-fenced-brokers", "(?m)^\\d+ "),
                     List.of(new Question(
                             "bash -c 'kafka-configs.sh --describe --entity-type brokers && kafka-topics.sh --describe'",
@@ -71,12 +68,11 @@ record YearStack(
                                 StatefulStack.kafka("kafka").replicas(3).topic("orders", 4);
                         return kafka.number("brokers") == 0 ? voters : voters.moreBrokers(kafka.number("brokers"));
                     }),
-            new YearStack(
+            new SequenceStack(
                     Declaration.parse("etcd replicas=3"),
                     List.of("etcd-older", "etcd"),
                     Protocol.ETCD,
                     512,
-                    List.of("etcd-login-orders", "etcd-ca", "etcd-members"),
                     new Question("etcdctl member list", "started, "),
                     List.of(),
                     (etcd, isRunning) -> {
@@ -85,46 +81,42 @@ record YearStack(
                                 .backup(store(etcd));
                         return isRunning ? stack.bootstrapped() : stack;
                     }),
-            new YearStack(
+            new SequenceStack(
                     Declaration.parse("cache"),
                     List.of("valkey-8", "valkey"),
                     Protocol.VALKEY,
                     512,
-                    List.of("cache-login-orders", "cache-ca", "cache:password"),
                     new Question("valkey-cli info replication", "role:master|slave\\d:"),
                     List.of(),
                     (cache, isRunning) -> StatefulStack.valkey("cache")
                             .replicas(cache.number("replicas"))
                             .backup(store(cache))),
-            new YearStack(
+            new SequenceStack(
                     Declaration.parse("ring replicas=3"),
                     List.of("cassandra-4.1", "cassandra"),
                     Protocol.CASSANDRA.withoutRefusal(Protocol.CASSANDRA_WITHOUT_QUORUM),
                     2048,
-                    List.of("ring-login-orders", "ring-tls"),
                     new Question("nodetool status", "(?m)^[UD][NLJM] "),
                     List.of(),
                     (ring, isRunning) -> StatefulStack.cassandra("ring")
                             .initialReplicas(3)
                             .replicas(ring.number("replicas"))
                             .backup(STORE)),
-            new YearStack(
+            new SequenceStack(
                     Declaration.parse("mq"),
                     List.of("rabbitmq-4.2", "rabbitmq"),
                     Protocol.RABBITMQ,
                     1024,
-                    List.of("mq-login-orders", "mq-tls", "mq:erlang-cookie"),
                     new Question("rabbitmqctl eval 'rabbit_nodes:list_members().'", "rabbit@"),
                     List.of(new Question("rabbitmqctl cluster_status", "status: under maintenance")),
                     (mq, isRunning) -> StatefulStack.rabbitmq("mq")
                             .replicas(mq.number("replicas"))
                             .definitionsBackup(STORE)),
-            new YearStack(
+            new SequenceStack(
                     Declaration.parse("search replicas=3"),
                     List.of("elasticsearch-8.19-secure", "elasticsearch"),
                     Protocol.ELASTICSEARCH,
                     2048,
-                    List.of("search-login-orders", "search-tls"),
                     new Question("es '/_cat/nodes?h=name'", "search-\\d+"),
                     List.of(new Question(
                             "bash -c 'es \"/_cluster/settings?flat_settings\" && es /_cluster/state/metadata?filter_path=**.voting_config_exclusions'",
@@ -136,19 +128,18 @@ record YearStack(
                                 .backup(STORE));
                         return isRunning ? stack.bootstrapped() : stack;
                     }),
-            new YearStack(
+            new SequenceStack(
                     Declaration.parse("zk"),
                     List.of("zookeeper-3.9.4", "zookeeper"),
                     Protocol.ZOOKEEPER,
                     1024,
-                    List.of("zk-login-orders", "zk-tls"),
                     new Question("zkCli.sh config", "server\\.\\d+="),
                     List.of(),
                     (zk, isRunning) -> StatefulStack.zookeeper("zk")
                             .replicas(zk.number("replicas"))
                             .backup(STORE)));
 
-    static YearStack named(String name) {
+    static SequenceStack named(String name) {
         return ALL.stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
     }
 
@@ -180,7 +171,7 @@ record YearStack(
 
     /** Prints the first manifests of the stack with this name and image, so that an older library can generate them. */
     public static void main(String[] arguments) {
-        YearStack first = named(arguments[0]);
+        SequenceStack first = named(arguments[0]);
         System.out.print(first.yaml(first.installed, arguments[1], false));
     }
 }
