@@ -112,7 +112,7 @@ class BackupNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void aWrongStoreIsExplained() throws IOException {
         EtcdStack etcd =
                 StatefulStack.etcd("etcd").namespace("production").replicas(1).storage("1Gi");
@@ -321,7 +321,7 @@ class BackupNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void rabbitMqStartsNoLinkAndImportsOnlyIntoANewCluster() throws IOException {
         RabbitMqStack rabbitMq = StatefulStack.rabbitmq("rabbitmq")
                 .namespace("production")

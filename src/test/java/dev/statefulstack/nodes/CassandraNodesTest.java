@@ -98,7 +98,7 @@ class CassandraNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void noAcknowledgedWriteIsLost() throws IOException {
         try (Scenario scenario = new Scenario("cassandra")) {
             start(scenario, Golden.read("cassandra", "three-nodes"));
@@ -126,7 +126,7 @@ class CassandraNodesTest {
 
     /** The Job adds the replicas, and copies the rows to them. */
     @Test
-    @Tag("release")
+    @Tag("extended")
     void replicationFollowsTheNumberOfNodes() throws IOException {
         CassandraStack one =
                 THREE.memory("2Gi").secure().login("shop").initialReplicas(1).replicas(1);
@@ -156,7 +156,7 @@ class CassandraNodesTest {
 
     /** After a node has left, one with a new disk does not guess which was its own: a person has to remove it. */
     @Test
-    @Tag("release")
+    @Tag("extended")
     void itGrowsShrinksAndNeedsAPersonForALostDisk() throws IOException {
         try (Scenario scenario = new Scenario("cassandra")) {
             // So that two fit on a node.
@@ -187,7 +187,7 @@ class CassandraNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void severeFailures() throws IOException {
         CassandraStack small = THREE.memory("2Gi").storage("1Gi");
         try (Scenario scenario = new Scenario("cassandra")) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Cassandra with racks on real nodes, with the token allocator of the published image. */
-@Tag("release")
+@Tag("extended")
 class CassandraRacksNodesTest {
     private static final CassandraStack SMALL = StatefulStack.cassandra("cassandra")
             .namespace("production")

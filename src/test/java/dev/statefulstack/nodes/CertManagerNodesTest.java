@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** cert-manager issues all certificates. No test here runs {@code statefulstack secrets} or {@code apply}. */
-@Tag("release")
+@Tag("extended")
 class CertManagerNodesTest {
     private static final Issuer ISSUER = Issuer.ofCluster("company");
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Elasticsearch keeps its users in an index, so lost disks can lock everybody out of the data that is left. */
-@Tag("release")
+@Tag("extended")
 class ElasticsearchLockoutNodesTest {
     private static final String KUBECTL = "kubectl -n production ";
     private static final String AS_ADMINISTRATOR = "statefulstack shell search -n production -- es ";

@@ -75,7 +75,7 @@ class ElasticsearchNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void noAcknowledgedWriteIsLost() throws IOException {
         try (Scenario scenario = new Scenario("elasticsearch")) {
             Client client = start(scenario);
@@ -88,7 +88,7 @@ class ElasticsearchNodesTest {
 
     /** An update takes minutes, because each pod has to be ready for one before the next is replaced. */
     @Test
-    @Tag("release")
+    @Tag("extended")
     void itIsUpdatedGrowsAndShrinks() throws IOException {
         try (Scenario scenario = new Scenario("elasticsearch")) {
             Client client = start(scenario);
@@ -102,7 +102,7 @@ class ElasticsearchNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void theOldestVersionRestartsWithoutBootstrapSettings() throws IOException {
         SearchCluster cluster = SearchCluster.withoutTls("elasticsearch");
         try (Scenario scenario = new Scenario("elasticsearch-older")) {
@@ -158,7 +158,7 @@ class ElasticsearchNodesTest {
 
     /** Without {@code founded}, and with a copy of each shard on every member. */
     @Test
-    @Tag("release")
+    @Tag("extended")
     void severeFailures() throws IOException {
         ElasticsearchStack small = THREE.memory("2Gi").storage("4Gi");
         try (Scenario scenario = new Scenario("elasticsearch")) {
@@ -177,7 +177,7 @@ class ElasticsearchNodesTest {
 
     /** The modules for S3 and for schedules are in no public repository. So the server lets these requests in, and refuses them then. */
     @Test
-    @Tag("release")
+    @Tag("extended")
     void theCommandsForSnapshotsAndANewCertificate() throws IOException {
         GivenCluster.skipTest("it expects the build's own image, which lacks the S3 and scheduling modules");
         ElasticsearchStack search = StatefulStack.elasticsearch("search")

@@ -79,7 +79,7 @@ class EtcdNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void noAcknowledgedWriteIsLostWithoutTls() throws IOException {
         try (Scenario scenario = new Scenario("etcd")) {
             start(scenario);
@@ -115,7 +115,7 @@ class EtcdNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void itGrowsAndShrinks() throws IOException {
         try (Scenario scenario = new Scenario("etcd")) {
             start(scenario);
@@ -143,7 +143,7 @@ class EtcdNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void aSnapshotAndTheWayBack() throws IOException {
         GivenCluster.skipTest("it copies etcdctl from a process on the host");
         try (Scenario scenario = new Scenario("etcd", "etcd-older")) {
@@ -161,7 +161,7 @@ class EtcdNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void severeFailures() throws IOException {
         try (Scenario scenario = new Scenario("etcd")) {
             EtcdStack small = StatefulStack.etcd("etcd").namespace("production").storage("1Gi");

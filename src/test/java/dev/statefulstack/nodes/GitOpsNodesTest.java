@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The example shop under Argo CD and Flux. After each stage, the tool is in sync, and {@code plan} agrees. */
-@Tag("release")
+@Tag("extended")
 class GitOpsNodesTest {
     private ExampleShop shop;
     private BackupRun backups;

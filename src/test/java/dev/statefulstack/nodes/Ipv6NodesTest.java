@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each system with three members and monitoring, on an IPv6-only cluster, or on a dual-stack one with {@code -Dnodes.family=dual}. */
-@Tag("release")
+@Tag("extended")
 class Ipv6NodesTest {
     private static final String HOST = "db.production.svc.cluster.local";
     private static final String MONITORING = "monitoring";

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Grants, lag and certificate logins, with Java's client and librdkafka, on a broker of Confluent's layout that an older Job has set up. */
-@Tag("release")
+@Tag("extended")
 class KafkaClientsNodesTest {
     private static final String SCRAM = "kafka.production.svc.cluster.local:9096";
     private static final String MTLS = "kafka.production.svc.cluster.local:9099";

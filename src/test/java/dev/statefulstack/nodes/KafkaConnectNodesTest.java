@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
 /** Captures, mirrors and other connectors on secure stacks. */
-@Tag("release")
 class KafkaConnectNodesTest {
     static final KafkaStack KAFKA = broker("kafka");
     static final KafkaConnectStack CONNECT = StatefulStack.kafkaConnect("connect")
@@ -75,6 +74,7 @@ class KafkaConnectNodesTest {
     }
 
     @Test
+    @Tag("release")
     void everyCommittedRowReachesItsTopic() throws IOException {
         try (Scenario scenario = new Scenario("kafka", "kafka-connect", "postgresql", "kcat", "monitoring")) {
             CaptureRun run = new CaptureRun(scenario);
@@ -93,6 +93,7 @@ class KafkaConnectNodesTest {
     }
 
     @Test
+    @Tag("extended")
     void aCaptureIsChangedRepairedAndRemoved() throws IOException {
         try (Scenario scenario = new Scenario("kafka", "kafka-connect", "postgresql", "kcat", "monitoring")) {
             CaptureRun run = new CaptureRun(scenario);
@@ -106,6 +107,7 @@ class KafkaConnectNodesTest {
     }
 
     @Test
+    @Tag("extended")
     void aConsumerSkipsNoRecordAfterTheCutover() throws IOException {
         try (Scenario scenario = new Scenario("kafka", "kafka-connect", "monitoring")) {
             MirrorRun run = new MirrorRun(scenario);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** HAProxy stands in for a Gateway: it routes by the host name in the TLS handshake, with a rule for each stored TLSRoute. */
-@Tag("release")
+@Tag("extended")
 class KafkaGatewayNodesTest {
     private static final String PROXY = """
             {

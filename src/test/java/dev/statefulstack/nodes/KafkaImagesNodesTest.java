@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Small Kafka clusters on Confluent's images and on the oldest tested one of Apache, each with another kind of authentication. */
-@Tag("release")
+@Tag("extended")
 class KafkaImagesNodesTest {
     private static final KafkaStack MUTUAL_TLS =
             small("kafka", "confluentinc/cp-kafka:7.6.0").tls("kafka-tls").clientCertificates();

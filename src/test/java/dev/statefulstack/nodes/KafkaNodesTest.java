@@ -52,7 +52,7 @@ class KafkaNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void aLoginIsRestoredAndTheCertificateRenewed() throws IOException {
         try (Scenario scenario = new Scenario("kafka")) {
             scenario.start(SECURE.yaml());
@@ -141,7 +141,7 @@ class KafkaNodesTest {
 
     /** A throttle keeps a broker out of sync while its pod is ready. The health checks log in with TLS and a password. */
     @Test
-    @Tag("release")
+    @Tag("extended")
     void underReplicatedPartitionsStopAnUpdate() throws IOException {
         GivenCluster.skipTest("it suspends a broker's process on its Kubernetes node");
         KafkaStack stack =
@@ -183,7 +183,7 @@ class KafkaNodesTest {
 
     /** The stack of the README. */
     @Test
-    @Tag("release")
+    @Tag("extended")
     void anOpenClusterStartsAndLosesAPod() throws IOException {
         try (Scenario scenario = new Scenario("kafka")) {
             start(scenario, Golden.read("kafka", "combined-apache-4.4-plaintext"));
@@ -200,7 +200,7 @@ class KafkaNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void secureDedicatedNodesRunAsAnyUser() throws IOException {
         KafkaStack stack = SECURE.dedicatedControllers(3).controllerSize("200m", "1Gi", "1Gi");
         try (Scenario scenario = new Scenario("kafka")) {
@@ -248,7 +248,7 @@ class KafkaNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void noAcknowledgedWriteIsLost() throws IOException {
         try (Scenario scenario = new Scenario("kafka")) {
             start(scenario, Golden.read("kafka", "combined-apache-3.9-plaintext"));
@@ -278,7 +278,7 @@ class KafkaNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void aBrokerLeavesAndAllStopAtOnce() throws IOException {
         try (Scenario scenario = new Scenario("kafka")) {
             Client client = start(scenario, Golden.read("kafka", "combined-apache-4.4-plaintext"));
@@ -297,7 +297,7 @@ class KafkaNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     @Tag("published-kafka")
     void aKilledUpgradeIsFinalized() throws IOException {
         try (Scenario scenario = new Scenario("kafka")) {
@@ -311,7 +311,7 @@ class KafkaNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void severeFailures() throws IOException {
         try (Scenario scenario = new Scenario("kafka")) {
             KafkaStack small = THREE.storage("1Gi");
@@ -330,7 +330,7 @@ class KafkaNodesTest {
 
     /** A takeover from Bitnami's chart leaves the same kraft.version. */
     @Test
-    @Tag("release")
+    @Tag("extended")
     void aReplacedControllerOfADynamicQuorumVotes() throws IOException {
         String shell = "statefulstack shell kafka -n production -- ";
         String quorum = shell + "kafka-metadata-quorum.sh describe --replication";
@@ -384,7 +384,7 @@ class KafkaNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void theCommandsForUsersPermissionsAndCertificates() throws IOException {
         KafkaStack kafka = THREE.replicas(1)
                 .dedicatedControllers(1)
@@ -428,7 +428,7 @@ class KafkaNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void itRunsAsAnyUserThatTheClusterGives() throws IOException {
         try (Scenario scenario = new Scenario("kafka")) {
             OpenShiftNodesTest.start(scenario, THREE.replicas(1));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * A client that is no pod connects through {@code external}. The test gives the Service its address, as a load balancer's controller
  * would. The servers run on the one node whose kube-proxy the test cluster has.
  */
-@Tag("release")
+@Tag("extended")
 class LoadBalancerNodesTest {
     private static final String HOST = "server.example.com";
     private static final String BALANCER = "10.201.0.1";

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Plants each of {@link Mistakes}, and sees the servers fail. {@code -Dmistakes.only=REGEX} selects by a part of the name. */
-@Tag("release")
+@Tag("extended")
 class MistakesNodesTest {
     private static final String KUBECTL = "kubectl -n production ";
     private static final String SERVERS = " -l apps.kubernetes.io/pod-index";

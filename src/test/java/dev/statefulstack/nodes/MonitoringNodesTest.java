@@ -53,7 +53,7 @@ class MonitoringNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void aDiskFillsAndACertificateEnds() throws IOException {
         try (MonitoringRun run = new MonitoringRun("valkey")) {
             var valkey = StatefulStack.valkey("db")
@@ -87,7 +87,7 @@ class MonitoringNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void valkey() throws IOException {
         try (MonitoringRun run = new MonitoringRun("valkey")) {
             run.scenario.type(SECRET);
@@ -116,7 +116,7 @@ class MonitoringNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void kafka() throws IOException {
         try (MonitoringRun run = new MonitoringRun("kafka")) {
             run.start(StatefulStack.kafka("db").consumerLag());
@@ -145,7 +145,7 @@ class MonitoringNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void cassandra() throws IOException {
         try (MonitoringRun run = new MonitoringRun("cassandra")) {
             run.start(StatefulStack.cassandra("db").replicas(2));
@@ -175,7 +175,7 @@ class MonitoringNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void elasticsearch() throws IOException {
         try (MonitoringRun run = new MonitoringRun("elasticsearch")) {
             var stack = Refusals.withTestClients(StatefulStack.elasticsearch("db")
@@ -206,7 +206,7 @@ class MonitoringNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void zookeeper() throws IOException {
         try (MonitoringRun run = new MonitoringRun("zookeeper")) {
             run.start(StatefulStack.zookeeper("db"));
@@ -224,7 +224,7 @@ class MonitoringNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void rabbitmq() throws IOException {
         try (MonitoringRun run = new MonitoringRun("rabbitmq")) {
             run.scenario.type(SECRET);
@@ -244,7 +244,7 @@ class MonitoringNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void postgresql() throws IOException {
         try (MonitoringRun run = new MonitoringRun("postgresql")) {
             run.scenario.type(SECRET);
@@ -287,7 +287,7 @@ class MonitoringNodesTest {
 
     /** Valkey is alone in the test of the disk. With TLS, silence also means that the certificate is read. */
     @ParameterizedTest
-    @Tag("release")
+    @Tag("extended")
     @ValueSource(strings = {"kafka", "cassandra", "elasticsearch", "zookeeper", "etcd", "rabbitmq", "postgresql"})
     void aMemberThatIsMeantToBeAloneIsSilent(String system) throws IOException {
         StackBase<?> stack = switch (system) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** OpenSearch on real nodes. It has no stack of its own, so it also shows that a custom stack forms a cluster. */
-@Tag("release")
+@Tag("extended")
 class OpenSearchNodesTest {
     private static final CustomStack BOOTSTRAPPED = StatefulStack.of("opensearch")
             .namespace("production")

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * openshift/cluster-kube-apiserver-operator, the policy restricted-v2. Kafka, ZooKeeper and PostgreSQL have the same test in
  * their own classes.
  */
-@Tag("release")
+@Tag("extended")
 class OpenShiftNodesTest {
     private static final long USER = 1_000_680_000;
 

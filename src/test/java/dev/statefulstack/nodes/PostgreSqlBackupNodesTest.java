@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** PostgreSQL's backups and its WAL archive, against an S3 server. */
-@Tag("release")
 class PostgreSqlBackupNodesTest {
     private static final PostgreSqlStack SHOP =
             StatefulStack.postgresql("shop").namespace("production").memory("512Mi");
@@ -51,6 +50,7 @@ class PostgreSqlBackupNodesTest {
     }
 
     @Test
+    @Tag("release")
     void aRunningClusterIsBackedUpAndRestoredToAPointInTime() throws IOException {
         PostgreSqlStack shop = SHOP.secure().login("orders");
         try (BackupRun run = new BackupRun("postgresql")) {
@@ -115,6 +115,7 @@ class PostgreSqlBackupNodesTest {
 
     /** It runs with OpenShift's user IDs. */
     @Test
+    @Tag("extended")
     void anUnreachableStoreDoesNotFillTheVolume() throws IOException {
         PostgreSqlStack copy = StatefulStack.postgresql("copy")
                 .namespace("production")
@@ -181,6 +182,7 @@ class PostgreSqlBackupNodesTest {
     }
 
     @Test
+    @Tag("extended")
     void memoryDoesNotGrowWithTheData() throws IOException {
         PostgreSqlStack shop = SHOP.replicas(1);
         try (BackupRun run = new BackupRun("postgresql")) {

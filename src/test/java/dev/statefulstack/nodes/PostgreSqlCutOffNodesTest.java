@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A primary that is killed, or loses parts of the network. Routes and processes are those of the test's own cluster. */
-@Tag("release")
 class PostgreSqlCutOffNodesTest {
     private static final List<String> PODS = List.of("shop-0", "shop-1", "shop-2");
     private static final String ADDRESS = ".status.podIP";
@@ -22,11 +21,13 @@ class PostgreSqlCutOffNodesTest {
     private static final String SILENT = ".*node.*";
 
     @Test
+    @Tag("extended")
     void asynchronous() throws IOException {
         suffer(SHOP, Scenario::mayLoseWrites);
     }
 
     @Test
+    @Tag("release")
     void synchronousReplication() throws IOException {
         suffer(SHOP.synchronousReplication(), UnaryOperator.identity());
     }

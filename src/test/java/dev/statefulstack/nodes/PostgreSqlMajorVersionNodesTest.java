@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code plan} refuses another major version, but Argo CD, Flux and kubectl apply it. */
-@Tag("release")
+@Tag("extended")
 class PostgreSqlMajorVersionNodesTest {
     private static final String CAUSE = "initialized by (PostgreSQL version 17|another major version)";
 

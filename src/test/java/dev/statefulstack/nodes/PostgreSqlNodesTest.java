@@ -59,7 +59,7 @@ class PostgreSqlNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void itFailsOver() throws IOException {
         try (Scenario scenario = new Scenario(SYSTEM)) {
             PostgreSqlMembers members =
@@ -78,7 +78,7 @@ class PostgreSqlNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void aReplicaThatLagsStopsAnUpdate() throws IOException {
         PostgreSqlStack stack = SMALL.replicas(2).secure();
         try (Scenario scenario = new Scenario(SYSTEM)) {
@@ -99,7 +99,7 @@ class PostgreSqlNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void aLoginReplacesTheOwnerOfADatabase() throws IOException {
         PostgreSqlStack one = SMALL.replicas(1);
         try (Scenario scenario = new Scenario(SYSTEM)) {
@@ -135,7 +135,7 @@ class PostgreSqlNodesTest {
 
     /** A grant that precedes {@code secure} changes the database's default privileges. */
     @Test
-    @Tag("release")
+    @Tag("extended")
     void aSecureStackClosesEveryDatabase() throws IOException {
         PostgreSqlStack open = SMALL.replicas(1)
                 .database("legacy", "legacy", "legacy-db", "password")
@@ -212,7 +212,7 @@ class PostgreSqlNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void synchronousReplicationLosesNoWrites() throws IOException {
         try (Scenario scenario = new Scenario(SYSTEM)) {
             PostgreSqlStack stack = SMALL.synchronousReplication().config("max_connections", "120");
@@ -235,7 +235,7 @@ class PostgreSqlNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void severeFailures() throws IOException {
         try (Scenario scenario = new Scenario(SYSTEM)) {
             PostgreSqlStack stack = SMALL.synchronousReplication().storage("1Gi");
@@ -259,7 +259,7 @@ class PostgreSqlNodesTest {
 
     /** With a user that the image does not know, and the group root, as OpenShift gives them. */
     @Test
-    @Tag("release")
+    @Tag("extended")
     void secretsChangeAndADumpComesBack() throws IOException {
         PostgreSqlStack plain = SMALL.replicas(2).edit(StatefulSet.class, "shop", set -> {
             var security = set.getSpec().getTemplate().getSpec().getSecurityContext();
@@ -329,7 +329,7 @@ class PostgreSqlNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void theLockMovesToAnEtcd() throws IOException {
         EtcdStack etcd =
                 StatefulStack.etcd("etcd").namespace("production").replicas(1).cpu("100m");
@@ -357,7 +357,7 @@ class PostgreSqlNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void theLockIsInASecureEtcd() throws IOException {
         EtcdStack etcd = StatefulStack.etcd("etcd")
                 .namespace("production")

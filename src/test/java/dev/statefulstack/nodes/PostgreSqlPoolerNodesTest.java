@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Extensions and the pooler are added to a running secure stack. */
-@Tag("release")
+@Tag("extended")
 class PostgreSqlPoolerNodesTest {
     private static final PostgreSqlStack PLAIN = SHOP.cpu("100m")
             .memory("1Gi")

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the scripts and commands of {@code postgresql-recovery.md}, with the test's store, time and image. */
-@Tag("release")
+@Tag("extended")
 class PostgreSqlRecoveryNodesTest {
     private static final String PAGE = "postgresql-recovery";
     private static final String TABLE =

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The page for those who leave Bitnami's charts. The script of the image says what stands in for theirs. */
-@Tag("release")
+@Tag("extended")
 class PostgreSqlTakeOverNodesTest {
     private static final String PAGE = "migration";
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code apply} takes PostgreSQL 17 to 18 while a login writes. */
-@Tag("release")
+@Tag("extended")
 class PostgreSqlUpgradeNodesTest {
     private static final PostgreSqlStack NEWER = SHOP.cpu("100m")
             .memory("1Gi")

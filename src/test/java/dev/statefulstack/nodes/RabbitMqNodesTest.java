@@ -48,7 +48,7 @@ class RabbitMqNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void noAcknowledgedWriteIsLost() throws IOException {
         try (Scenario scenario = new Scenario("rabbitmq")) {
             // Its pods have an init container, which once hid this cause.
@@ -63,7 +63,7 @@ class RabbitMqNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void loginsWorkBesideDefinitions() throws IOException {
         RabbitMqStack one =
                 THREE.replicas(1).definitions("{\"vhosts\": [{\"name\": \"shop\"}]}", "rabbitmq-users", "users.json");
@@ -108,7 +108,7 @@ class RabbitMqNodesTest {
 
     /** Queues that the definitions declare get a replica on every node. */
     @Test
-    @Tag("release")
+    @Tag("extended")
     void theOldestVersionFormsAClusterWithDefinitions() throws IOException {
         RabbitMqStack stack = THREE.image("rabbitmq:3.10.8-management")
                 .tls("rabbitmq-tls")
@@ -174,7 +174,7 @@ class RabbitMqNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void itGrowsShrinksAndStopsAsAWhole() throws IOException {
         try (Scenario scenario = new Scenario("rabbitmq")) {
             start(scenario);
@@ -203,7 +203,7 @@ class RabbitMqNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void severeFailures() throws IOException {
         try (Scenario scenario = new Scenario("rabbitmq")) {
             RabbitMqStack small = THREE.storage("1Gi");

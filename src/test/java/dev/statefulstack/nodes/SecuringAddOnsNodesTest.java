@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Backups, exporters, the pooler and Kafka Connect are clients too. They must work in each phase of {@code secure}. */
-@Tag("release")
+@Tag("extended")
 class SecuringAddOnsNodesTest {
     @Test
     void postgresql() throws IOException {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * A cluster with the names, directories, users and settings of a Bitnami chart migrates to a stack and back, while a client writes.
  * These tests mostly wait, so they can run together: set {@code junit.jupiter.execution.parallel.enabled}.
  */
-@Tag("release")
+@Tag("extended")
 @Execution(ExecutionMode.CONCURRENT)
 @SuppressWarnings("ReturnValueIgnored") // only a read needs the answer
 class TakeOverNodesTest {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
  * The secure, backed-up shop as a tenant. Its user has only the role {@code admin}, and its namespace has exactly the quota that
  * {@code requirements} states, the manual's egress policy, and an admission policy that only {@code .editPods} satisfies.
  */
-@Tag("release")
+@Tag("extended")
 class TenantNodesTest {
     /** The API server, DNS and the store run beside the nodes, where the cluster does not filter by itself. */
     private static final String FILTER =

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Volume expansion and {@code replace} on secure stacks with several StatefulSets. No acknowledged write is lost. */
-@Tag("release")
+@Tag("extended")
 class TopologiesNodesTest {
     @Test
     void kafkaWithDedicatedControllersAndRacks() throws IOException {

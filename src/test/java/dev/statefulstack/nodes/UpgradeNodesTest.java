@@ -19,49 +19,57 @@ import org.junit.jupiter.api.Test;
  *
  * <p>Each path has its own method, because a release run records and continues by method.
  */
-@Tag("release")
 class UpgradeNodesTest {
     @Test
+    @Tag("release")
     void kafka() throws IOException {
         keepsItsData("Kafka");
     }
 
     @Test
+    @Tag("release")
     void postgresql() throws IOException {
         keepsItsData("PostgreSQL");
     }
 
     @Test
+    @Tag("release")
     void cassandra() throws IOException {
         keepsItsData("Cassandra");
     }
 
     @Test
+    @Tag("release")
     void elasticsearch() throws IOException {
         keepsItsData("Elasticsearch");
     }
 
     @Test
+    @Tag("release")
     void rabbitmq() throws IOException {
         keepsItsData("RabbitMQ");
     }
 
     @Test
+    @Tag("release")
     void valkey() throws IOException {
         keepsItsData("Valkey");
     }
 
     @Test
+    @Tag("release")
     void etcd() throws IOException {
         keepsItsData("etcd");
     }
 
     @Test
+    @Tag("release")
     void zookeeperPatch() throws IOException {
         keepsItsData("ZooKeeper 3.9");
     }
 
     @Test
+    @Tag("extended")
     void zookeeperMinor() throws IOException {
         keepsItsData("ZooKeeper 3.8");
     }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A primary whose process is stopped: its port still accepts connections, and nothing answers. */
-@Tag("release")
+@Tag("extended")
 class ValkeyFrozenNodesTest {
     private static final String PROXY = "cache-proxy.production.svc.cluster.local:6379";
     private static final ValkeyStack PROXIED =

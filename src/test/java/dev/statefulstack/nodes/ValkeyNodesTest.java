@@ -52,7 +52,7 @@ class ValkeyNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void aRemovedLoginIsRestored() throws IOException {
         try (Scenario scenario = new Scenario("valkey")) {
             scenario.start(WITH_MAILER.yaml());
@@ -67,7 +67,7 @@ class ValkeyNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void withoutTlsAndLogins() throws IOException {
         try (Scenario scenario = new Scenario("valkey")) {
             Client client = start(scenario);
@@ -82,7 +82,7 @@ class ValkeyNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void anotherPasswordAndARestart() throws IOException {
         try (Scenario scenario = new Scenario("valkey")) {
             start(scenario);
@@ -101,7 +101,7 @@ class ValkeyNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void itGrowsAndShrinks() throws IOException {
         try (Scenario scenario = new Scenario("valkey")) {
             Client client = start(scenario);
@@ -118,7 +118,7 @@ class ValkeyNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void severeFailures() throws IOException {
         try (Scenario scenario = new Scenario("valkey")) {
             ValkeyStack stack = THREE.storage("1Gi").cpu("200m").memory("512Mi");

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Redis on real nodes. The class is named after Valkey, whose stack it has, so that changed.sh selects it. */
-@Tag("release")
+@Tag("extended")
 class ValkeyRedisNodesTest {
     private static final String DOMAIN = ".production.svc.cluster.local";
     private static final String KUBECTL = "kubectl -n production ";

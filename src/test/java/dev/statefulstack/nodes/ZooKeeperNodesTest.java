@@ -50,7 +50,7 @@ class ZooKeeperNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void aLoginIsRestoredAndTheCertificateRenewed() throws IOException {
         try (Scenario scenario = new Scenario("zookeeper")) {
             scenario.start(SECURE.yaml());
@@ -147,7 +147,7 @@ class ZooKeeperNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     @Tag("published-zookeeper")
     void noAcknowledgedWriteIsLost() throws IOException {
         try (Scenario scenario = new Scenario("zookeeper")) {
@@ -161,7 +161,7 @@ class ZooKeeperNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void itGrowsAndShrinks() throws IOException {
         try (Scenario scenario = new Scenario("zookeeper")) {
             Client client = start(scenario);
@@ -174,7 +174,7 @@ class ZooKeeperNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void oneServerBecomesThree() throws IOException {
         try (Scenario scenario = new Scenario("zookeeper")) {
             Client client = start(scenario, THREE.replicas(1).yaml());
@@ -191,7 +191,7 @@ class ZooKeeperNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void severeFailures() throws IOException {
         try (Scenario scenario = new Scenario("zookeeper")) {
             ZooKeeperStack small = THREE.storage("1Gi");
@@ -207,7 +207,7 @@ class ZooKeeperNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void oneSecureServerRunsAsAnyUser() throws IOException {
         try (Scenario scenario = new Scenario("zookeeper")) {
             OpenShiftNodesTest.start(scenario, SECURE.replicas(1));
@@ -216,7 +216,7 @@ class ZooKeeperNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void tlsAloneNeedsNoClientCertificate() throws IOException {
         try (Scenario scenario = new Scenario("zookeeper")) {
             scenario.start(THREE.replicas(1)
@@ -237,7 +237,7 @@ class ZooKeeperNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void itRunsAsAnyUserThatTheClusterGives() throws IOException {
         try (Scenario scenario = new Scenario("zookeeper")) {
             OpenShiftNodesTest.start(scenario, THREE.replicas(1));
