@@ -30,6 +30,7 @@ final class Load {
 
     private final Scenario scenario;
     private final LoadProfile profile;
+    private volatile boolean isStopped;
     private int keys;
     private long since = System.nanoTime();
     private long writesBefore;
@@ -113,8 +114,9 @@ final class Load {
                 .isGreaterThanOrEqualTo(values());
     }
 
-    /** Starts the writer and the idle connections, unless they run, and waits until both work. */
+    /** Starts the writer and the idle connections, unless they run, and waits until both work or are stopped. */
     void start() {
+        isStopped = false;
         inPod(
                 "touch /tmp/{load,writer}.log; [ -s /tmp/load ] || echo RATE=%d SIZE=%d OBJECTS=%d KEYS=%d | tee /tmp/load >>/tmp/load.log"
                         .formatted(
@@ -124,12 +126,16 @@ final class Load {
                                 keys));
         long before = writes();
         Await.success("the load runs", Duration.ofMinutes(3), Duration.ofSeconds(2), () -> {
-            assertThat(inPod("tail -n 3 /tmp/load.log")).endsWith(profile.connections() + " connections\n");
-            return assertThat(writes()).as(() -> inPod("tail /tmp/writer.log")).isGreaterThan(before);
+            if (!isStopped) {
+                assertThat(inPod("tail -n 3 /tmp/load.log")).endsWith(profile.connections() + " connections\n");
+                assertThat(writes()).as(() -> inPod("tail /tmp/writer.log")).isGreaterThan(before);
+            }
+            return "";
         });
     }
 
     void stop() {
+        isStopped = true;
         inPod("rm -f /tmp/load");
     }
 

@@ -54,8 +54,6 @@ final class LoadedRun implements AutoCloseable {
         scenario.describeWorkload(load::describe);
         scenario.stage("fill", () -> {
             load.fill();
-            load.start();
-            load.resetRate();
             awaitHealth();
         });
     }
@@ -116,7 +114,6 @@ final class LoadedRun implements AutoCloseable {
         // Kubernetes 1.37 replaces all pods at once that are ready but not yet available.
         scenario.kubectl("wait statefulset/db --for=jsonpath={.status.availableReplicas}=3 --timeout=5m");
         throttle.limitMembers();
-        load.start();
         load.resetRate();
         try {
             scenario.stage(name, () -> supervise(action));
@@ -128,6 +125,7 @@ final class LoadedRun implements AutoCloseable {
     private void supervise(Runnable action) {
         FutureTask<String> task = new FutureTask<>(
                 () -> {
+                    load.start();
                     action.run();
                     awaitHealth();
                 },
