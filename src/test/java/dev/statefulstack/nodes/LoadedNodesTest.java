@@ -87,6 +87,7 @@ class LoadedNodesTest {
                     "replace",
                     run::reviseOnce,
                     () -> run.statefulstack("replace " + run.leader() + " --delete-data --yes -n production"));
+            run.stage("status", () -> run.statefulstack("status db -n production"));
             run.stage("metrics and data", () -> {
                 run.load.assertComplete();
                 scenario.type(SCRAPE);

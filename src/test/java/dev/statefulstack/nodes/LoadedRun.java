@@ -17,8 +17,8 @@ import tools.jackson.databind.ObjectMapper;
 /**
  * A secure, monitored stack with its default memory, full and under load.
  *
- * <p>Each stage starts with healthy servers, the whole {@link Load} and a {@link Throttle}, and ends when {@code status} reports health
- * again. A stage that has had an OOM kill, or does not end, has failed. The load and the throttle then end, so that the servers can
+ * <p>Each stage starts with healthy servers, the whole {@link Load} and a {@link Throttle}, and ends when {@code status} finds no
+ * problem. A stage that has had an OOM kill, or does not end, has failed. The load and the throttle then end, so that the servers can
  * recover for the next stage.
  */
 final class LoadedRun implements AutoCloseable {
@@ -95,7 +95,9 @@ final class LoadedRun implements AutoCloseable {
             String status = scenario.ask("status db --format json --timeout=120s -n production")
                     .out();
             JsonNode stack = new ObjectMapper().readTree(status).findParent("leader");
-            assertThat(stack.path("state").asString()).as(status).isEqualTo("healthy");
+            // A value that is only unknown fails the stage "status", and not all others with it.
+            assertThat(stack.required("problems")).as(status).isEmpty();
+            assertThat(stack.path("leader").asString("")).as(status).isNotEqualTo("unknown");
             return stack.path("leader").isNull() ? "db-0" : stack.path("leader").asString();
         });
     }
