@@ -64,8 +64,8 @@
     <assertj.version>3.27.7</assertj.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <!-- Tags of tests: "exhaustive" are slow or repeat others on a large scale, and run with -Pfull or -Pkube-check, as in CI;
-         "release" start real servers for what few changes touch: wrong manifests, old versions, moves of running clusters, a
-         year of use. "extended" are their rare variants. src/release/tests.sh runs both, and so does -Dleft.out=none. -->
+         "release" start real servers for what few changes touch: load, upgrades, restores, rotations and security
+         phases. "extended" are their rare variants. src/release/tests.sh runs both, and so does -Dleft.out=none. -->
     <left.out>exhaustive,release,extended</left.out>
     <!-- How many cases the sampling tests try: "large" in those profiles. -->
     <samples>small</samples>
