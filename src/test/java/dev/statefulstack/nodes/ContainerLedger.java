@@ -123,9 +123,11 @@ final class ContainerLedger {
                 .sum();
     }
 
-    synchronized boolean hasOomKill() { return !oomKills.isEmpty(); }
+    synchronized boolean hasOomKill() {
+        return !oomKills.isEmpty();
+    }
 
-/** Returns the usage since the last call. */
+    /** Returns the usage since the last call. */
     synchronized Usage take() {
         sample();
         Usage usage = new Usage(List.copyOf(restarts), List.copyOf(oomKills), Map.copyOf(peaks), load);

@@ -52,9 +52,11 @@ final class PodWatch {
         return ledger.take();
     }
 
-    boolean hasOomKill() { return ledger.hasOomKill(); }
+    boolean hasOomKill() {
+        return ledger.hasOomKill();
+    }
 
-void end() {
+    void end() {
         List<ProcessHandle> children = kubectl.descendants().toList();
         kubectl.destroyForcibly();
         children.forEach(ProcessHandle::destroyForcibly);
