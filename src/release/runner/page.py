@@ -21,6 +21,8 @@ COMMON_STAGES = (
     "drain",
     "killed leader",
     "replace",
+    "status",
+    "metrics and data",
     "backup",
     "restore test",
 )
@@ -47,9 +49,10 @@ def measured(stages: list[Stage], style: str = "{}") -> str:
 def loaded_table(stages: list[Stage]) -> str:
     def cell(name: str, system: str) -> str:
         found = [stage for stage in of_system(stages, system) if stage.stage == name]
-        return measured(found) if found else "not run"
+        exists = name in COMMON_STAGES and (system, name) not in (("Kafka", "backup"), ("Kafka", "restore test"))
+        return measured(found) if found else "not run" if exists else "-"
 
-    names = [*COMMON_STAGES, *sorted({stage.stage for stage in stages} - set(COMMON_STAGES))]
+    names = [*COMMON_STAGES, *sorted({stage.stage for stage in stages} - {*COMMON_STAGES, "the first start"})]
     return table(["stage", *SYSTEMS], [[name, *(cell(name, system) for system in SYSTEMS)] for name in names])
 
 
