@@ -77,7 +77,7 @@ class LoadedNodesTest {
             run.stage(
                     "killed leader",
                     () -> {
-                        scenario.within(Budget.FAILURE).restarting(run.leader() + "/db");
+                        scenario.within(Budget.FAILURE).restarting(run.leader() + "/" + serverContainer(scenario));
                         if (profile.replicatesAsynchronously()) {
                             scenario.mayLoseWrites();
                         }
@@ -116,9 +116,14 @@ class LoadedNodesTest {
         }
     }
 
+    private static String serverContainer(Scenario scenario) {
+        return scenario.kubectl("get statefulset db -o 'jsonpath={.spec.template.spec.containers[0].name}'");
+    }
+
     /** A deleted pod would get SIGTERM, and hand over. */
     private static void kill(Scenario scenario, String pod) {
-        String id = "get pod " + pod + " -o 'jsonpath={.status.containerStatuses[?(@.name==\"db\")].containerID}'";
+        String id = "get pod " + pod + " -o 'jsonpath={.status.containerStatuses[?(@.name==\""
+                + serverContainer(scenario) + "\")].containerID}'";
         String container = scenario.kubectl(id);
         scenario.type("kill -KILL $(cat /run/node-?/containerd/*/k8s.io/" + container.replace("containerd://", "")
                 + "/init.pid)");
