@@ -144,7 +144,16 @@ final class BackupRun implements AutoCloseable {
 
     /** Runs the action while no pod reaches the store. */
     void withoutStore(Runnable action) {
-        String rule = "INPUT -p tcp --dport 8333 -j DROP";
+        droppingPackets("", action);
+    }
+
+    /** Runs the action while the store works, but receives only two megabytes per second. */
+    void withSlowStore(Runnable action) {
+        droppingPackets("-m hashlimit --hashlimit-name store --hashlimit-above 2mb/s", action);
+    }
+
+    private void droppingPackets(String match, Runnable action) {
+        String rule = "INPUT -p tcp --dport 8333 " + match + " -j DROP";
         scenario.type("packet-filter -I " + rule);
         try {
             action.run();

@@ -187,7 +187,8 @@ final class Failures {
         });
         scenario.saveState("bad-change");
         scenario.within(Budget.LOST_QUORUM).restarting(members).update("a bad change and its revert", good, () -> {
-            restartContainer(pods.get(0));
+            scenario.killContainer(
+                    pods.get(0), kubectl("get pod " + pods.get(0) + " -o 'jsonpath={.spec.containers[0].name}'"));
             // From 1.37 on, the controller of a Parallel set replaces an old pod as soon as it is not ready.
             scenario.eventually("the old pod is ready again, or replaced", () -> {
                 if (isKept(pods.get(0), before)) {
@@ -209,17 +210,6 @@ final class Failures {
 
     private String revision(String pod) {
         return kubectl("get pod " + pod + " -o 'jsonpath={.metadata.labels.controller-revision-hash}'");
-    }
-
-    /** A deleted pod would come back with the new revision. */
-    private void restartContainer(String pod) {
-        String get = "get pod " + pod + " -o jsonpath=";
-        String id = get + "'{.status.containerStatuses[0].containerID}'";
-        String container = kubectl(id);
-        scenario.type("kill -KILL $(cat /run/" + kubectl(get + "{.spec.nodeName}") + "/containerd/*/k8s.io/"
-                + container.replace("containerd://", "") + "/init.pid)");
-        scenario.eventually(
-                "the container restarts", () -> assertThat(kubectl(id)).isNotEqualTo(container));
     }
 
     private String kubectl(String arguments) {

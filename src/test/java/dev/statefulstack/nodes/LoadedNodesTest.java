@@ -1,7 +1,5 @@
 package dev.statefulstack.nodes;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +28,7 @@ class LoadedNodesTest {
 
     @Test
     void postgresql() throws IOException {
-        check(LoadProfile.POSTGRESQL, run -> run.stage("import", new PostgreSqlImport(run)::assertAllWalIsArchived));
+        check(LoadProfile.POSTGRESQL, run -> run.stage("import", new PostgreSqlBulkLoad(run)::assertAllWalIsArchived));
     }
 
     @Test
@@ -82,7 +80,7 @@ class LoadedNodesTest {
                             scenario.mayLoseWrites();
                         }
                     },
-                    () -> kill(scenario, run.leader()));
+                    () -> scenario.killContainer(run.leader(), serverContainer(scenario)));
             run.stage(
                     "replace",
                     run::reviseOnce,
@@ -118,16 +116,5 @@ class LoadedNodesTest {
 
     private static String serverContainer(Scenario scenario) {
         return scenario.kubectl("get statefulset db -o 'jsonpath={.spec.template.spec.containers[0].name}'");
-    }
-
-    /** A deleted pod would get SIGTERM, and hand over. */
-    private static void kill(Scenario scenario, String pod) {
-        String id = "get pod " + pod + " -o 'jsonpath={.status.containerStatuses[?(@.name==\""
-                + serverContainer(scenario) + "\")].containerID}'";
-        String container = scenario.kubectl(id);
-        scenario.type("kill -KILL $(cat /run/node-?/containerd/*/k8s.io/" + container.replace("containerd://", "")
-                + "/init.pid)");
-        scenario.eventually(
-                "the container restarts", () -> assertThat(scenario.kubectl(id)).isNotEqualTo(container));
     }
 }

@@ -222,6 +222,16 @@ public final class Scenario extends Workspace {
                         () -> type("kubectl -n production delete pod " + pod + " --force --grace-period=0"));
     }
 
+    /** Sends SIGKILL, and waits for the restart. A deleted pod would hand over, and come back with the newest revision. */
+    void killContainer(String pod, String name) {
+        String id = "get pod " + pod + " -o 'jsonpath={.status.containerStatuses[?(@.name==\"" + name
+                + "\")].containerID}'";
+        String container = kubectl(id);
+        type("kill -KILL $(cat /run/node-?/containerd/*/k8s.io/" + container.replace("containerd://", "")
+                + "/init.pid)");
+        eventually("the container restarts", () -> assertThat(kubectl(id)).isNotEqualTo(container));
+    }
+
     public void drainNodeOf(String pod) {
         String node = type("kubectl -n production get pod " + pod + " -o jsonpath={.spec.nodeName}");
         // On a small machine the other nodes have no room, and the pod waits until its own is back.

@@ -60,15 +60,4 @@ final class Throttle {
             scenario.type(LIFT);
         }
     }
-
-    /** Runs the action while the backup store works, but receives only two megabytes per second. */
-    void withSlowStore(Runnable action) {
-        String rule = "INPUT -p tcp --dport 8333 -m hashlimit --hashlimit-name store --hashlimit-above 2mb/s -j DROP";
-        scenario.type("packet-filter -I " + rule);
-        try {
-            action.run();
-        } finally {
-            scenario.type("packet-filter -D " + rule);
-        }
-    }
 }

@@ -9,7 +9,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Four sessions import files that do not compress, faster than the backup store takes their WAL. */
-record PostgreSqlImport(LoadedRun run) {
+record PostgreSqlBulkLoad(LoadedRun run) {
     /** 88 transactions of 16 MB write more than a quarter of the volume, and leave no data. */
     private static final String IMPORT = """
             exec -i deployment/orders -c writer -- bash -e <<'END'
@@ -27,14 +27,14 @@ record PostgreSqlImport(LoadedRun run) {
         // The replicas must keep up, so that only the store is slow.
         run.throttle.lift();
         long first = switchWal();
-        run.throttle.withSlowStore(() -> run.scenario.kubectl(IMPORT));
+        run.backups.withSlowStore(() -> run.scenario.kubectl(IMPORT));
         long last = switchWal();
         run.scenario.eventually(
                 "no WAL waits for the archiver",
                 () -> assertThat(query("SELECT name FROM pg_ls_archive_statusdir()"))
                         .doesNotContain(".ready"));
         Set<Long> archived = run.backups.objects("db").stream()
-                .flatMap(PostgreSqlImport::numbers)
+                .flatMap(PostgreSqlBulkLoad::numbers)
                 .collect(Collectors.toSet());
         assertThat(archived).as("the store's WAL files").isNotEmpty();
         long missing = LongStream.rangeClosed(first, last)
