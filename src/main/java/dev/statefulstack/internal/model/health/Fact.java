@@ -16,7 +16,7 @@ import java.util.List;
  * @param pod empty for the pod that answered; {@link #CLUSTER} for no pod in particular
  * @param what is wrong, with the values
  * @param next a command that shows more or fixes it, to run in the container that answered; empty to repeat the health check
- * @param position how recent a member's data is; larger is newer
+ * @param position how recent a member's data is; larger is newer. For a degraded member, see {@link #behind}
  */
 @Internal
 public record Fact(Kind kind, String pod, String what, Advice advice, List<String> next, long position) {
@@ -97,7 +97,10 @@ public record Fact(Kind kind, String pod, String what, Advice advice, List<Strin
         return new Fact(kind, other, what, advice, next, position);
     }
 
-    /** About no pod in particular, so that the one that answered is not blamed. */
+    /** Sets how much is left to replicate, in the system's own unit. A wait continues while the sum of these amounts shrinks. */
+public Fact behind(long amount) { return new Fact(kind, pod, what, advice, next, amount); }
+
+/** About no pod in particular, so that the one that answered is not blamed. */
     public Fact aboutCluster() {
         return about(CLUSTER);
     }

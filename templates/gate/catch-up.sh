@@ -1,0 +1,10 @@
+# shellcheck shell=dash
+@{serves} || exit 1
+# Each container gets a new /dev, so an older marker is from before a restart.
+[ @{marker} -nt /dev ] && exit
+lag=$(@{check} 2>&1)
+case $? in
+  0) touch @{marker} ;;
+  @{alone}) ;;
+  *) echo "@{prefix}$lag" | tee @{report} && exit 1 ;;
+esac
