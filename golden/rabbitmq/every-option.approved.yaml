@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: broker-config-fb9b885f2b
+  name: broker-config-9bccf55a6d
   namespace: platform
   labels:
     app.kubernetes.io/instance: broker
@@ -14,6 +14,81 @@ metadata:
     statefulstack.dev/base-name: broker-config
     statefulstack.dev/description: format=1 stack=broker system=rabbitmq namespace=platform
 data:
+  etc.rabbitmq.catch-up.erl: |
+    fun() ->
+    % Sets Replicas to {Queue, Copies, Missing} for each durable queue with a replica on Node. Copies is "only" if no other node has
+    % one, "critical" if the others are no running majority, or "spare". Missing counts the entries that a running majority can supply.
+    % It reads the counters of a whole node at once, and sends no message to a queue. Source: rabbitmq/ra ra.erl, key_metrics.
+    Node = node(),
+    Nodes = fun
+      (Q, rabbit_classic_queue) -> [node(amqqueue:get_pid(Q))];
+      (Q, _) -> case maps:get(nodes, amqqueue:get_type_state(Q)) of M when is_map(M) -> maps:keys(M); L -> L end
+    end,
+    Key = fun
+      (Q, rabbit_quorum_queue) -> element(1, amqqueue:get_pid(Q));
+      (Q, _) -> amqqueue:get_name(Q)
+    end,
+    Queues = [{Key(Q, Type), amqqueue:get_name(Q), All -- [Node]}
+      || Q <- rabbit_amqqueue:list(), amqqueue:is_durable(Q), amqqueue:get_exclusive_owner(Q) =:= none, Type <- [amqqueue:get_type(Q)],
+         lists:member(Type, [rabbit_classic_queue, rabbit_quorum_queue, rabbit_stream_queue]), All <- [Nodes(Q, Type)], lists:member(Node, All)],
+    % The positions of a node's running replicas. A node that is down or starting has none, but a timeout is an error.
+    Positions = fun(N, Keys) ->
+      try
+        true = lists:member(N, [node() | nodes()]),
+        Names = lists:filter(fun erlang:is_atom/1, Keys),
+        Metrics = erpc:call(N, lists, map, [fun ra:key_metrics/1, [{Name, N} || Name <- Names]], 15000),
+        maps:from_list(
+          [{Name, At} || {Name, #{state := State, last_applied := At}} <- lists:zip(Names, Metrics),
+             not lists:member(State, [noproc, unknown, init, recover])] ++
+          [{Name, At} || {{Role, Name}, #{offset := At}} <- maps:to_list(erpc:call(N, osiris_counters, overview, [], 15000)),
+             Role =:= osiris_writer orelse Role =:= osiris_replica])
+      catch error:Reason when Reason =/= {erpc, timeout} -> #{}
+      end
+    end,
+    {AllKeys, _, AllOthers} = lists:unzip3(Queues),
+    Peers = maps:from_list([{N, Positions(N, AllKeys)} || N <- lists:usort(lists:append(AllOthers))]),
+    % A busy replica is always a little behind, so it gets three seconds to reach what the others had. An empty stream is at -1.
+    Compare = fun Again(Rows, Pauses) ->
+      Own = Positions(Node, [element(1, Row) || Row <- Rows]),
+      Lags = [{Row, Lag} || {K, Name, Size, Running} = Row <- Rows, Lag <- [lists:max([-2 | Running]) - maps:get(K, Own, -2)], Lag > 0,
+        2 * (length(Running) + map_size(maps:with([K], Own))) > Size, element(1, rabbit_amqqueue:lookup(Name)) =:= ok],
+      case Lags =:= [] orelse Pauses =:= [] of
+        true -> maps:from_list([{element(1, Row), Lag} || {Row, Lag} <- Lags]);
+        false -> timer:sleep(hd(Pauses)), Again([Row || {Row, _} <- Lags], tl(Pauses))
+      end
+    end,
+    Targets = [{K, Name, length(Others) + 1, [At || N <- Others, {ok, At} <- [maps:find(K, maps:get(N, Peers))]]} || {K, Name, Others} <- Queues],
+    Missing = Compare(Targets, [300, 2700]),
+    Replicas = [{Name, if Size =:= 1 -> only; 2 * length(Running) > Size -> spare; true -> critical end, maps:get(K, Missing, 0)}
+      || {K, Name, Size, Running} <- Targets],
+    % Prints one line if replicas are behind.
+    Behind = [{Lag, Name} || {Name, _, Lag} <- Replicas, Lag > 0],
+    Behind =:= [] orelse io:format("~b entries to copy in ~b of ~b queues, most in the ~ts~n",
+      [lists:sum([Lag || {Lag, _} <- Behind]), length(Behind), length(Replicas), rabbit_misc:rs(element(2, lists:max(Behind)))]),
+    % After a cold start, each node can be behind in another queue. So a node waits only while a peer serves the clients.
+    Changed = fun(N, File) -> erpc:call(N, filelib, last_modified, [File], 15000) end,
+    Serves = fun(N) ->
+      lists:member(N, nodes()) andalso erpc:call(N, rabbit, is_running, [], 15000) andalso
+        Changed(N, "/dev/shm/caught-up") >= Changed(N, "/dev/shm/catching-up")
+    end,
+    case {Behind, lists:any(Serves, maps:keys(Peers))} of
+      {[_ | _], true} -> behind;
+      {[_ | _], false} -> alone;
+      {[], _} -> case Peers =/= #{} andalso lists:usort(maps:values(Peers)) =:= [#{}] andalso maps:keys(Peers) -- nodes() =/= [] of
+        true -> alone;
+        false -> current
+      end
+    end end().
+  etc.rabbitmq.catch-up.sh: |
+    # Succeeds if this node's replicas have caught up. The last line of the answer is the verdict.
+    answer=$(timeout 55 rabbitmqctl eval "$(cat /etc/rabbitmq/catch-up.erl)" 2>&1)
+    case $(tail -n 1 <<<"$answer") in
+      current) exit 0 ;;
+      alone) exit 75 ;;
+      behind) grep -m 1 '^[0-9]* entries' <<<"$answer" ;;
+      *) echo "rabbitmqctl cannot list the replicas: $(grep -m 2 . <<<"$answer" | tr '\n' ' ' | cut -c -200)" ;;
+    esac
+    exit 1
   etc.rabbitmq.conf.d.90-stack.conf: |
     cluster_name = broker
     cluster_formation.peer_discovery_backend = classic_config
@@ -734,7 +809,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: fb9b885f2bf50b0dc46eca0fef04b2a46b6b946ba0aa8582c1bcd59e16120c50
+        statefulstack.dev/config-checksum: "9bccf55a6d5a7f823d82ae40e597efd0cdf544c184233fa11551cf291df1d14b"
     spec:
       terminationGracePeriodSeconds: 180
       automountServiceAccountToken: false
@@ -831,6 +906,14 @@ spec:
           subPath: etc.rabbitmq.conf.d.90-stack.conf
         - name: config
           readOnly: true
+          mountPath: /etc/rabbitmq/catch-up.erl
+          subPath: etc.rabbitmq.catch-up.erl
+        - name: config
+          readOnly: true
+          mountPath: /etc/rabbitmq/catch-up.sh
+          subPath: etc.rabbitmq.catch-up.sh
+        - name: config
+          readOnly: true
           mountPath: /etc/rabbitmq/definitions/1-definitions.json
           subPath: etc.rabbitmq.definitions.1-definitions.json
         - name: secret-files
@@ -848,11 +931,23 @@ spec:
           readOnly: true
           mountPath: /etc/statefulstack/gate
         readinessProbe:
+          exec:
+            command:
+            - bash
+            - -c
+            - |
+              (: <>/dev/tcp/127.0.0.1/5671 || : <>"/dev/tcp/$HOSTNAME/5671") || exit 1
+              # Each container gets a new /dev, so an older marker is from before a restart.
+              [ /dev/shm/caught-up -nt /dev ] && exit
+              lag=$(bash /etc/rabbitmq/catch-up.sh 2>&1)
+              case $? in
+                0) touch /dev/shm/caught-up ;;
+                75) ;;
+                *) echo "has not caught up: $lag" | tee /dev/shm/catching-up && exit 1 ;;
+              esac
           failureThreshold: 3
           periodSeconds: 10
-          tcpSocket:
-            port: amqps
-          timeoutSeconds: 5
+          timeoutSeconds: 60
         lifecycle:
           preStop:
             exec:
@@ -869,7 +964,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: broker-config-fb9b885f2b
+          name: broker-config-9bccf55a6d
       - name: secret-files
         emptyDir:
           medium: Memory
@@ -942,7 +1037,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: broker-reconcile-2eb28327
+  name: broker-reconcile-cddb7c10
   namespace: platform
   labels:
     app.kubernetes.io/instance: broker
@@ -1038,7 +1133,7 @@ spec:
           sizeLimit: 1Mi
       - name: config
         configMap:
-          name: broker-config-fb9b885f2b
+          name: broker-config-9bccf55a6d
       - name: desired-state
         configMap:
           name: broker-reconcile
@@ -1156,7 +1251,7 @@ spec:
               sizeLimit: 1Mi
           - name: config
             configMap:
-              name: broker-config-fb9b885f2b
+              name: broker-config-9bccf55a6d
           - name: desired-state
             configMap:
               name: broker-reconcile

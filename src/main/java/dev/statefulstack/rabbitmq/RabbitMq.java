@@ -72,6 +72,7 @@ public final class RabbitMq {
             .upgrading(RabbitMq::upgrade)
             .downgrading(set -> Remedy.fix("keep the version: RabbitMQ does not support downgrades"))
             .health(RabbitMqHealth::question)
+            .healthChecks((set, pod) -> QueueReplicas.healthChecks(set))
             .administration(new RabbitMqAdministration())
             .logMessages(RabbitMqHealth.logMessages())
             .recovery(RabbitMqRecovery::commands)

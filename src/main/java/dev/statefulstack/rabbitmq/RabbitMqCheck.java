@@ -51,7 +51,7 @@ final class RabbitMqCheck implements ManifestCheck {
 
     /** These succeed only after the node has booted; ping and epmd answer earlier. */
     private static final Pattern AFTER_BOOT =
-            Pattern.compile("/api/|check_|node_health_check|await_startup|\\bstatus\\b");
+            Pattern.compile("/api/|check_|node_health_check|await_startup|\\bstatus\\b|/dev/tcp/[^/]+/567[12]\\b");
 
     @Override
     public void check(Inventory all) {

@@ -10,13 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /** An empty node rejoins under its former name, and its quorum queues and streams copy their leaders. A classic queue has one replica. */
 final class RabbitMqRebuild implements Rebuild {
-    /** The first version with all functions that {@code replicas.erl} calls. */
-    private static final Version REPORTS_REPLICAS = Version.of(3, 13, 0);
-
     @Override
     public @Nullable Obstacle obstacle(Workload set, List<Workload> sets) {
         Version version = RabbitMq.SPEC.version(set);
-        return version == null || version.isAtLeast(REPORTS_REPLICAS)
+        return QueueReplicas.areReportedBy(version)
                 ? Rebuild.withoutQuorum(set.replicas())
                 : new Obstacle(
                         "RabbitMQ " + version
@@ -42,7 +39,7 @@ final class RabbitMqRebuild implements Rebuild {
     @Override
     public void awaitData(Scene scene) {
         scene.console()
-                .await(() -> eval(scene, "coordinator", "joined|waiting").contains("joined")
+                .await(() -> eval(scene, Template.load("rabbitmq/coordinator.erl").fill("node", node(scene)), "joined|waiting").contains("joined")
                         ? ""
                         : "joining the stream coordinator");
         scene.console().await(() -> {
@@ -54,10 +51,10 @@ final class RabbitMqRebuild implements Rebuild {
     }
 
     private static String replicas(Scene scene) {
-        return eval(scene, "replicas", "listed");
+        return eval(scene, QueueReplicas.list(node(scene)), "listed");
     }
 
-    private static String eval(Scene scene, String template, String results) {
+    private static String node(Scene scene) {
         String node = RabbitMq.node(scene.member().set(), scene.member().name());
         if (!node.matches("[\\w.@-]+")) {
             throw scene.console()
@@ -65,7 +62,10 @@ final class RabbitMqRebuild implements Rebuild {
                             "the node name of " + scene.member().name() + " is unknown",
                             "do not override " + RabbitMq.NODE_NAME);
         }
-        String script = Template.load("rabbitmq/" + template + ".erl").fill("node", node);
+        return node;
+    }
+
+    private static String eval(Scene scene, String script, String results) {
         return scene.console().ask(scene.peer().exec("rabbitmqctl", "eval", script), "(?m)^(" + results + ")$");
     }
 

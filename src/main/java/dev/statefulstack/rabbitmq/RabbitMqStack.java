@@ -19,6 +19,7 @@ import dev.statefulstack.plan.DesiredState;
 import dev.statefulstack.plan.Encryption;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Identity;
+import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.plan.OpenFiles;
 import dev.statefulstack.plan.Peers;
@@ -461,12 +462,12 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
                 .secretFile(RabbitMq.COOKIE, cookie.secret(), cookie.key())
                 .file(FOLDER + "enabled_plugins", config.plugins())
                 .file(FOLDER + "conf.d/90-stack.conf", config.text(), config.nodes())
-                // A TCP probe depends on no other node, so all can start together. A CLI probe would connect to the
-                // Erlang
-                // cluster on every run. Source: RabbitMQ documentation, monitoring: health checks as probes.
-                .readiness(Probe.tcp(amqp))
                 .beforeStop("sh", "-c", stop(settings))
                 .grace(QUORUM_WAIT_SECONDS + 60);
+        ImageReference image = settings.imageReference();
+        node = settings.replicas() > 1 && QueueReplicas.areReportedBy(image == null ? null : image.version())
+                ? QueueReplicas.awaitedBy(node, tls == null ? 5672 : AMQPS)
+                : node.readiness(Probe.tcp(amqp));
         if (isTakenOver(options)) {
             node = node.env("RABBITMQ_MNESIA_BASE", BITNAMI_DATA_DIRECTORY);
         }
