@@ -368,7 +368,7 @@ spec:
         - name: ZOO_AUTOPURGE_PURGEINTERVAL
           value: "24"
         - name: SERVER_JVMFLAGS
-          value: -XX:-UseBASE64Intrinsics
+          value: -Dsun.net.inetaddr.ttl=1 -XX:-UseBASE64Intrinsics
         - name: ZOO_DATA_DIR
           value: /data/data
         - name: ZOO_CONF_DIR
@@ -392,7 +392,7 @@ spec:
             command:
             - sh
             - -c
-            - echo ruok | nc localhost 2181 | grep -q imok
+            - printf ruok | nc localhost 2181 | grep -q imok
           failureThreshold: 6
           periodSeconds: 10
           timeoutSeconds: 5
@@ -401,7 +401,7 @@ spec:
             command:
             - sh
             - -c
-            - "echo srvr | nc localhost 2181 | grep -q Mode:"
+            - "printf srvr | nc localhost 2181 | grep -q Mode:"
           failureThreshold: 3
           periodSeconds: 10
           timeoutSeconds: 5
@@ -416,7 +416,7 @@ spec:
             command:
             - sh
             - -c
-            - echo ruok | nc localhost 2181 | grep -q imok
+            - printf ruok | nc localhost 2181 | grep -q imok
           failureThreshold: 360
           periodSeconds: 5
           timeoutSeconds: 5

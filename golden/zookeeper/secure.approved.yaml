@@ -649,7 +649,7 @@ spec:
         - name: ZOO_AUTOPURGE_PURGEINTERVAL
           value: "24"
         - name: SERVER_JVMFLAGS
-          value: -XX:-UseBASE64Intrinsics
+          value: -Dsun.net.inetaddr.ttl=1 -XX:-UseBASE64Intrinsics
         - name: CLIENT_JVMFLAGS
           value: -Dzookeeper.client.secure=true -Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty -Dzookeeper.ssl.trustStore.location=/etc/statefulstack/tls/ca.crt -Dzookeeper.ssl.trustStore.type=PEM -Dzookeeper.ssl.keyStore.location=/etc/statefulstack/admin-certificate/tls-combined.pem -Dzookeeper.ssl.keyStore.type=PEM
         - name: ZOO_ADMINSERVER_ENABLED
@@ -682,7 +682,7 @@ spec:
             command:
             - sh
             - -c
-            - echo ruok | nc localhost 2180 | grep -q imok
+            - printf ruok | nc localhost 2180 | grep -q imok
           failureThreshold: 6
           periodSeconds: 10
           timeoutSeconds: 5
@@ -691,7 +691,7 @@ spec:
             command:
             - sh
             - -c
-            - "echo srvr | nc localhost 2180 | grep -q Mode:"
+            - "printf srvr | nc localhost 2180 | grep -q Mode:"
           failureThreshold: 3
           periodSeconds: 10
           timeoutSeconds: 5
@@ -706,7 +706,7 @@ spec:
             command:
             - sh
             - -c
-            - echo ruok | nc localhost 2180 | grep -q imok
+            - printf ruok | nc localhost 2180 | grep -q imok
           failureThreshold: 360
           periodSeconds: 5
           timeoutSeconds: 5

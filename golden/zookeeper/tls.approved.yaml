@@ -360,7 +360,7 @@ spec:
         - name: ZOO_AUTOPURGE_PURGEINTERVAL
           value: "24"
         - name: SERVER_JVMFLAGS
-          value: -XX:-UseBASE64Intrinsics
+          value: -Dsun.net.inetaddr.ttl=1 -XX:-UseBASE64Intrinsics
         - name: CLIENT_JVMFLAGS
           value: -Dzookeeper.client.secure=true -Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty -Dzookeeper.ssl.trustStore.location=/etc/statefulstack/tls/ca.crt -Dzookeeper.ssl.trustStore.type=PEM
         resources:
@@ -383,7 +383,7 @@ spec:
             command:
             - sh
             - -c
-            - echo ruok | nc localhost 2180 | grep -q imok
+            - printf ruok | nc localhost 2180 | grep -q imok
           failureThreshold: 6
           periodSeconds: 10
           timeoutSeconds: 5
@@ -392,7 +392,7 @@ spec:
             command:
             - sh
             - -c
-            - "echo srvr | nc localhost 2180 | grep -q Mode:"
+            - "printf srvr | nc localhost 2180 | grep -q Mode:"
           failureThreshold: 3
           periodSeconds: 10
           timeoutSeconds: 5
@@ -407,7 +407,7 @@ spec:
             command:
             - sh
             - -c
-            - echo ruok | nc localhost 2180 | grep -q imok
+            - printf ruok | nc localhost 2180 | grep -q imok
           failureThreshold: 360
           periodSeconds: 5
           timeoutSeconds: 5

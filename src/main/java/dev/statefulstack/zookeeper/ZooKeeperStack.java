@@ -162,10 +162,9 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> implem
                         before + "export ZOO_MY_ID=$((${POD_NAME##*-} + 1)); exec /docker-entrypoint.sh zkServer.sh"
                                 + " start-foreground")
                 .env("ZOO_DATA_LOG_DIR", logs)
-                // Readiness needs a quorum; liveness does not. The line end can cost an answer (see
-                // ZooKeeper.health), but the kubelet tries again, and another command would restart all servers.
-                .readiness(Probe.exec("sh", "-c", "echo srvr | nc localhost " + tls.probePort() + " | grep -q Mode:"))
-                .liveness(Probe.exec("sh", "-c", "echo ruok | nc localhost " + tls.probePort() + " | grep -q imok")
+                // Readiness needs a quorum; liveness does not. A line end can cost an answer: see ZooKeeper.health.
+                .readiness(Probe.exec("sh", "-c", "printf srvr | nc localhost " + tls.probePort() + " | grep -q Mode:"))
+                .liveness(Probe.exec("sh", "-c", "printf ruok | nc localhost " + tls.probePort() + " | grep -q imok")
                         .failures(6));
         for (Map.Entry<String, String> variable : config.variables().entrySet()) {
             described = described.env(variable.getKey(), variable.getValue());

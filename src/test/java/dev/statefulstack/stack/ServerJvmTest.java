@@ -88,6 +88,14 @@ class ServerJvmTest {
                 .endsWith("-XX:-UseConcMarkSweepGC", G1);
     }
 
+    @Test
+    void zooKeeperCachesAddressesForOneSecondUnlessTheUserSetsATime() {
+        String ttl = "-Dsun.net.inetaddr.ttl=";
+        assertThat(ZOOKEEPER.yaml()).contains(ttl + 1);
+        assertThat(ZOOKEEPER.jvmOption(ttl + 5).yaml()).containsOnlyOnce(ttl);
+        assertThat(ZOOKEEPER.env("SERVER_JVMFLAGS", ttl + 5).yaml()).containsOnlyOnce(ttl);
+    }
+
     static List<Arguments> ownValues() {
         return List.of(
                 arguments(KAFKA.jvmOption(UNMITIGATED), "EXTRA_ARGS"),
