@@ -40,6 +40,9 @@ final class EtcdHealth {
     /** etcdctl has no password, or the former one: a rotation changes it in the cluster before the pods restart. */
     private static final String REJECTED = "etcdserver: (authentication failed|user name is empty)";
 
+    /** The read has succeeded. This alarm must not block the rollout that raises the quota. Source: etcdctl ep_command.go. */
+    private static final Pattern ONLY_NO_SPACE = Pattern.compile("(?m)Active Alarm\\(s\\):( NOSPACE)+ *$");
+
     /** Beyond this, a member rejects requests. Source: etcd-io/etcd, maxGapBetweenApplyAndCommitIndex. */
     private static final long MAX_UNAPPLIED = 5000;
 
@@ -52,7 +55,7 @@ final class EtcdHealth {
                         server.text("name"),
                         List.of("etcdctl", "endpoint", "health"),
                         lacksCertificates ? "is healthy" : "is healthy|is unhealthy(?!.*" + REJECTED + ")",
-                        answer -> answer.contains("is unhealthy") ? answer : "")
+                        answer -> answer.contains("is unhealthy") && !ONLY_NO_SPACE.matcher(answer).find() ? answer : "")
                 .unless(REJECTED);
         return lacksCertificates ? check.unlessToolFails() : check;
     }
@@ -85,7 +88,10 @@ final class EtcdHealth {
                 : List.of();
     }
 
-    /** Hashing reads the whole database, so only one pod compares hashes. */
+    /**
+     * One pod compares the members' revisions. None asks for hashes, because a member applies no write while it hashes its database.
+     * Source: etcd-io/etcd mvcc/kvstore.go hashByRev, backend/batch_tx.go Unlock.
+     */
     static List<HealthCheck> questions(Workload set, String pod) {
         List<HealthCheck> questions = new ArrayList<>();
         for (Server server : Etcd.SPEC.servers(set)) {
@@ -97,10 +103,10 @@ final class EtcdHealth {
             if (set.replicas() > 1 && pod.equals(set.firstPod())) {
                 questions.add(HealthCheck.of(
                                 container,
-                                List.of("etcdctl", "endpoint", "hashkv", "--cluster", "--write-out=json"),
-                                "\"HashKV\"",
-                                EtcdHealth::hashes)
-                        // It needs all members, and a large database takes longer than etcdctl waits.
+                                List.of("etcdctl", "endpoint", "status", "--cluster", "--write-out=json"),
+                                "\"Status\"",
+                                EtcdHealth::revisions)
+                        // It needs the other members, whose URLs change while a cluster is being secured.
                         .optional());
             }
         }
@@ -141,8 +147,9 @@ final class EtcdHealth {
             facts.add(CORRUPT);
         }
         long applied = number(answer, "raftAppliedIndex");
-        if (applied > 0 && number(answer, "raftIndex") - applied > MAX_UNAPPLIED) {
-            facts.add(Fact.degraded("it has more than " + MAX_UNAPPLIED + " committed entries left to apply"));
+        long unapplied = number(answer, "raftIndex") - applied;
+        if (applied > 0 && unapplied > MAX_UNAPPLIED) {
+            facts.add(Fact.degraded("it has more than " + MAX_UNAPPLIED + " committed entries left to apply").behind(unapplied));
         }
         if (number(answer, "revision") > 1) {
             facts.add(Fact.hasData(number(answer, "raftIndex"), ""));
@@ -150,19 +157,17 @@ final class EtcdHealth {
         return facts;
     }
 
-    /** Hashes are comparable only for the same range of revisions. */
-    private static List<Fact> hashes(String answer) {
-        Map<List<Long>, String> firstByRange = new HashMap<>();
+    /** Members that have applied the same log have the same revision. One that is still applying entries is not comparable. */
+    private static List<Fact> revisions(String answer) {
+        Map<Long, String> firstByIndex = new HashMap<>();
         for (String member : answer.split("\\{\"Endpoint\":\"", -1)) {
-            if (!member.contains("\"HashKV\"")) {
+            long index = number(member, "raftAppliedIndex");
+            if (index == 0 || index != number(member, "raftIndex")) {
                 continue;
             }
-            // Before 3.6, only the header has a revision.
-            long revision = number(member, member.contains("\"hash_revision\"") ? "hash_revision" : "revision");
-            String other = firstByRange.putIfAbsent(List.of(number(member, "compact_revision"), revision), member);
-            if (other != null && number(other, "hash") != number(member, "hash")) {
-                return List.of(diverged(
-                        host(other) + " and " + host(member) + " have different hashes at revision " + revision));
+            String other = firstByIndex.putIfAbsent(index, member);
+            if (other != null && number(other, "revision") != number(member, "revision")) {
+                return List.of(diverged(host(other) + " and " + host(member) + " have different revisions at Raft index " + index));
             }
         }
         return List.of();

@@ -10,7 +10,7 @@ public final class Interrupter {
     private static final Pattern QUESTION = Pattern.compile(
             "^(health |role$|cat |df )|statefulstack-exit-code|member list|du -sk|netstats$|_cat/|--describe|api-versions"
                     + "|detached poll|nodetool status|cluster_status|SHOW server_version|end of obstacles|compactionstats|pg_stat_progress"
-                    + "|endpoint (health|hashkv)");
+                    + "|endpoint health");
     private static final Pattern RANDOM = Pattern.compile("(?<=-backup|-test)-[0-9a-z]{8}\\b|-[0-9a-f]{8,}\\b");
     private static final int LONGEST = 90;
 

@@ -66,9 +66,9 @@ class HealthGateTest {
         FakeCluster cluster = new FakeCluster()
                 .answers("statefulset/etcd", ok(set(old, pods)))
                 .answers("pod/etcd", ok(pods("etcd", pods)))
+                // As while a member is replaced.
+                .answers("status --cluster", error("Error: context deadline exceeded\ncommand terminated with exit code 1"))
                 .answers("endpoint status", ok("[{\"Status\": {\"leader\": 1}}]"))
-                // As with a large database, or while a member is replaced.
-                .answers("hashkv", error("Error: context deadline exceeded\ncommand terminated with exit code 1"))
                 .answers(" exec ", ok("is healthy"));
 
         String message = blockage(plan, step, cluster, isRepair);

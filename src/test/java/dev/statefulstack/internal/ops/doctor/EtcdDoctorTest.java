@@ -27,10 +27,10 @@ class EtcdDoctorTest {
         return etcd(state, 3, ready(0), ready(1), ready(2));
     }
 
-    private static String hash(int member, int revision, long hash) {
+    private static String status(int member, int revision, int committed, int applied) {
         return """
-                {"Endpoint":"http://db-%d.db:2379","HashKV":{"header":{"revision":%d},"hash":%d,"compact_revision":-1}}
-                """.formatted(member, revision, hash);
+                {"Endpoint":"http://db-%d.db:2379","Status":{"header":{"revision":%d},"raftIndex":%d,"raftAppliedIndex":%d}}
+                """.formatted(member, revision, committed, applied);
     }
 
     @Test
@@ -69,13 +69,13 @@ class EtcdDoctorTest {
     }
 
     @Test
-    void hashesAreComparedAtTheSameRevisionOnly() {
+    void revisionsAreComparedAtTheSameIndexOnly() {
         assertThat(healthy("existing")
-                        .answer("db-0", "hashkv", hash(0, 7, 161516240) + hash(2, 7, 2403606202L))
+                        .answer("db-0", "status --cluster", status(0, 7, 20, 20) + status(2, 3, 20, 20))
                         .diagnosis())
-                .contains("cause: db-0 and db-2 have different hashes at revision 7");
+                .contains("cause: db-0 and db-2 have different revisions at Raft index 20");
         assertThat(healthy("existing")
-                        .answer("db-0", "hashkv", hash(0, 7, 161516240) + hash(1, 7, 161516240) + hash(2, 8, 1))
+                        .answer("db-0", "status --cluster", status(0, 7, 20, 20) + status(1, 8, 21, 20) + status(2, 8, 21, 21))
                         .diagnosis())
                 .doesNotContain("cause:");
     }

@@ -40,7 +40,9 @@ class HealthChecksTest {
         etcd/secure | endpoint status | Error: context deadline exceeded~EXIT | no answer
         etcd/secure | endpoint status | [{"Status":{"raftIndex":9000,"raftAppliedIndex":8900}}] | healthy
         etcd/secure | endpoint status | [{"Status":{"raftIndex":9000,"raftAppliedIndex":100}}] | degraded: it has more than 5000
-        etcd/secure | hashkv | Error: context deadline exceeded~EXIT | unchecked
+        etcd/secure | status --cluster | Error: context deadline exceeded~EXIT | unchecked
+        etcd/secure | endpoint health | 127.0.0.1:2379 is unhealthy: failed to commit proposal: Active Alarm(s): NOSPACE NOSPACE ~EXIT | healthy
+        etcd/secure | endpoint health | 127.0.0.1:2379 is unhealthy: failed to commit proposal: Active Alarm(s): NOSPACE CORRUPT ~EXIT | degraded
         bitnami/etcd:3.5.21 | endpoint health | 127.0.0.1:2379 is unhealthy: failed to commit proposal: etcdserver: user name is empty~EXIT | unchecked
         zookeeper/secure | srvr | Mode: follower | healthy
         zookeeper/secure | srvr | Mode: read-only | degraded: it is read-only
@@ -59,6 +61,9 @@ class HealthChecksTest {
         ghcr.io/zalando/patroni:4.0.4 | python3 | ConnectionRefusedError: [Errno 111] Connection refused~EXIT | unchecked
         postgres:16.4 | pg_isready | /var/run/postgresql:5432 - no attempt~EXIT | unchecked
         rabbitmq/secure | cluster_status | Error: unable to perform an operation on node~EXIT | no answer
+        rabbitmq/secure | eval | listed | healthy
+        rabbitmq/secure | eval | 70 entries to copy in 1 of 9 queues, most in the queue 'a' in vhost '/'~listed | degraded: it has 70 entries
+        rabbitmq/secure | eval | Error:~{:erpc, :timeout}~EXIT | no answer
         cassandra/secure | nodetool | nodetool: Failed to connect to '127.0.0.1:7199' - ConnectException: 'Connection refused'.~EXIT | no answer
         cassandra/three-nodes | nodetool | nodetool: Failed to connect to '127.0.0.1:7199' - SecurityException: 'Authentication failed! Credentials required'.~EXIT | unchecked
         kafka/secure | kafka-topics | described | healthy
