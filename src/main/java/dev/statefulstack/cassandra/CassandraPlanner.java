@@ -2,6 +2,7 @@ package dev.statefulstack.cassandra;
 
 import dev.statefulstack.monitoring.JmxAgent;
 import dev.statefulstack.plan.BootstrapGate;
+import dev.statefulstack.plan.CatchUp;
 import dev.statefulstack.plan.ClientNeeds;
 import dev.statefulstack.plan.ConfigData;
 import dev.statefulstack.plan.Container;
@@ -179,7 +180,7 @@ final class CassandraPlanner {
                 ports,
                 container,
                 agent == null ? storage : agent.addTo(storage),
-                lifecycle(),
+                lifecycle(center),
                 part.rack().zone(),
                 null,
                 wave);
@@ -206,19 +207,33 @@ final class CassandraPlanner {
      * probe waits for commit log replay, not for the join. A node that is killed while it joins gets stuck, so the
      * liveness probe checks the internode port, which is open throughout.
      */
-    private static Lifecycle lifecycle() {
+    private Lifecycle lifecycle(Layout.Center center) {
+        Probe internode = Probe.exec("bash", "-c", isOpen(INTRA, BootstrapGate.orderedMarker(CassandraImage.DATA, false)));
         return new Lifecycle(
                 Lifecycle.Start.ORDERED,
                 new Lifecycle.Probes(
-                        probe(INTRA).every(10).timeout(5).failures(360),
-                        probe(CQL).every(10).timeout(5).failures(3),
-                        probe(INTRA).every(30).timeout(10).failures(6)),
+                        internode.every(10).timeout(5).failures(360),
+                        readiness(center).every(10).timeout(60).failures(3),
+                        internode.every(30).timeout(10).failures(6)),
                 new Lifecycle.Stop(GRACE, new Lifecycle.Run(List.of("nodetool", "drain"))),
                 MIN_READY);
     }
 
-    private static Probe probe(Port port) {
-        return BootstrapGate.orderedProbe(CassandraImage.DATA, port, port.equals(CQL));
+    /**
+     * Waits for gossip with every running peer. The CQL port waits for all peers but one, and only until a timeout. Source:
+     * apache/cassandra StartupClusterConnectivityChecker.java.
+     */
+    private Probe readiness(Layout.Center center) {
+        String waiting = BootstrapGate.orderedMarker(CassandraImage.DATA, true);
+        String check = Template.load("cassandra/catch-up.sh")
+                .fill("waiting", waiting, "alone", Integer.toString(CatchUp.ALONE),
+                        "members", settings.dns().service(Identity.headless(center.objectName())), "port", Integer.toString(CQL.number()));
+        return new CatchUp(isOpen(CQL, waiting), "{\n" + check + "}").probe("bash");
+    }
+
+    /** Returns a command that succeeds if the port is open, or the bootstrap gate's marker exists. */
+    private static String isOpen(Port port, String marker) {
+        return "[[ -e " + marker + " ]] || : <>\"/dev/tcp/$POD_IP/" + port.number() + "\"";
     }
 
     private List<Env> env(Layout.Center center, Layout.RackPods part) {

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  * <p>The server's command gets two variables. {@code BOOTSTRAP_GATE} is {@code data}, {@code bootstrap}, {@code join}, or {@code override}
  * after a person has skipped the wait. With {@code join}, {@code BOOTSTRAP_GATE_PEER} is the host of a member with data.
  *
- * <p>With {@code OrderedReady}, {@code templates/gate/ordered.sh} decides instead, and the probes must come from {@link #orderedProbe}.
+ * <p>With {@code OrderedReady}, {@code templates/gate/ordered.sh} decides instead, and the probes must accept {@link #orderedMarker}.
  *
  * <p>The image needs bash, {@code timeout}, and one of perl, python3, Java 18 or newer, and BusyBox.
  *
@@ -68,13 +68,12 @@ public record BootstrapGate(
     }
 
     /**
-     * A TCP probe for {@code OrderedReady} that also passes while the gate holds the member back.
+     * Returns the file that lets a probe for {@code OrderedReady} pass while the gate holds the member back.
      *
      * @param isReadiness if true, only until the later pods of the StatefulSet exist
      */
-    public static Probe orderedProbe(String volume, Port port, boolean isReadiness) {
-        String file = volume + "/" + MARKER + (isReadiness ? "/ready" : "/waiting");
-        return Probe.exec("bash", "-c", "[[ -e " + file + " ]] || : <>\"/dev/tcp/$POD_IP/" + port.number() + "\"");
+    public static String orderedMarker(String volume, boolean isReadiness) {
+        return volume + "/" + MARKER + (isReadiness ? "/ready" : "/waiting");
     }
 
     /** Puts the gate in front of every group that has a PVC. Each must name its whole command: the image's entrypoint is replaced. */
