@@ -57,6 +57,7 @@ class RabbitMqNodesTest {
                     "its containers cannot be created: MountVolume.SetUp failed .* secret \"rabbitmq\" not found");
             start(scenario);
 
+            aSuspendedReplicaIsBehind(scenario);
             failOver(scenario, "/", THREE);
             loseDisk(scenario);
         }
@@ -128,6 +129,19 @@ class RabbitMqNodesTest {
             keepWriting(scenario, client, "amqps://alice:secret@" + HOST + "/shop", "shop");
             scenario.deleteByForce(leader(scenario, "shop"));
         }
+    }
+
+    private static void aSuspendedReplicaIsBehind(Scenario scenario) {
+        String follower = leader(scenario, "/").equals("rabbitmq-1") ? "rabbitmq-2" : "rabbitmq-1";
+        String exec = "kubectl -n production exec " + follower + " -c rabbitmq -- ";
+        String check = exec + "bash /etc/rabbitmq/catch-up.sh";
+        scenario.type(exec + "rabbitmqctl eval \"sys:suspend('%2F_orders').\"");
+        try {
+            assertThat(scenario.type("sleep 5; " + check + " || true")).contains("entries to copy in 1 of 1 queues");
+        } finally {
+            scenario.type(exec + "rabbitmqctl eval \"sys:resume('%2F_orders').\"");
+        }
+        scenario.type(check);
     }
 
     private static void createAlice(Scenario scenario) {
