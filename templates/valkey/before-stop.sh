@@ -1,4 +1,4 @@
-# Runs before a pod stops: a primary hands over first, so that no acknowledged write is lost. It takes 30 seconds at most.
+# Runs before a pod stops: a primary hands over first, so that no acknowledged write is lost. It gives up after 30 seconds.
 . @{folder}lib.sh
 
 here() { ask 127.0.0.1 6379 "$@"; }
@@ -33,7 +33,18 @@ hand_over() {
   return 1
 }
 
+# is_needed: whether this server has the data while a replica is in a full resync. A backup has no port.
+is_needed() {
+  info=$(here info replication)
+  if [ "$(echo "$info" | field master_link_status)" = up ]; then
+    info=$(ask "$(echo "$info" | field master_host)" 6379 info replication)
+  fi
+  echo "$info" | grep '^slave[0-9]' | grep -vF -e "ip=$SELF," -e ',port=0,' | grep -qv 'state=online,offset=[1-9]'
+}
+
 end=$(($(date +%s) + 30))
+# A replica stays ready in a later resync, so Kubernetes does not wait for it.
+while [ "$(date +%s)" -lt $((end - 10)) ] && is_needed; do sleep 1; done
 while [ "$(date +%s)" -lt $end ]; do
   for sentinel in $sentinels; do
     here info replication | grep -q '^connected_slaves:[1-9]' || exit 0 # a replica, or alone

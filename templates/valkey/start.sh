@@ -46,18 +46,31 @@ may_start_empty() {
   return 1
 }
 
+# As the primary, this server would load its files and resync every replica before it accepts writes. Sentinel promotes a replica
+# five seconds after the crash. The wait covers a second election.
+yields() {
+  successor=$(sh @{folder}successor.sh /data/*/*.aof) || return
+  if [ -z "$yield_until" ]; then
+    echo "waiting for a failover, because $successor is in sync"
+    yield_until=$(($(date +%s) + 40))
+  fi
+  [ "$(date +%s)" -lt "$yield_until" ]
+}
+
 may_start_with_data() {
   if [ "$primary" != "$SELF" ]; then
     # After a stop of all pods, the primary has the newest data. Let it come first, but do not wait forever.
     waited=$((waited + 1))
     ask "$primary" 6379 ping >/dev/null || is_empty "$primary" || [ "$waited" -gt 60 ]
+  elif exists /data/*/*.manifest; then
+    ! yields
   else
     # A snapshot is older than what a running replica has. Sentinel promotes that one soon.
-    exists /data/*/*.manifest || { survey && [ -z "$data" ]; }
+    survey && [ -z "$data" ]
   fi
 }
 
-may_start=may_start_with_data waited=0 priority=''
+may_start=may_start_with_data waited=0 priority='' yield_until=''
 if [ -e "$marker" ] || ! $has_disk || ! { exists /data/*/*.manifest || exists /data/*.rdb; }; then
   may_start=may_start_empty
   touch "$marker"

@@ -192,7 +192,7 @@ public final class Valkey {
         return isOfStack ? check : check.unless(ValkeyHealth.REJECTED).unlessToolFails();
     }
 
-    /** A stack's server is ready only as the primary, or as a fully synced replica. */
+    /** A stack's server becomes ready only as the primary, or as a fully synced replica. */
     private static boolean isReplicated(Workload set) {
         return set.containers().stream()
                 .anyMatch(container -> Nodes.contains(container, "/etc/valkey/ready.sh")

@@ -1,5 +1,6 @@
 package dev.statefulstack.valkey;
 
+import dev.statefulstack.plan.CatchUp;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.plan.Dns;
@@ -225,6 +226,11 @@ final class ValkeyFiles {
     /** A script whose only parameter is the directory of the other scripts. */
     String script(String name) {
         return Template.load("valkey/" + name).fill("folder", folder);
+    }
+
+    /** Any reply counts as serving, also LOADING in a later resync: Sentinels and proxies route the clients, not readiness. */
+    CatchUp catchUp() {
+        return new CatchUp("timeout 2 " + program + "-cli" + cliOptions() + " ping | grep -q .", "sh " + path("ready.sh"));
     }
 
     String beforeStop() {

@@ -49,9 +49,9 @@ final class ValkeyHealth {
                     .why("it refuses writes until its volume is writable again"));
         }
         if ("1".equals(info.get("master_sync_in_progress"))) {
-            facts.add(Fact.degraded("it is still syncing from the primary (master_sync_in_progress:1)"));
+            facts.add(Fact.degraded("it is still syncing from the primary (master_sync_in_progress:1)").behind(bytesToLoad(info)));
         } else if ("1".equals(info.get("loading"))) {
-            facts.add(Fact.degraded("it is still loading its data (loading:1)"));
+            facts.add(Fact.degraded("it is still loading its data (loading:1)").behind(bytesToLoad(info)));
         } else if ("down".equals(info.get("master_link_status"))) {
             facts.add(Fact.degraded("master_link_status:down"));
         }
@@ -66,6 +66,16 @@ final class ValkeyHealth {
                     .why("raise the memory, or set a maxmemory-policy that evicts keys"));
         }
         return facts;
+    }
+
+    /** Returns a bound that shrinks while a replica loads its files, receives a copy of unknown size, and loads that. */
+    private static long bytesToLoad(Map<String, String> info) {
+        long receiveAndLoad = 2 * number(info, "maxmemory");
+        if (!"1".equals(info.get("loading"))) {
+            return Math.max(0, receiveAndLoad - number(info, "master_sync_read_bytes"));
+        }
+        long left = Math.max(0, number(info, "loading_total_bytes") - number(info, "loading_loaded_bytes"));
+        return "0".equals(info.get("master_sync_in_progress")) ? left + receiveAndLoad : left;
     }
 
     /** The server's own role. A primary adds the lag of its replicas. */
@@ -97,10 +107,13 @@ final class ValkeyHealth {
             String pod = host.replaceFirst("\\..*", "");
             String subject = pods.contains(pod) ? "it" : "the replica " + host;
             String about = pods.contains(pod) ? pod : Fact.CLUSTER;
-            long megabytes = (offset - Long.parseLong(replica.group(4))) >> 20;
+            long acknowledged = Long.parseLong(replica.group(4));
+            long megabytes = (offset - acknowledged) >> 20;
             long silence = Long.parseLong(replica.group(5));
             if (megabytes >= MAX_LAG_MEGABYTES) {
                 facts.add(Fact.degraded(subject + " is " + megabytes + " MB behind the primary")
+                        // A replica that loads its copy has acknowledged nothing, and reports its own progress.
+                        .behind(acknowledged == 0 ? 0 : offset - acknowledged)
                         .about(about));
             } else if (silence > MAX_SILENT_SECONDS) {
                 facts.add(Fact.degraded(subject + " has not acknowledged the primary's writes for " + silence + " s")

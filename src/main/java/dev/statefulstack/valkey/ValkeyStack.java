@@ -363,6 +363,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
                 .port("bootstrap-gate", ValkeyFiles.GATE_PORT, Port.Role.PEER)
                 .file(files.path("gate.sh"), files.gate())
                 .file(files.path("candidate.sh"), files.script("candidate.sh"))
+                .file(files.path("successor.sh"), files.script("successor.sh"))
                 .file(files.path("ready.sh"), files.script("ready.sh"))
                 .file(files.path("alive.sh"), files.script("alive.sh"))
                 .file(files.path("before-stop.sh"), files.beforeStop());
@@ -371,7 +372,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
                         .every(5)
                         .timeout(10)
                         .failures(120))
-                .readiness(Probe.exec(SH, files.path("ready.sh")).every(5))
+                .readiness(files.catchUp().probe(SH).every(5).timeout(10))
                 // Tolerates a minute of failures: Sentinel's own reconfiguration takes up to half of that.
                 .liveness(Probe.exec(SH, files.path("alive.sh")).timeout(10).failures(6))
                 .beforeStop(SH, files.path("before-stop.sh"))

@@ -37,6 +37,14 @@ class ValkeyHealthTest {
                 .contains("cause: pod cache-0: the volume data-cache-0 is full", "aof_last_write_status:err");
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 0, 2400", "0, 1, 1700", "1, 1, 400"})
+    void theAmountShrinksThroughThePhasesOfASync(int loading, int syncing, long left) {
+        String info = "maxmemory:1000\nloading_total_bytes:500\nloading_loaded_bytes:100\nmaster_sync_read_bytes:300\nloading:"
+                + loading + "\nmaster_sync_in_progress:" + syncing;
+        assertThat(ValkeyHealth.ofServer(info, PODS)).extracting(Fact::position).containsExactly(left);
+    }
+
     /** Recorded from Redis 7.0.15, with a suspended replica. */
     private static final String BEHIND = """
             # Replication
