@@ -182,10 +182,18 @@ class Gate:
         return True
 
 
+def awaits_primary():
+    """A stopping primary asks this of a standby that lacks a failover slot. After five minutes, writes matter more than the slot."""
+    try:
+        return time.time() < DATA.with_name("awaits-primary").stat().st_mtime + 300
+    except FileNotFoundError:
+        return False
+
+
 class Watcher:
-    def __init__(self, pid, secrets, is_shared, gate):
+    def __init__(self, pid, secrets, is_shared, gate, is_held):
         self.pid, self.secrets, self.is_shared = pid, secrets, is_shared
-        self.gate, self.is_held = gate, gate.is_active
+        self.gate, self.is_held = gate, is_held
         self.provided, self.next_look = None, 0
         self.patroni = build_opener(ProxyHandler({})@{tls-handler})
 
@@ -197,7 +205,7 @@ class Watcher:
             is_primary = False
         except OSError:
             return
-        secrets, is_held = read_secrets(), self.gate.holds()
+        secrets, is_held = read_secrets(), self.gate.holds() or awaits_primary()
         if secrets != self.secrets:
             say("a Secret has changed")
         if (secrets, is_held) != (self.secrets, self.is_held):
@@ -275,6 +283,8 @@ def main():
     for stop in STOP_SIGNALS:
         signal.signal(stop, lambda *_: sys.exit())
     os.umask(0o077)
+    # The mark of before_stop.py outlives a container.
+    (RUN / "stopping").unlink(missing_ok=True)
     prepare_volume()
     name_user()
     secrets = read_secrets()
@@ -282,7 +292,8 @@ def main():
         if not secrets[0][role]:
             sys.exit("The password of %s is empty: put one into its Secret" % role)
     gate = Gate()
-    configure(*secrets, gate.is_active)
+    is_held = gate.is_active or awaits_primary()
+    configure(*secrets, is_held)
     is_shared = share()
     if (DATA / "standby.signal").exists():
         let_primary_go_first()
@@ -291,7 +302,7 @@ def main():
         os.execvp("patroni", ["patroni", str(CONFIG)])
     if os.fork():
         supervise(patroni)
-    watcher = Watcher(patroni, secrets, is_shared, gate)@{start-slots}
+    watcher = Watcher(patroni, secrets, is_shared, gate, is_held)@{start-slots}
     while True:
         time.sleep(2)
         attempt(watcher.watch)

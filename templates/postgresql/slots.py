@@ -1,6 +1,6 @@
 """Lets logical slots with the failover flag follow the primary. PostgreSQL copies them to the standbys, and this does the rest.
 
-member.py calls start(). The argument "check" prints what is wrong, and "hand-over" is the preStop hook.
+member.py calls start(). As a program, it prints what is wrong.
 """
 
 import json
@@ -8,7 +8,6 @@ import os
 import re
 import signal
 import subprocess
-import sys
 import threading
 import time
 from collections.abc import Callable
@@ -16,45 +15,27 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-NO_TIMEOUTS = subprocess.check_output(["sh", "-c", """@{no-timeouts}"""], text=True)
-VERIFICATION = "@{verification}"
+from peers import other_members, psql
+
 STATE = """SELECT json_build_object(
   'isStandby', pg_is_in_recovery(),
-  'streams', EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming'),
+  'receiver', (SELECT pid FROM pg_stat_wal_receiver WHERE status = 'streaming'),
   'synchronous', current_setting('synchronous_standby_names'),
   'awaited', current_setting('synchronized_standby_slots'),
   'slots', ARRAY(SELECT s FROM pg_replication_slots s WHERE NOT temporary))"""
 # Only the title of a logical sender has a database between the user and the address.
 LOGICAL_SENDER = re.compile(rb"^postgres: .*walsender \S+ .+ (\S+\(\d+\)|\[local\])")
-# Half of the pod's grace period.
-HANDOVER_SECONDS = 60
-
-
-def psql(script: str, **variables: str) -> str:
-    options = NO_TIMEOUTS + " -c search_path=pg_catalog -c log_statement=none"
-    return subprocess.check_output(
-        ["psql", "-XAtqw", "-v", "ON_ERROR_STOP=1", "dbname=postgres connect_timeout=3"],
-        input=script,
-        env={**os.environ, "PGOPTIONS": options, **variables},
-        stderr=subprocess.PIPE,
-        text=True,
-        timeout=10,
-    )
+# While this file is new, member.py keeps the standby from promotion. It has the PID of the WAL receiver.
+AWAITS_PRIMARY = Path(os.environ["PGDATA"]).with_name("awaits-primary")
 
 
 def state(host: str = "") -> dict[str, Any]:
-    variables = {}
-    if host:
-        stack = json.loads(Path(__file__).with_name("stack.json").read_text())
-        variables = dict(each.split("=") for each in VERIFICATION.split())
-        variables.update(PGHOST=host, PGPASSWORD=Path(stack["passwords"]["postgres"]).read_text().rstrip("\r\n"))
-    found: dict[str, Any] = json.loads(psql(STATE, **variables))
-    return found
+    return dict(json.loads(psql(STATE, host)))
 
 
-def other_members() -> dict[str, str]:
-    hosts = {host.split(".")[0]: host for host in Path("@{members}").read_text().split()}
-    return {name: host for name, host in hosts.items() if name != os.environ["POD_NAME"]}
+def await_primary(host: str) -> None:
+    """Keeps that standby from promotion until it streams over a new connection."""
+    psql(f"COPY (SELECT pid FROM pg_stat_wal_receiver) TO '{AWAITS_PRIMARY}'", host)
 
 
 def awaited_slots(own: dict[str, Any], others: list[str]) -> str:
@@ -73,10 +54,12 @@ def maintain() -> None:
     if awaited != own["awaited"]:
         psql(f"ALTER SYSTEM SET synchronized_standby_slots = '{awaited}'; SELECT pg_reload_conf()")
     # A former primary's own slot blocks the copy. Patroni also starts a crashed primary as a standby, which streams from nobody.
-    for slot in own["slots"] if own["streams"] else []:
+    for slot in own["slots"] if own["receiver"] else []:
         if slot["failover"] and not slot["synced"]:
             psql(f"SELECT pg_drop_replication_slot('{slot['slot_name']}') WHERE pg_is_in_recovery()")
             print("slots.py: dropped the former primary's slot", slot["slot_name"], flush=True)
+    if own["receiver"] and AWAITS_PRIMARY.exists() and AWAITS_PRIMARY.read_text().strip() not in ("", str(own["receiver"])):
+        AWAITS_PRIMARY.unlink()
 
 
 def release_shutdown() -> None:
@@ -131,26 +114,8 @@ def check() -> None:
         print("outdated")
 
 
-def hand_over() -> None:
-    """Patroni would choose the next primary without regard to the copies."""
-    deadline = time.monotonic() + HANDOVER_SECONDS
-    while time.monotonic() < deadline:
-        own = state()
-        missing = {name: slots for name, slots in missing_copies(own).items() if f'"{name}"' in own["synchronous"]}
-        if not any(missing.values()):
-            return
-        for name in [name for name, slots in missing.items() if not slots][:1]:
-            switchover = ["patronictl", "switchover", "--force", "--leader", os.environ["POD_NAME"], "--candidate", name]
-            subprocess.run(switchover, check=False, timeout=30)
-        time.sleep(1)
-
-
 if __name__ == "__main__":
-    if sys.argv[1] == "check":
-        # Patroni's health check reports a server that is down.
-        if subprocess.run(["pg_isready", "-q"], check=False).returncode not in (1, 2):
-            check()
-        print("slots checked")
-    else:
-        with suppress(subprocess.SubprocessError):
-            hand_over()
+    # Patroni's health check reports a server that is down.
+    if subprocess.run(["pg_isready", "-q"], check=False).returncode not in (1, 2):
+        check()
+    print("slots checked")

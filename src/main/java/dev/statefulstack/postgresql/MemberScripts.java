@@ -8,6 +8,7 @@ import dev.statefulstack.plan.Template;
 /** The scripts in a member's pod. Their placeholders leave no trace unless the stack has the option. */
 final class MemberScripts {
     private static final String TLS_MODULE = "members_tls";
+    private static final String BEFORE_STOP = Patroni.FOLDER + "before_stop.py";
 
     private MemberScripts() {}
 
@@ -18,19 +19,12 @@ final class MemberScripts {
                 .file(Patroni.FOLDER + "primary.sh", primary(mode.membersUseTls()))
                 .file(
                         Patroni.FOLDER + "collations.sh",
-                        Template.load("postgresql/collations.sh").fill());
+                        Template.load("postgresql/collations.sh").fill())
+                .file(Patroni.FOLDER + "peers.py", peers(mode.membersUseTls()))
+                .file(BEFORE_STOP, Template.load("postgresql/before_stop.py").fill("api-ca", mode.membersUseTls() ? PostgreSqlConfig.MEMBERS_CA : ""))
+                .beforeStop("python3", BEFORE_STOP);
         if (hasSlots) {
-            member = member.file(
-                            FailoverSlots.SCRIPT,
-                            Template.load("postgresql/slots.py")
-                                    .fill(
-                                            Timeouts.PLACEHOLDER,
-                                            Timeouts.PRINT_OPTIONS,
-                                            "members",
-                                            MembersFile.FILE,
-                                            "verification",
-                                            verification(mode.membersUseTls())))
-                    .beforeStop("python3", FailoverSlots.SCRIPT, "hand-over");
+            member = member.file(FailoverSlots.SCRIPT, Template.load("postgresql/slots.py").fill());
         }
         return mode.hasMembersCertificate()
                 ? member.file(
@@ -66,6 +60,11 @@ final class MemberScripts {
         return verifies
                 ? " PGSSLMODE=verify-ca PGSSLROOTCERT=" + PostgreSqlConfig.CLIENTS_CA + " PGCHANNELBINDING=require"
                 : "";
+    }
+
+    private static String peers(boolean verifies) {
+        return Template.load("postgresql/peers.py")
+                .fill(Timeouts.PLACEHOLDER, Timeouts.PRINT_OPTIONS, "members", MembersFile.FILE, "verification", verification(verifies));
     }
 
     private static String primary(boolean verifies) {

@@ -497,6 +497,7 @@ final class PatroniChange {
     static Action keepPrimaryAmong(Server server, List<String> pods) {
         String stays = "patronictl list -f tsv | grep -w Leader | cut -f 2 | grep -x -e "
                 + String.join(" -e ", pods.stream().map(KubectlText::word).toList());
+        String hasSlots = FailoverSlots.areIn(server.set()) ? SlotCopies.test() + " && " : "";
         // patronictl exits with 0 even after a failed switchover.
         return Actions.exec(
                         server.set(),
@@ -505,7 +506,7 @@ final class PatroniChange {
                         "sh",
                         "-c",
                         "stays() { " + stays
-                                + "; }; stays || { patronictl switchover --force --candidate $POD_NAME && stays; }")
+                                + "; }; stays || { " + hasSlots + "patronictl switchover --force --candidate $POD_NAME && stays; }")
                 .disrupting();
     }
 }

@@ -48,7 +48,10 @@ final class PatroniHealth {
                 MAX_LAG_MEGABYTES + "MB"));
         if (hasTls) {
             program.add(PostgreSqlConfig.MEMBERS_CA);
-            if (PostgreSqlSecurityMode.mayStillServeHttp(server.set())) {
+            // When a phase is reverted, an old pod's probe shows what its StatefulSet no longer does.
+            boolean isProbedByHttp = Nodes.find(server.container(), "livenessProbe", "httpGet") != null
+                    && !Nodes.text(server.container(), "livenessProbe", "httpGet", "scheme").equals("HTTPS");
+            if (isProbedByHttp || PostgreSqlSecurityMode.mayStillServeHttp(server.set())) {
                 program.add("or-http");
             }
         }
@@ -90,12 +93,14 @@ final class PatroniHealth {
         for (MapNode member : members) {
             String name = Nodes.text(member, "name");
             String state = Nodes.text(member, "state");
+            long lag = Math.max(0, Math.max(number(Nodes.text(member, "lag")), number(Nodes.text(member, "replay_lag"))));
             if (isLeader(member) && !state.matches("running|streaming|in archive recovery")) {
                 facts.add(Fact.degraded("it is the primary, but its state is " + state)
                         .about(name)
                         .next("patronictl", "list"));
             } else if (!isLeader(member) && !state.equals(streaming)) {
                 facts.add(Fact.degraded("it does not stream from the primary (" + state + ")")
+                        .behind(lag)
                         .about(name)
                         .next("patronictl", "list"));
             } else if (Nodes.text(member, "lag").equals("unknown")) {
@@ -105,8 +110,14 @@ final class PatroniHealth {
             } else if (name.equals(Nodes.text(own, "patroni", "name")) && lags(answer)) {
                 facts.add(Fact.degraded("it lags behind the primary by more than " + MAX_LAG_MEGABYTES
                                 + " MB of WAL and " + MAX_LAG_SECONDS + " s")
+                        .behind(lag)
                         .why(
                                 "it needs that WAL before it can take over. Look for a slow disk or network, or long queries on the replica")
+                        .next("patronictl", "list"));
+            } else if (member.get("tags") == null && isAsynchronousBeside("quorum_standby", member, members)) {
+                facts.add(Fact.degraded("it is not yet a synchronous standby")
+                        .about(name)
+                        .why("commits would wait if the other standbys stopped")
                         .next("patronictl", "list"));
             } else if (Nodes.text(member, "pending_restart").equals("true")) {
                 facts.add(Fact.problem("it has a parameter that needs a restart")
@@ -123,7 +134,8 @@ final class PatroniHealth {
         if (lines.size() < 2) {
             return List.of();
         }
-        MapNode member = Nodes.named(Nodes.maps(Patroni.json(lines.get(0)), "members"), pod);
+        List<MapNode> members = Nodes.maps(Patroni.json(lines.get(0)), "members");
+        MapNode member = Nodes.named(members, pod);
         MapNode own = Patroni.json(lines.get(1));
         String state = Nodes.text(own, "state");
         if (!state.equals("running")) {
@@ -133,8 +145,20 @@ final class PatroniHealth {
             return List.of(member != null && isLeader(member) ? Role.leader("primary") : Role.other("no leader lock"));
         }
         String role = Nodes.text(member, "role");
-        return List.of(Role.follower(role.endsWith("_standby") ? role.replace('_', ' ') : "replica")
-                .behind(number(Nodes.text(member, "lag"))));
+        Role standby = Role.follower(role.endsWith("_standby") ? role.replace('_', ' ') : "replica")
+                .behind(number(Nodes.text(member, "lag")));
+        // Patroni refuses a switchover to these. Source: patroni/patroni patroni/ha.py get_failover_candidates.
+        if (Nodes.text(member, "tags", "nofailover").equals("true")) {
+            return List.of(standby.unfitToLead("it has Patroni's tag nofailover. Choose another member"));
+        }
+        return List.of(isAsynchronousBeside("(quorum|sync)_standby", member, members)
+                ? standby.unfitToLead("it is not a synchronous standby. Wait until it is, or choose another member")
+                : standby);
+    }
+
+    private static boolean isAsynchronousBeside(String roles, @Nullable MapNode member, List<MapNode> members) {
+        return Nodes.text(member, "role").equals("replica")
+                && members.stream().anyMatch(other -> Nodes.text(other, "role").matches(roles));
     }
 
     private static boolean lags(String answer) {

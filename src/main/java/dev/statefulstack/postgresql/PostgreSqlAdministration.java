@@ -1,5 +1,6 @@
 package dev.statefulstack.postgresql;
 
+import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.model.health.Administration;
@@ -31,7 +32,8 @@ final class PostgreSqlAdministration implements Administration {
 
     @Override
     public RoleCheck roles(Workload set, String pod, List<Workload> sets) {
-        return RoleCheck.ofMember(PatroniHealth.of(Server.of(set)), answer -> PatroniHealth.role(answer, pod));
+        RoleCheck check = RoleCheck.ofMember(PatroniHealth.of(Server.of(set)), answer -> PatroniHealth.role(answer, pod));
+        return FailoverSlots.areIn(set) ? SlotCopies.addTo(check) : check;
     }
 
     @Override
@@ -39,13 +41,27 @@ final class PostgreSqlAdministration implements Administration {
         return "bytes";
     }
 
+    /** In other deployments, psql may need a password. */
+    @Override
+    public Handover handover() {
+        return (set, primary, successor) -> Patroni.ofStack(set) == null
+                ? List.of(switchover(set, primary, successor))
+                : List.of(checkpoint(set, primary), switchover(set, primary, successor));
+    }
+
+    /** Shortens Patroni's own checkpoint, so that few buffers are dirty again when the server stops. */
+    private static Action checkpoint(Workload set, String primary) {
+        return Actions.exec(set, primary, Server.of(set).text("name"), "psql", "-Xq", "-c", "SET statement_timeout = 0", "-c", "CHECKPOINT")
+                // The switchover works without it.
+                .doneIf("FATAL: ");
+    }
+
     /**
      * With --leader, Patroni refuses a second switchover. patronictl exits with 0 after a refusal of the server. Source:
      * patroni/patroni patroni/ctl.py.
      */
-    @Override
-    public Handover handover() {
-        return (set, primary, successor) -> List.of(Actions.exec(
+    private static Action switchover(Workload set, String primary, String successor) {
+        return Actions.exec(
                         set,
                         primary,
                         Server.of(set).text("name"),
@@ -58,7 +74,7 @@ final class PostgreSqlAdministration implements Administration {
                         successor)
                 .disrupting()
                 .doneIf("is not the leader of cluster|is already the leader")
-                .failedIf("Switchover failed, details: 4"));
+                .failedIf("Switchover failed, details: 4");
     }
 
     @Override

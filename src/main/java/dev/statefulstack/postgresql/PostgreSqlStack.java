@@ -338,6 +338,19 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
     }
 
     /**
+     * Sets how much WAL a standby may have left to replay, such as {@code 1Gi}. Above that, it becomes unready, and leaves the read
+     * Service. Default: {@code 64Mi}.
+     */
+    public PostgreSqlStack maxReadLag(String size) {
+        return set(ReadLag.OPTION, size);
+    }
+
+    /** Undoes {@link #maxReadLag}. */
+    public PostgreSqlStack withoutMaxReadLag() {
+        return unset(ReadLag.OPTION);
+    }
+
+    /**
      * Enables logical replication, and lets the slots that have the option {@code failover} follow the primary. It needs PostgreSQL 17, and
      * with several members {@link #synchronousReplication}.
      */

@@ -67,6 +67,7 @@ final class PostgreSqlValidator extends ChecksBase {
     void run() {
         options.given(PostgreSqlStack.CONFIG).forEach(this::parameter);
         databases();
+        checkReadLag();
         if (options.find(PostgreSqlStack.ETCD) != null && (Pooler.isIn(settings) || settings.isExternal())) {
             add(
                     ILLEGAL,
@@ -90,6 +91,13 @@ final class PostgreSqlValidator extends ChecksBase {
                     settings.memorySetting(),
                     "Patroni runs in the same container as the server",
                     "call .memory(\"512Mi\") or more");
+        }
+    }
+
+    private void checkReadLag() {
+        String size = options.find(ReadLag.OPTION);
+        if (size != null && !ReadLag.isValid(size)) {
+            add(ILLEGAL, options.setting(ReadLag.OPTION), "the lag must be an amount of WAL of at least 1Mi", "write a size such as \"256Mi\"");
         }
     }
 

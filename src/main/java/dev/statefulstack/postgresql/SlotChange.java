@@ -1,5 +1,8 @@
 package dev.statefulstack.postgresql;
 
+import java.util.stream.Stream;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.Spot;
@@ -30,6 +33,10 @@ record SlotChange(StatefulSetPair set, Versions versions, Verdicts verdicts) {
     private static final Rule LOST = Rule.warning(
             "postgres-logical-slots-lost",
             "a rolling update moves the primary, and the consumer of a slot that does not follow fails or misses changes",
+            "statefulstack");
+    private static final Rule PAUSED = Rule.warning(
+            "postgres-slot-consumer-stopped",
+            "while its consumer is stopped, a move of the primary can use up one copy of a slot, and without a copy the primary cannot hand over",
             "statefulstack");
     private static final Rule LEFT = Rule.error(
             "postgres-capture-slot-left",
@@ -86,6 +93,9 @@ record SlotChange(StatefulSetPair set, Versions versions, Verdicts verdicts) {
                     "stop the writers, let the consumers catch up, and create their slots again afterwards."
                             + (has ? "" : " For later updates, call .failoverSlots()."));
         }
+        if (had && has && isSameMajor && set.after().replicas() > 1 && movesPrimary()) {
+            checkConsumers(spot);
+        }
         if (had && !has) {
             verdicts.add(
                     Effect.IN_PLACE,
@@ -108,6 +118,30 @@ record SlotChange(StatefulSetPair set, Versions versions, Verdicts verdicts) {
                                                     "SELECT pg_reload_conf()"))
                                             .toList()));
         }
+    }
+
+    private void checkConsumers(Spot spot) {
+        Set<String> kept = captures(versions.before());
+        kept.retainAll(captures(versions.after()));
+        for (StatefulSetPair other : versions.sets()) {
+            Workload workers = other.after();
+            List<String> paused = kept.stream().filter(slot -> workers.replicas() == 0 && reads(workers, slot)).toList();
+            if (!paused.isEmpty()) {
+                verdicts.add(
+                        Effect.AT_RISK,
+                        PAUSED,
+                        spot,
+                        "the primary moves while " + workers.name() + ", the consumer of the slot " + String.join(", ", paused) + ", is stopped",
+                        "let " + workers.name() + " run during this change");
+            }
+        }
+    }
+
+    /** Returns whether the stack of the workers has a connector for this server's slot. */
+    private boolean reads(Workload workers, String slot) {
+        List<Document> stack = versions.after().ofStack(workers.document().stackId());
+        return Stream.of("\"slot.name\": \"" + slot + "\"", "." + set.after().namespace() + ".svc")
+                .allMatch(text -> stack.stream().anyMatch(document -> Nodes.contains(document.root(), text)));
     }
 
     /** Applying this ConfigMap is what drops a slot. */

@@ -10,9 +10,11 @@ import java.util.stream.Stream;
 
 /** Asks the members about logical replication slots. */
 final class SlotHealth {
+    private static final String IDLE = ":idle";
+
     private SlotHealth() {}
 
-    /** The primary answers for all members. */
+    /** The primary answers for all members. The script of older manifests needs the argument. */
     static List<HealthCheck> checks(Workload set) {
         return FailoverSlots.areIn(set)
                 ? List.of(HealthCheck.of(
@@ -28,8 +30,9 @@ final class SlotHealth {
         for (String line : answer.lines().toList()) {
             String[] words = line.split(" ", -1);
             if (words.length == 3 && words[0].equals("uncopied")) {
+                // Not degraded: a former primary has no copy while the consumer pauses, and the rollout must still end.
                 facts.add(
-                        Fact.degraded("it shows no usable copy of the logical slot " + words[1])
+                        Fact.problem("it shows no usable copy of the logical slot " + words[1])
                                 .about(words[2])
                                 .why(
                                         "promoting it would lose the slot. A new copy becomes usable when the slot's consumer makes progress, so check that the consumer runs"));
@@ -47,13 +50,14 @@ final class SlotHealth {
         return facts;
     }
 
-    /** Names the primary's slots that no standby copies. */
+    /** Names the primary's slots that no standby copies, and the failover slots without a consumer. */
     static HealthCheck lostWithPrimary(Workload set) {
-        String query =
-                "SELECT concat('slots:', string_agg(' ' || slot_name, '' ORDER BY slot_name)) FROM pg_replication_slots"
-                        + " WHERE slot_type = 'logical' AND NOT temporary"
-                        + (FailoverSlots.areIn(set) ? " AND NOT failover" : "");
-        String fix = (FailoverSlots.areIn(set) ? "create" : "call .failoverSlots(), and create")
+        boolean follows = FailoverSlots.areIn(set);
+        String query = "SELECT concat('slots:', string_agg(' ' || slot_name"
+                + (follows ? " || CASE WHEN failover THEN '" + IDLE + "' ELSE '' END" : "")
+                + ", '' ORDER BY slot_name)) FROM pg_replication_slots WHERE slot_type = 'logical' AND NOT temporary"
+                + (follows ? " AND NOT (failover AND active)" : "");
+        String fix = (follows ? "create" : "call .failoverSlots(), and create")
                 + " the slot with the option failover";
         return HealthCheck.of(
                 Server.of(set).text("name"),
@@ -62,9 +66,14 @@ final class SlotHealth {
                 answer -> answer.lines()
                         .filter(line -> line.startsWith("slots: "))
                         .flatMap(line -> Stream.of(line.split(" ", -1)).skip(1))
-                        .map(slot -> Fact.problem("the logical slot " + slot
+                        .map(slot -> slot.endsWith(IDLE) ? idle(slot.replace(IDLE, "")) : Fact.problem("the logical slot " + slot
                                         + " does not follow the primary, so its consumer fails or misses changes")
                                 .why(fix))
                         .toList());
+    }
+
+    private static Fact idle(String slot) {
+        return Fact.problem("the logical slot " + slot + " has no consumer, so a move of the primary can use up one of its copies")
+                .why("start the consumer first, or drop the slot");
     }
 }

@@ -235,7 +235,13 @@ final class CaptureRun {
     }
 
     private void stage(String what, Runnable action) {
-        scenario.stage(what, action);
+        scenario.stage(what, () -> {
+            action.run();
+            // No command waits for a former primary's copy, and the next stage may kill the primary.
+            scenario.eventually(
+                    "each standby has a copy of the slot",
+                    () -> assertThat(members.in(members.primary(), "python3 /etc/patroni/slots.py")).doesNotContain("uncopied"));
+        });
         compare(what);
     }
 

@@ -44,6 +44,8 @@ class PostgreSqlOptionsTest {
                 Arguments.of(SHOP.config("max_connections", "many"), "at least 25"),
                 Arguments.of(SHOP.config("wal_level", "minimal"), "replica or logical"),
                 Arguments.of(SHOP.config("shared_buffers", "2GB"), "75% of the memory"),
+                Arguments.of(SHOP.maxReadLag("30"), "at least 1Mi"),
+                Arguments.of(SHOP.maxReadLag("64MB"), "256Mi"),
                 Arguments.of(SHOP.memory("192Mi"), "512Mi"),
                 Arguments.of(SHOP.synchronousReplication().config("synchronous_commit", "off"), "undoes"),
                 Arguments.of(SHOP.synchronousReplication().replicas(2), "writes stop"),
@@ -101,6 +103,13 @@ class PostgreSqlOptionsTest {
                 Arguments.of(SHOP.image("postgres:18.4"), "must include Patroni"),
                 Arguments.of(SHOP.image("timescale/timescaledb-ha:pg18"), "contains no version"),
                 Arguments.of(SHOP.image("example.com/patroni:14.9"), "older"));
+    }
+
+    @Test
+    void theReadLagIsInTheReadinessProbe() {
+        assertThat(SHOP.maxReadLag("1Gi").yaml()).contains("/readiness?lag=1024MB");
+        assertThat(SHOP.maxReadLag("5M").yaml()).contains("/readiness?lag=5000000");
+        assertThat(SHOP.maxReadLag("64Mi").yaml()).isEqualTo(SHOP.yaml());
     }
 
     @Test

@@ -10,12 +10,12 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import org.junit.jupiter.api.Test;
 
 class SlotHealthTest {
-    /** Only a missing copy holds up a procedure. An invalid slot has nothing left to lose. */
+    /** A former primary gets no copy while the consumer pauses. */
     @Test
-    void aMissingCopyDegradesItsMember() {
+    void aMissingCopyDoesNotHoldUpARollout() {
         assertThat(SlotHealth.facts("uncopied a db-1\ninvalid b wal_removed\nslots checked\n"))
                 .extracting(Fact::kind, Fact::pod)
-                .containsExactly(tuple(Fact.Kind.DEGRADED, "db-1"), tuple(Fact.Kind.PROBLEM, Fact.CLUSTER));
+                .containsExactly(tuple(Fact.Kind.PROBLEM, "db-1"), tuple(Fact.Kind.PROBLEM, Fact.CLUSTER));
     }
 
     @Test
@@ -29,6 +29,7 @@ class SlotHealthTest {
 
         assertThat(question.problem().apply("slots: a b\n")).contains("slot a does not", "slot b does not");
         assertThat(question.problem().apply("slots:\n")).isEmpty();
+        assertThat(question.problem().apply("slots: a:idle\n")).contains("slot a has no consumer");
         assertThat(question.isAnsweredBy("error: " + question.program())).isFalse();
     }
 }
