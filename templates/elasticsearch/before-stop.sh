@@ -1,12 +1,19 @@
 # Runs before the member is told to stop, while it still serves: waits until its shards have complete copies elsewhere.
-end=$((SECONDS + @{limit})) settled=0
-password=${ELASTIC_PASSWORD//\\/\\\\} password=${password//\"/\\\"}
-while ((SECONDS < end && settled < 3)); do
-  # No answer: there is no master, or the password was changed. The file is a pipe: no password in arguments.
-  read -r status initializing < <(curl -sf -m 10 -K <(printf 'insecure\nuser = "elastic:%s"\n' "$password") \
-    "@{url}/_cat/health?h=status,init") || break
-  [[ $status == green ]] && break
-  # Yellow with nothing in progress stays yellow: for example, more copies are wanted than there are members.
-  ((initializing > 0)) && settled=0 || ((++settled))
+# shellcheck disable=SC2154 # shards.sh sets state.
+. "${BASH_SOURCE[0]%/*}/shards.sh"
+
+end=$((SECONDS + @{limit})) idle=0 failures=0
+while ((SECONDS < end)); do
+  read_shards
+  case $state in
+    recovering) idle=0 failures=0 ;;
+    idle) idle=$((idle + 1)) failures=0 ;;
+    # A node that supplies recoveries can be slow.
+    no-answer) idle=0 failures=$((failures + 1)) ;;
+    # An election takes seconds. Without a quorum, nothing recovers.
+    no-master) idle=0 failures=$((failures + 2)) ;;
+    *) break ;;
+  esac
+  ((idle < 3 && failures < 6)) || break
   sleep 5
 done

@@ -7,6 +7,8 @@ import dev.statefulstack.internal.model.health.LogMessage;
 import dev.statefulstack.internal.model.health.Recovery;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.plan.Names;
+import dev.statefulstack.plan.Template;
 import dev.statefulstack.tree.ScalarNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What {@code doctor} learns from Elasticsearch and OpenSearch nodes, and how it rebuilds a cluster from the survivor. */
 final class ElasticsearchDiagnosis {
@@ -83,11 +86,7 @@ final class ElasticsearchDiagnosis {
     List<HealthCheck> questions(Workload set) {
         Server server = server(set);
         return List.of(
-                ask(
-                        server,
-                        List.of("_cluster/health?master_timeout=5s"),
-                        "\"cluster_name\"|" + NO_MASTER + "|" + NO_SECURITY_INDEX,
-                        ElasticsearchDiagnosis::health),
+                healthCheck(server),
                 ask(
                         server,
                         List.of(
@@ -97,11 +96,30 @@ final class ElasticsearchDiagnosis {
                         ElasticsearchDiagnosis::blocks));
     }
 
+    private static HealthCheck healthCheck(Server server) {
+        List<String> request = request(server, List.of("_cluster/health?master_timeout=5s"));
+        String script = Template.load("elasticsearch/health.sh").fill("url", url(server));
+        List<String> program = new ArrayList<>(List.of("sh", "-c", script, "sh"));
+        program.addAll(request);
+        return check(server, program, "\"cluster_name\"|" + NO_MASTER + "|" + NO_SECURITY_INDEX, ElasticsearchDiagnosis::health)
+                .typedAs(request.toArray(String[]::new));
+    }
+
     static HealthCheck ask(Server server, List<String> paths, String answer, Function<String, List<Fact>> facts) {
+        return check(server, request(server, paths), answer, facts);
+    }
+
+    private static List<String> request(Server server, List<String> paths) {
         List<String> program = curl(server, "-sSk");
-        for (String path : paths) {
-            program.add((server.isHttps() ? "https" : "http") + "://localhost:9200/" + path);
-        }
+        paths.forEach(path -> program.add(url(server) + "/" + path));
+        return program;
+    }
+
+    private static String url(Server server) {
+        return (server.isHttps() ? "https" : "http") + "://localhost:9200";
+    }
+
+    private static HealthCheck check(Server server, List<String> program, String answer, Function<String, List<Fact>> facts) {
         HealthCheck check = HealthCheck.of(Nodes.text(server.container(), "name"), program, answer, facts)
                 .unless(REJECTED);
         // OpenSearch has no stack, so its protocol is a guess.
@@ -135,11 +153,32 @@ final class ElasticsearchDiagnosis {
                     .why("a majority of the master-eligible nodes must run"));
         }
         String status = field(answer, "status");
-        return status.equals("green")
-                ? List.of()
-                : List.of(Fact.degraded("the cluster's health is " + status + "; unassigned shards: "
-                                + field(answer, "unassigned_shards") + ", nodes: " + field(answer, "number_of_nodes"))
-                        .aboutCluster());
+        if (status.equals("green")) {
+            return List.of();
+        }
+        String what = "the cluster's health is " + status + "; unassigned shards: " + field(answer, "unassigned_shards")
+                + ", nodes: " + field(answer, "number_of_nodes");
+        long unassigned = count(answer, "unassigned_shards");
+        MixedVersions upgrade = new MixedVersions(answer);
+        if (status.equals("yellow") && isIdle(answer) && upgrade.explains(unassigned)) {
+            List<Fact> facts = new ArrayList<>(upgrade.soleCopies());
+            facts.add(Fact.problem(what)
+                    .aboutCluster()
+                    .why("a replica cannot run on an older node than its primary. Finish the upgrade"));
+            return facts;
+        }
+        return List.of(Fact.degraded(what).aboutCluster().behind(unassigned + count(answer, "initializing_shards")));
+    }
+
+    /** Returns whether no shard copy is recovering, or about to. */
+    private static boolean isIdle(String health) {
+        return Stream.of("initializing_shards", "relocating_shards", "delayed_unassigned_shards", "number_of_in_flight_fetch")
+                .allMatch(name -> field(health, name).equals("0"));
+    }
+
+    private static long count(String json, String name) {
+        String value = field(json, name);
+        return Names.isDecimal(value, 9) ? Long.parseLong(value) : 0;
     }
 
     /** Health stays green while indices are read-only. The watermarks can be changed, so the fullest disks count too. */

@@ -47,19 +47,17 @@ final class ElasticsearchPlanner {
     /** The key in the bootstrap ConfigMap, which is removed once the cluster has formed. */
     static final String INITIAL_MASTER_NODES = "initial-master-nodes";
 
-    /** The grace period of a data node in seconds, mostly spent waiting for copies of its shards. */
-    private static final int GRACE = 600;
+    /** By default, the server caches the seed hosts' addresses for 60 s, and their absence for 10 s. Restarted masters have new ones. */
+    private static final String DNS_CACHE = "-Des.networkaddress.cache.ttl=1 -Des.networkaddress.cache.negative.ttl=1";
 
-    /** The grace period of the server itself, which closes its indices on SIGTERM. */
-    private static final int MASTER_GRACE = 120;
-
-    /** Seconds for shards to recover before the next node restarts. Ready does not mean green. */
+    /** Seconds before the next node restarts. Only they pace a rolling update whose pods have no valid password. */
     private static final int DATA_MIN_READY = 60;
 
     private final Settings settings;
     private final Version version;
     private final Topology topology;
     private final ElasticsearchBackup backup;
+    private final ShardScripts scripts;
 
     ElasticsearchPlanner(Settings settings) {
         this.settings = settings;
@@ -67,6 +65,7 @@ final class ElasticsearchPlanner {
                 Objects.requireNonNull(Objects.requireNonNull(image(settings)).version());
         this.topology = Topology.of(settings);
         this.backup = new ElasticsearchBackup(settings);
+        this.scripts = new ShardScripts(settings);
     }
 
     /** The contract that the user declared, or else the one that the image name implies; null if there is neither. */
@@ -135,8 +134,10 @@ final class ElasticsearchPlanner {
                 ServicePlan.Kind.CLIENTS,
                 topology.clientSet().identity().role(),
                 List.of(http(settings))));
+        List<ConfigData> configs = new ArrayList<>(bootstrapConfig());
+        configs.add(scripts.config());
         Plan plan = settings.plan(
-                "elasticsearch", version.toString(), new Plan.Parts(groups, services, safeguards, bootstrapConfig()));
+                "elasticsearch", version.toString(), new Plan.Parts(groups, services, safeguards, configs));
         // New masters would make the data nodes discard their shards, so the data nodes must be empty too.
         return isGated()
                 ? gate().applyTo(
@@ -175,8 +176,12 @@ final class ElasticsearchPlanner {
                 env(set),
                 set.resources(),
                 new Container.Security(settings.user(ElasticsearchImage.USER), true));
+        List<Storage.Files> files = certificateFiles();
+        if (set.isData()) {
+            files.add(scripts.mount());
+        }
         Storage storage = new Storage(
-                List.of(set.claim()), ElasticsearchImage.SCRATCH, certificateFiles(), List.of(), keystore());
+                List.of(set.claim()), ElasticsearchImage.SCRATCH, files, List.of(), keystore());
         return Group.stateful(set.identity(), ports, container, storage, backup.addTo(lifecycle(set)));
     }
 
@@ -243,25 +248,19 @@ final class ElasticsearchPlanner {
      * without a master. No liveness probe: a long garbage collection or recovery must not restart a data node.
      */
     private Lifecycle lifecycle(Topology.NodeSet set) {
-        Probe readiness = hasReadinessPort()
-                ? Probe.tcp(READINESS, 5, 5, 3)
-                : Probe.tcp(http(settings).name(), 10, 5, 3);
         return new Lifecycle(
                 Lifecycle.Start.PARALLEL,
-                new Lifecycle.Probes(Probe.tcp(TRANSPORT, 10, 5, 60), readiness, null),
-                set.isData() ? beforeStop() : new Lifecycle.Stop(MASTER_GRACE, null),
+                new Lifecycle.Probes(Probe.tcp(TRANSPORT, 10, 5, 60), readiness(set), null),
+                set.isData() ? scripts.stop() : new Lifecycle.Stop(ShardScripts.SHUTDOWN_SECONDS, null),
                 set.isData() ? DATA_MIN_READY : 0);
     }
 
-    /** Waits until other nodes hold copies of this node's shards. Tested with three nodes of OpenSearch 2.19.3. */
-    private Lifecycle.Stop beforeStop() {
-        String script = Template.load("elasticsearch/before-stop.sh")
-                .fill(
-                        "limit",
-                        Integer.toString(GRACE - MASTER_GRACE),
-                        "url",
-                        http(settings).name() + "://localhost:" + HTTP_PORT);
-        return new Lifecycle.Stop(GRACE, new Lifecycle.Run(List.of("bash", "-c", script)), MASTER_GRACE);
+    /** A dedicated master has the cluster state as soon as it has joined, and a single node has no peer to recover from. */
+    private Probe readiness(Topology.NodeSet set) {
+        Probe probe = set.isData() && !topology.singleNode()
+                ? scripts.readiness(hasReadinessPort() ? READINESS_PORT : HTTP_PORT)
+                : Probe.tcp(hasReadinessPort() ? READINESS : http(settings).name());
+        return probe.every(hasReadinessPort() ? 5 : 10);
     }
 
     private List<Env> env(Topology.NodeSet set) {
@@ -287,7 +286,7 @@ final class ElasticsearchPlanner {
         String more = settings.options().find(ElasticsearchOptions.JVM_OPTIONS);
         String options =
                 set.heap() + " " + ElasticsearchImage.GC_LOG + " " + Storage.Scratch.NO_HEAP_DUMP + backup.jvmOptions();
-        StringJoiner all = new StringJoiner(" ").add(options);
+        StringJoiner all = new StringJoiner(" ").add(options).add(DNS_CACHE);
         // The image selects G1. Source: elastic/elasticsearch distribution/src/config/jvm.options.
         new ServerJvm(new Advisories(ElasticsearchImage.RELEASES, version), ServerJvm.G1, List.of())
                 .options(settings, more == null ? List.of() : List.of(more))

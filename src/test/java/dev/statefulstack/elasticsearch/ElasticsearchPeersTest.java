@@ -206,7 +206,7 @@ class ElasticsearchPeersTest {
         ElasticsearchStack old = THREE.image("docker.elastic.co/elasticsearch/elasticsearch:8.1.3");
         assertThat(env(old, "elasticsearch")).doesNotContainKey("readiness.port");
         var probe = container(find(old, StatefulSet.class, "elasticsearch")).getReadinessProbe();
-        assertThat(probe.getTcpSocket().getPort().getStrVal()).isEqualTo("http");
+        assertThat(probe.getExec().getCommand().get(2)).contains("/dev/tcp/$POD_IP/9200");
         assertThat(probe.getPeriodSeconds()).isEqualTo(10);
     }
 

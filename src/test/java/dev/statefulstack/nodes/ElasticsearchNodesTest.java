@@ -131,10 +131,9 @@ class ElasticsearchNodesTest {
 
     /** An index gets a replica, slowly, and the command of {@code preStop} returns only when that is complete. */
     private static void theHookWaitsForShardCopies(Scenario scenario, Client client, String url) {
-        String hook = scenario.file(
-                "hook.sh",
-                scenario.type("kubectl -n production get pod elasticsearch-0"
-                        + " -o jsonpath={.spec.containers[0].lifecycle.preStop.exec.command[2]}"));
+        String hook = scenario.type("kubectl -n production get pod elasticsearch-0"
+                        + " -o 'jsonpath={.spec.containers[0].lifecycle.preStop.exec.command[*]}'")
+                .strip();
         client.ask("PUT", url + "/ballast", "{\"settings\": {\"number_of_replicas\": 0}}");
         byte[] noise = new byte[750_000];
         new Random(1).nextBytes(noise);
@@ -150,7 +149,7 @@ class ElasticsearchNodesTest {
         client.ask("PUT", url + "/ballast/_settings", "{\"number_of_replicas\": 1}");
         String health = "curl -s 'localhost:9200/_cat/health?h=status'";
         assertThat(scenario.type("kubectl -n production exec elasticsearch-0 -c elasticsearch -- bash -c \"" + health
-                                + "; $(cat " + hook + ")\n" + health + "\"")
+                                + "; " + hook + "; " + health + "\"")
                         .lines())
                 .containsExactly("yellow", "green");
         client.ask("PUT", url + "/_cluster/settings", limit.formatted("null"));

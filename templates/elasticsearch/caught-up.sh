@@ -1,0 +1,33 @@
+# Succeeds if the cluster has recovered all shard copies that it can. It may stay yellow or red.
+# shellcheck disable=SC2154 # shards.sh sets state and missing.
+. "${BASH_SOURCE[0]%/*}/shards.sh"
+
+# Whether no data node started over 30 s before this one. This holds for at least one node, so a cold start leaves clients an endpoint.
+is_among_oldest() {
+  local uptime='stats/jvm?filter_path=_nodes.failed,nodes.*.jvm.uptime_in_millis' own
+  get "_nodes/_local/$uptime" && own=$(numbers uptime_in_millis) &&
+    get "_nodes/data:true/$uptime" && [[ $(numbers failed) == 0 ]] &&
+    (($(numbers uptime_in_millis | sort -n | tail -n 1) - own < 30000))
+}
+
+for pause in 0 5 5; do
+  sleep "$pause"
+  read_shards
+  [[ $state == idle ]] || break
+done
+case $state in
+  complete | idle) exit 0 ;;
+  rejected)
+    echo 'readiness: this pod has no valid password of elastic, so it does not wait for the shards' >>/proc/1/fd/1
+    exit 0
+    ;;
+  # The security index may be lost, and its recovery needs the Service.
+  locked-out) exit @{alone} ;;
+  recovering)
+    echo "$missing of the cluster's shard copies to recover"
+    is_among_oldest && exit @{alone}
+    ;;
+  no-master) echo 'it has not discovered a master' ;;
+  *) echo 'it does not answer the health request' ;;
+esac
+exit 1
