@@ -1232,7 +1232,7 @@ spec:
         - name: KAFKA_HEAP_OPTS
           value: -Xmx1024m
         - name: KAFKA_OPTS
-          value: -XX:+ExitOnOutOfMemoryError -javaagent:/opt/statefulstack/metrics/jmx_prometheus_javaagent-1.6.0.jar=9404:/etc/statefulstack/metrics/metrics.yaml -XX:-UseBASE64Intrinsics -Duser.timezone=UTC
+          value: -XX:+ExitOnOutOfMemoryError -Dsun.net.inetaddr.ttl=1 -javaagent:/opt/statefulstack/metrics/jmx_prometheus_javaagent-1.6.0.jar=9404:/etc/statefulstack/metrics/metrics.yaml -XX:-UseBASE64Intrinsics -Duser.timezone=UTC
         - name: LOG_DIR
           value: /tmp
         - name: DB_ADDRESS

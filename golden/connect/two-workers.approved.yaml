@@ -912,7 +912,7 @@ spec:
         - name: KAFKA_HEAP_OPTS
           value: -Xmx1024m
         - name: KAFKA_OPTS
-          value: -XX:+ExitOnOutOfMemoryError -XX:-UseBASE64Intrinsics
+          value: -XX:+ExitOnOutOfMemoryError -Dsun.net.inetaddr.ttl=1 -XX:-UseBASE64Intrinsics
         - name: LOG_DIR
           value: /tmp
         - name: KAFKA_ADDRESS

@@ -128,6 +128,7 @@ record ConnectPlanner(Settings settings) {
     private Container container(@Nullable JmxAgent agent) {
         // Without its main thread, a worker would keep its port open.
         List<String> options = new ArrayList<>(List.of("-XX:+ExitOnOutOfMemoryError"));
+        options.add(Kafka.DNS_CACHE);
         if (agent != null) {
             options.add(agent.flag());
         }

@@ -39,6 +39,9 @@ public final class Kafka {
     /** The system's name in the labels of Connect's workers, which run Kafka's image and are no brokers. */
     public static final String CONNECT = "kafka-connect";
 
+    /** The JVM option that limits its DNS cache to a second. The default is 30 s, and a restarted peer has a new address. */
+    public static final String DNS_CACHE = "-Dsun.net.inetaddr.ttl=1";
+
     public static final SystemSpec SPEC = SystemSpec.of("kafka", "kafka", "kafka-native", "cp-kafka")
             .titles("Kafka")
             .releases(KafkaImage.RELEASES)

@@ -229,7 +229,7 @@ final class KafkaEnvironment {
     private String serverArguments() {
         String own = "-name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file="
                 + image.contract().logs() + "/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M";
-        StringJoiner all = new StringJoiner(" ").add(own);
+        StringJoiner all = new StringJoiner(" ").add(own).add(Kafka.DNS_CACHE);
         if (nodes.metrics() != null) {
             all.add(nodes.metrics().flag());
         }

@@ -79,6 +79,7 @@ final class KafkaHealth {
         List<String> offline = new ArrayList<>();
         List<String> underReplicated = new ArrayList<>();
         Set<String> behind = new TreeSet<>();
+        long missingReplicas = 0;
         for (MatchResult row : PARTITION.matcher(answer).results().toList()) {
             List<String> missing = new ArrayList<>(List.of(row.group(4).split(",")));
             missing.removeAll(List.of(row.group(5).split(",")));
@@ -86,10 +87,12 @@ final class KafkaHealth {
             boolean isOffline = !row.group(3).matches("\\d+") || missing.isEmpty();
             (isOffline ? offline : underReplicated).add(row.group(1) + "-" + row.group(2));
             behind.addAll(isOffline ? List.of() : missing);
+            missingReplicas += isOffline ? 0 : missing.size();
         }
         List<Fact> facts = new ArrayList<>();
         if (!offline.isEmpty()) {
             facts.add(Fact.degraded(Counts.of(offline.size(), "offline partition") + ", such as " + offline.get(0))
+                    .behind(offline.size())
                     .aboutCluster()
                     .why("a partition without a leader serves no reads or writes. Start a broker that has its data"));
         }
@@ -98,6 +101,7 @@ final class KafkaHealth {
                     Fact.degraded(Counts.of(underReplicated.size(), "under-replicated partition") + ", such as "
                                     + underReplicated.get(0) + "; not in sync: "
                                     + (behind.size() == 1 ? "broker " : "brokers ") + String.join(", ", behind))
+                            .behind(missingReplicas)
                             .aboutCluster()
                             .why(
                                     "a broker that has restarted catches up by itself. Otherwise, check its log, its disk, and replication throttles"));
@@ -116,6 +120,7 @@ final class KafkaHealth {
                 // The message has no lag figures: they differ per broker, and one finding is enough.
                 facts.add(Fact.degraded("voter " + row.id() + (pod.isEmpty() ? "" : " (" + pod + ")")
                                 + " lags behind the leader of the KRaft quorum")
+                        .behind(row.lag())
                         .about(about));
             } else if (!pod.isEmpty()
                     && quorum.isDynamic()

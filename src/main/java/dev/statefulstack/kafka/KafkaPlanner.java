@@ -317,7 +317,7 @@ final class KafkaPlanner {
                 nodes.ports(),
                 container,
                 nodes.storage(image, files.mount()),
-                lifecycle(nodes.kind()));
+                lifecycle(nodes));
     }
 
     /**
@@ -325,20 +325,11 @@ final class KafkaPlanner {
      * all pods must start in parallel. Log recovery after an unclean shutdown comes first and can take half an hour. The
      * other ports stay open without a quorum, so they are suitable for liveness only.
      */
-    private Lifecycle lifecycle(NodeGroup.Kind kind) {
-        Lifecycle.Probes probes = switch (kind) {
-            case COMBINED ->
-                new Lifecycle.Probes(
-                        Probe.tcp(CLIENT, 10, 5, 180), Probe.tcp(CLIENT, 10, 5, 3), Probe.tcp(CONTROLLER, 10, 5, 6));
-            case CONTROLLER ->
-                new Lifecycle.Probes(
-                        Probe.tcp(CONTROLLER, 10, 5, 180),
-                        Probe.tcp(CONTROLLER, 10, 5, 3),
-                        Probe.tcp(CONTROLLER, 10, 5, 6));
-            case BROKER ->
-                new Lifecycle.Probes(
-                        Probe.tcp(CLIENT, 10, 5, 180), Probe.tcp(CLIENT, 10, 5, 3), Probe.tcp(INTERNAL, 10, 5, 6));
-        };
+    private Lifecycle lifecycle(NodeGroup nodes) {
+        Lifecycle.Probes probes = new Lifecycle.Probes(
+                Probe.tcp(nodes.kind().isBroker() ? CLIENT : CONTROLLER, 10, 5, 180),
+                files.readiness(nodes),
+                Probe.tcp(nodes.kind().isController() ? CONTROLLER : INTERNAL, 10, 5, 6));
         return new Lifecycle(Lifecycle.Start.PARALLEL, probes, files.stop(), NodeFiles.MIN_READY);
     }
 

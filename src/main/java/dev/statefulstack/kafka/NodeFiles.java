@@ -1,8 +1,10 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.plan.CatchUp;
 import dev.statefulstack.plan.ConfigData;
 import dev.statefulstack.plan.Lifecycle;
 import dev.statefulstack.plan.PeerExpression;
+import dev.statefulstack.plan.Probe;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.Template;
 import dev.statefulstack.plan.Version;
@@ -13,7 +15,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * The ConfigMap with the logging configuration and the preStop script of all nodes.
+ * The ConfigMap with the logging configuration, the readiness checks and the preStop script of all nodes.
  *
  * <p>The server logs to the console only. Apache's image never deletes its log files, and the kubelet evicts a pod whose
  * emptyDir exceeds its limit, regardless of the PodDisruptionBudget. Confluent's image logs to the console by default.
@@ -29,10 +31,15 @@ record NodeFiles(Settings settings, KafkaImage image) {
     /** Seconds of the grace period that are reserved for Kafka's controlled shutdown. */
     private static final int SHUTDOWN_SECONDS = 120;
 
-    /** {@code minReadySeconds}. It can be short, because the next pod's preStop hook also waits. */
+    /** {@code minReadySeconds}. It can be short, because a ready node has caught up. */
     static final int MIN_READY = GRACE / 20;
 
     private static final String BEFORE_STOP = "before-stop.sh";
+    private static final String BROKER_CHECK = "broker-caught-up.sh";
+    private static final String CONTROLLER_CHECK = "controller-caught-up.sh";
+
+    /** Seconds for the tool in a readiness probe: its own timeout of a minute, and the start of a JVM on a busy machine. */
+    private static final int TOOL_SECONDS = 100;
 
     /** The first version with log4j 2. */
     static final Version LOG4J2 = Version.of(4, 0, 0);
@@ -52,35 +59,70 @@ record NodeFiles(Settings settings, KafkaImage image) {
             String log = Objects.requireNonNull(image.kafka()).isAtLeast(LOG4J2) ? "log4j2.yaml" : "log4j.properties";
             files.put(log, Template.load("kafka/" + log).fill());
         }
-        // The script is read at shutdown, so it is left out of the checksum: adding brokers restarts no pod.
-        files.put(BEFORE_STOP, "");
+        // The scripts are read at each run, so they are left out of the checksum: adding brokers restarts no pod.
         Map<String, String> rolling = new TreeMap<>(files);
         files.put(BEFORE_STOP, preStopScript(serving));
+        files.put(BROKER_CHECK, brokerCheck(serving));
+        if (serving.kind() == NodeGroup.Kind.BROKER) {
+            files.put(CONTROLLER_CHECK, Template.load("kafka/" + CONTROLLER_CHECK).fill("alone", Integer.toString(CatchUp.ALONE)));
+        }
+        for (String name : files.keySet()) {
+            rolling.putIfAbsent(name, "");
+        }
         return new ConfigData(configMap(), files).rollingFor(rolling);
     }
 
+    /** Returns the readiness probe. A combined node needs only the broker's check, because both roles share one metadata log. */
+    Probe readiness(NodeGroup nodes) {
+        boolean isBroker = nodes.kind().isBroker();
+        Listener listener = Listener.at(isBroker ? KafkaPlanner.CLIENT : KafkaPlanner.CONTROLLER, nodes.listeners());
+        return new CatchUp(
+                        "timeout 5 bash -c ': <>/dev/tcp/127.0.0.1/" + listener.port().number() + "'",
+                        "bash " + directory() + "/" + (isBroker ? BROKER_CHECK : CONTROLLER_CHECK))
+                .probe("bash")
+                .timeout(TOOL_SECONDS + 20);
+    }
+
+    private String brokerCheck(NodeGroup serving) {
+        return Template.load("kafka/" + BROKER_CHECK)
+                .fill(
+                        "ordinal", nodeId(serving),
+                        "server", addressAfterPodName(serving),
+                        "client", AdminJobs.clientConfig(serving.internal()),
+                        "limit", Integer.toString(TOOL_SECONDS),
+                        "tool", image.contract().tool("topics"),
+                        "alone", Integer.toString(CatchUp.ALONE));
+    }
+
     private String preStopScript(NodeGroup serving) {
-        String host = PeerExpression.of("{host}:{port:internal}")
-                .forOne(serving.identity().self(settings.dns()), serving.ports());
         String client = AdminJobs.clientConfig(serving.internal());
         return Template.load("kafka/" + BEFORE_STOP)
                 .fill(
                         "limit",
                         Integer.toString(GRACE - SHUTDOWN_SECONDS),
                         "server",
-                        host.substring(host.indexOf('.')),
+                        addressAfterPodName(serving),
                         "client",
                         client + "\nrequest.timeout.ms=10000\ndefault.api.timeout.ms=15000",
                         "in-sync",
                         inSync(serving),
                         "ordinal",
-                        hasIdBase(serving)
-                                ? "$((" + KafkaEnvironment.ID_BASE + " + ${POD_NAME##*-}))"
-                                : "${POD_NAME##*-}",
+                        nodeId(serving),
                         "other",
                         other(serving),
                         "tool",
                         image.contract().tool("topics"));
+    }
+
+    private String addressAfterPodName(NodeGroup serving) {
+        String address = PeerExpression.of("{host}:{port:internal}")
+                .forOne(serving.identity().self(settings.dns()), serving.ports());
+        return address.substring(address.indexOf('.'));
+    }
+
+    /** Returns the shell expression for a broker's id. */
+    private static String nodeId(NodeGroup serving) {
+        return hasIdBase(serving) ? "$((" + KafkaEnvironment.ID_BASE + " + ${POD_NAME##*-}))" : "${POD_NAME##*-}";
     }
 
     /** Whether the ids of brokers are not the ordinals of their pods. */

@@ -87,6 +87,13 @@ public final class Fabric8Baseline {
                 .replace("@{tool}", "/opt/kafka/bin/kafka-topics.sh")
                 .replace("@{in-sync}", "break")
                 .replace("@{other}", "${POD_NAME%-*}-$other");
+        String check = text("broker-caught-up.sh")
+                .replace("@{limit}", "100")
+                .replace("@{ordinal}", "${POD_NAME##*-}")
+                .replace("@{server}", "." + DOMAIN + ":9091")
+                .replace("@{client}", "security.protocol=PLAINTEXT")
+                .replace("@{tool}", "/opt/kafka/bin/kafka-topics.sh")
+                .replace("@{alone}", "75");
         return new ConfigMapBuilder()
                 .withNewMetadata()
                 .withName(filesName())
@@ -99,6 +106,7 @@ public final class Fabric8Baseline {
                 .addToAnnotations("statefulstack.dev/base-name", NAME + "-files")
                 .endMetadata()
                 .addToData("before-stop.sh", script)
+                .addToData("broker-caught-up.sh", check)
                 .addToData("log4j2.yaml", text("log4j2.yaml"))
                 .build();
     }
@@ -126,13 +134,24 @@ public final class Fabric8Baseline {
                 .build();
     }
 
+    private static String readiness() {
+        String script = Texts.of("gate/catch-up.sh");
+        return script.substring(script.indexOf('\n') + 1)
+                .replace("@{serves}", "timeout 5 bash -c ': <>/dev/tcp/127.0.0.1/9092'")
+                .replace("@{check}", "bash /mnt/shared/config/broker-caught-up.sh")
+                .replace("@{marker}", "/dev/shm/caught-up")
+                .replace("@{report}", "/dev/shm/catching-up")
+                .replace("@{prefix}", "has not caught up: ")
+                .replace("@{alone}", "75");
+    }
+
     private static String function(String name, String body) {
         return name + "() {\n  " + body.strip().replace("\n", "\n  ") + "\n}\n";
     }
 
     /** With a hash of what Kafka reads at its start. */
     private static String filesName() {
-        String content = String.join("\0", "before-stop.sh", "", "log4j2.yaml", text("log4j2.yaml"), "");
+        String content = String.join("\0", "before-stop.sh", "", "broker-caught-up.sh", "", "log4j2.yaml", text("log4j2.yaml"), "");
         return NAME + "-files-" + HexFormat.of().formatHex(Sha256.of(content), 0, 5);
     }
 
@@ -310,11 +329,11 @@ public final class Fabric8Baseline {
                 .withTerminationGracePeriodSeconds(120L)
                 .endStartupProbe()
                 .withNewReadinessProbe()
-                .withNewTcpSocket()
-                .withPort(new IntOrString("kafka"))
-                .endTcpSocket()
+                .withNewExec()
+                .withCommand("bash", "-c", readiness())
+                .endExec()
                 .withPeriodSeconds(10)
-                .withTimeoutSeconds(5)
+                .withTimeoutSeconds(120)
                 .withFailureThreshold(3)
                 .endReadinessProbe()
                 .withNewLivenessProbe()
@@ -418,7 +437,7 @@ public final class Fabric8Baseline {
                 "EXTRA_ARGS",
                 "-name kafkaServer -XX:+ExitOnOutOfMemoryError"
                         + " -Xlog:gc*:file=/opt/kafka/logs/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M"
-                        + " -XX:-UseBASE64Intrinsics"));
+                        + " -Dsun.net.inetaddr.ttl=1 -XX:-UseBASE64Intrinsics"));
         env.add(text("KAFKA_MAX_DECOMPRESSED_MESSAGE_BYTES", "16777216"));
         return env;
     }

@@ -284,7 +284,7 @@ class KafkaTenFailuresTest {
     }
 
     @Test
-    void probesNeitherKillARecoveringBrokerNorRunTools() {
+    void probesNeitherKillARecoveringBrokerNorKeepRunningTools() {
         for (KafkaStack stack : STACKS) {
             for (StatefulSet set : all(stack, StatefulSet.class)) {
                 Container kafka = container(set);
@@ -294,7 +294,8 @@ class KafkaTenFailuresTest {
                 assertThat(kafka.getStartupProbe().getFailureThreshold()).isEqualTo(180);
                 assertThat(kafka.getLivenessProbe().getTcpSocket().getPort().getStrVal())
                         .isNotEqualTo("kafka");
-                assertThat(kafka.getReadinessProbe().getExec()).isNull();
+                assertThat(kafka.getReadinessProbe().getExec().getCommand().get(2))
+                        .contains(serves ? "broker-caught-up.sh" : "controller-caught-up.sh");
                 assertThat(pod(set).getTerminationGracePeriodSeconds()).isEqualTo(600);
                 assertThat(Resources.env(set)).doesNotContainKeys("JMX_PORT", "KAFKA_JMX_PORT", "KAFKA_OPTS");
             }
@@ -302,8 +303,8 @@ class KafkaTenFailuresTest {
 
         isRefused(
                 edited(APACHE, set -> {
+                    container(set).setLivenessProbe(container(set).getStartupProbe());
                     container(set).setStartupProbe(null);
-                    container(set).setLivenessProbe(container(set).getReadinessProbe());
                 }),
                 "kafka-liveness-without-startup");
         KafkaStack tool = edited(APACHE, set -> {

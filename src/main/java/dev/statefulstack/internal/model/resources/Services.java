@@ -43,6 +43,10 @@ final class Services {
             // If a node loses the API server, all its pods become unready, including a primary that still works.
             spec.setPublishNotReadyAddresses(true);
         }
+        if (access.external() != null && access.external().member() != null) {
+            // Clients are sent to this very member: a broker leads some partitions while it catches up on others.
+            spec.setPublishNotReadyAddresses(true);
+        }
         ipFamilies(spec, access);
         spec.setSelector(new LinkedHashMap<>(plan.labels().selector(access.role())));
         List<ServicePort> ports = new ArrayList<>();
