@@ -46,7 +46,8 @@ class ElasticsearchPeersTest {
         expected.put("xpack.security.enabled", "false");
         expected.put(
                 "ES_JAVA_OPTS",
-                "-Xms2048m -Xmx2048m " + ElasticsearchImage.GC_LOG + " -XX:-HeapDumpOnOutOfMemoryError");
+                "-Xms2048m -Xmx2048m " + ElasticsearchImage.GC_LOG + " -XX:-HeapDumpOnOutOfMemoryError"
+                        + " -Des.networkaddress.cache.ttl=1 -Des.networkaddress.cache.negative.ttl=1");
         assertThat(env(THREE, "elasticsearch").entrySet()).containsExactlyElementsOf(expected.entrySet());
     }
 
@@ -146,7 +147,7 @@ class ElasticsearchPeersTest {
         assertThat(env(one, "elasticsearch"))
                 .containsEntry("discovery.type", "single-node")
                 .doesNotContainKeys("discovery.seed_hosts", "cluster.initial_master_nodes");
-        assertThat(one.yaml()).doesNotContain("kind: PodDisruptionBudget").doesNotContain("kind: ConfigMap");
+        assertThat(one.yaml()).doesNotContain("kind: PodDisruptionBudget").doesNotContain("elasticsearch-bootstrap");
     }
 
     @Test

@@ -53,7 +53,7 @@ class KafkaMetricsTest {
                             "EXTRA_ARGS",
                             "-name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file="
                                     + (image.startsWith("apache") ? "/opt/kafka/logs" : "/var/log/kafka")
-                                    + "/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M"
+                                    + "/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M -Dsun.net.inetaddr.ttl=1"
                                     + " -javaagent:/opt/statefulstack/metrics/jmx_prometheus_javaagent.jar"
                                     + "=9404:/etc/statefulstack/metrics/metrics.yaml -XX:-UseBASE64Intrinsics")
                     .containsEntry("KAFKA_OPTS", "-Dmine=1");

@@ -61,7 +61,7 @@ class KafkaPeersTest {
         expected.put(
                 "EXTRA_ARGS",
                 "-name kafkaServer -XX:+ExitOnOutOfMemoryError"
-                        + " -Xlog:gc*:file=/opt/kafka/logs/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M"
+                        + " -Xlog:gc*:file=/opt/kafka/logs/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M -Dsun.net.inetaddr.ttl=1"
                         + " -XX:-UseBASE64Intrinsics");
         expected.put("KAFKA_MAX_DECOMPRESSED_MESSAGE_BYTES", "16777216");
 

@@ -67,7 +67,7 @@ class AskServersTest {
     private static String ask(AnyStack stack, String program, UnaryOperator<String> said) {
         Doctor doctor = doctor(stack);
         assertThat(doctor.questions())
-                .anyMatch(question -> String.join(" ", question.arguments()).endsWith(" -- " + program));
+                .anyMatch(question -> String.join(" ", question.arguments()).endsWith(" " + program));
         return report(doctor, said);
     }
 
