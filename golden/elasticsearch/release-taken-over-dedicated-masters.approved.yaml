@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: elasticsearch-files-d9db69a545
+  name: elasticsearch-files-f6771e9e20
   namespace: production
   labels:
     app.kubernetes.io/instance: elasticsearch
@@ -48,10 +48,14 @@ data:
         (($(numbers uptime_in_millis | sort -n | tail -n 1) - own < 30000))
     }
 
-    for pause in 0 5 5; do
-      sleep "$pause"
+    read_shards
+    # Both states must last: a node that has just started can reject a valid password.
+    polls=1
+    while [[ $state == idle || $state == rejected ]] && ((polls < 3)); do
+      former=$state
+      sleep 5
       read_shards
-      [[ $state == idle ]] || break
+      [[ $state == "$former" ]] && polls=$((polls + 1)) || polls=1
     done
     case $state in
       complete | idle) exit 0 ;;
@@ -869,7 +873,7 @@ spec:
           sizeLimit: 1Gi
       - name: files
         configMap:
-          name: elasticsearch-files-d9db69a545
+          name: elasticsearch-files-f6771e9e20
       - name: bootstrap-gate
         configMap:
           name: elasticsearch-gate

@@ -16,7 +16,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: elasticsearch-files-26a4db157b
+  name: elasticsearch-files-df2d597141
   namespace: production
   labels:
     app.kubernetes.io/instance: elasticsearch
@@ -64,10 +64,14 @@ data:
         (($(numbers uptime_in_millis | sort -n | tail -n 1) - own < 30000))
     }
 
-    for pause in 0 5 5; do
-      sleep "$pause"
+    read_shards
+    # Both states must last: a node that has just started can reject a valid password.
+    polls=1
+    while [[ $state == idle || $state == rejected ]] && ((polls < 3)); do
+      former=$state
+      sleep 5
       read_shards
-      [[ $state == idle ]] || break
+      [[ $state == "$former" ]] && polls=$((polls + 1)) || polls=1
     done
     case $state in
       complete | idle) exit 0 ;;
@@ -931,7 +935,7 @@ spec:
           secretName: elasticsearch-members
       - name: files
         configMap:
-          name: elasticsearch-files-26a4db157b
+          name: elasticsearch-files-df2d597141
       - name: bootstrap-gate
         configMap:
           name: elasticsearch-gate

@@ -10,10 +10,14 @@ is_among_oldest() {
     (($(numbers uptime_in_millis | sort -n | tail -n 1) - own < 30000))
 }
 
-for pause in 0 5 5; do
-  sleep "$pause"
+read_shards
+# Both states must last: a node that has just started can reject a valid password.
+polls=1
+while [[ $state == idle || $state == rejected ]] && ((polls < 3)); do
+  former=$state
+  sleep 5
   read_shards
-  [[ $state == idle ]] || break
+  [[ $state == "$former" ]] && polls=$((polls + 1)) || polls=1
 done
 case $state in
   complete | idle) exit 0 ;;

@@ -54,12 +54,13 @@ class ShardScriptsTest {
         slow                | 1  | it does not answer
         no-master           | 1  | it has not discovered a master
         locked-out          | 75 | ''
-        rejected            | 0  | ''
+        rejected copying    | 1  | 5 of
+        rejected rejected rejected | 0 | ''
         """)
     void readiness(String responses, int code, String report) throws Exception {
         Processes.Result result = run("caught-up.sh", responses);
         assertThat(result.exitCode() + " " + result.out()).startsWith(code + " " + report);
-        assertThat(Files.exists(folder.resolve("log"))).isEqualTo(responses.equals("rejected"));
+        assertThat(Files.exists(folder.resolve("log"))).isEqualTo(responses.endsWith("rejected"));
     }
 
     @ParameterizedTest
