@@ -1,5 +1,6 @@
 package dev.statefulstack;
 
+import java.util.stream.Stream;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -53,7 +54,7 @@ class ArchitectureTest {
             "daily",
             "doctor",
             "secrets",
-            "apply",
+            "record", "engine", "preflight", "members", "rollout", "rotate", "apply",
             "backups",
             "stack",
             "script",
@@ -182,23 +183,25 @@ class ArchitectureTest {
             "secrets", "cluster", "action", "credential", "change", "manifest", "check", "tree", "yaml", "plan");
 
     @ArchTest
-    static final ArchRule applyKnowsNoSystem = onlyUses(
-            "apply",
-            "backups",
-            "live",
-            "drift",
-            "gitops",
-            "cluster",
-            "action",
-            "health",
-            "credential",
-            "secrets",
-            "change",
-            "manifest",
-            "check",
-            "tree",
-            "yaml",
-            "plan");
+    static final ArchRule recordsKnowNoCommand = operates("record");
+
+@ArchTest
+static final ArchRule theEngineKnowsNoCommand = operates("engine", "record", "drift", "gitops");
+
+@ArchTest
+static final ArchRule thePreflightKnowsNoCommand = operates("preflight", "record", "engine");
+
+@ArchTest
+static final ArchRule membersKnowNoSystem = operates("members", "record", "engine", "preflight");
+
+@ArchTest
+static final ArchRule rolloutsKnowNoSystem = operates("rollout", "record", "engine", "preflight", "members", "gitops");
+
+@ArchTest
+static final ArchRule rotationsKnowNoSystem = operates("rotate", "record", "engine", "preflight", "rollout", "credential", "secrets");
+
+@ArchTest
+static final ArchRule applyKnowsNoSystem = operates("apply", "record", "engine", "preflight", "members", "rollout", "rotate", "backups", "gitops", "credential", "secrets");
 
     @ArchTest
     static final ArchRule backupsKnowNoSystem =
@@ -262,7 +265,7 @@ class ArchitectureTest {
             "change",
             "doctor",
             "secrets",
-            "apply",
+            "engine", "members", "rollout", "rotate", "apply",
             "backups",
             "manifest",
             "check",
@@ -552,7 +555,12 @@ class ArchitectureTest {
             .should()
             .haveModifier(com.tngtech.archunit.core.domain.JavaModifier.FINAL);
 
-    private static ArchRule onlyUses(String name, String... mayUse) {
+    /** For a package that changes a cluster, and so may use all that reads one. */
+private static ArchRule operates(String name, String... others) {
+return onlyUses(name, Stream.concat(Stream.of(others), Stream.of("live", "cluster", "action", "health", "change", "manifest", "check", "tree", "yaml", "plan")).toArray(String[]::new));
+}
+
+private static ArchRule onlyUses(String name, String... mayUse) {
         return noClasses()
                 .that()
                 .resideInAPackage(ROOT + ".." + name)

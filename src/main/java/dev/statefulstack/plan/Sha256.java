@@ -1,6 +1,7 @@
 package dev.statefulstack.plan;
 
 import dev.statefulstack.annotation.Internal;
+import java.util.HexFormat;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -18,4 +19,7 @@ public final class Sha256 {
             throw new IllegalStateException("every Java platform must support SHA-256", e);
         }
     }
+
+/** Returns the first bytes of the digest, in hexadecimal digits. */
+public static String hex(String text, int bytes) { return HexFormat.of().formatHex(of(text), 0, bytes); }
 }

@@ -17,7 +17,7 @@ import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.Verdict;
 import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.ops.apply.Rotate;
+import dev.statefulstack.internal.ops.rotate.Rotate;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.plan.Phase;
 import dev.statefulstack.postgresql.PostgreSqlStack;

@@ -8,7 +8,7 @@ import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.ops.apply.Apply;
-import dev.statefulstack.internal.ops.apply.Options;
+import dev.statefulstack.internal.ops.engine.Options;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.plan.Backup;
 import java.util.List;

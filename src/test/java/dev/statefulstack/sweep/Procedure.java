@@ -1,5 +1,6 @@
 package dev.statefulstack.sweep;
 
+import dev.statefulstack.internal.ops.engine.User;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.change.Snapshot;
@@ -9,11 +10,11 @@ import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.ops.apply.Apply;
-import dev.statefulstack.internal.ops.apply.Options;
-import dev.statefulstack.internal.ops.apply.Replace;
-import dev.statefulstack.internal.ops.apply.RollingRestart;
-import dev.statefulstack.internal.ops.apply.Rotate;
-import dev.statefulstack.internal.ops.apply.Switchover;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.members.Replace;
+import dev.statefulstack.internal.ops.rollout.RollingRestart;
+import dev.statefulstack.internal.ops.rotate.Rotate;
+import dev.statefulstack.internal.ops.members.Switchover;
 import dev.statefulstack.internal.ops.backups.Backups;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Kube;
@@ -47,7 +48,7 @@ record Procedure(String name, String before, Command command) {
 
     /** Returns whether it has succeeded, or throws as the real command does. */
     interface Command {
-        boolean run(Cluster cluster, Apply.User user, PrintStream out);
+        boolean run(Cluster cluster, User user, PrintStream out);
     }
 
     /** @param plan what was printed before the question */
@@ -158,7 +159,7 @@ record Procedure(String name, String before, Command command) {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
         StringBuilder plan = new StringBuilder();
-        Apply.User user = new Apply.User() {
+        User user = new User() {
             @Override
             public boolean approves() {
                 plan.append(printed.toString(StandardCharsets.UTF_8));

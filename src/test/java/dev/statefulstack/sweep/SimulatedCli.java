@@ -1,16 +1,17 @@
 package dev.statefulstack.sweep;
 
+import dev.statefulstack.internal.ops.engine.User;
 import dev.statefulstack.change.StackSystems;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.ops.apply.Apply;
-import dev.statefulstack.internal.ops.apply.Options;
-import dev.statefulstack.internal.ops.apply.Rebalance;
-import dev.statefulstack.internal.ops.apply.Replace;
-import dev.statefulstack.internal.ops.apply.RollingRestart;
-import dev.statefulstack.internal.ops.apply.Rotate;
-import dev.statefulstack.internal.ops.apply.Switchover;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.members.Rebalance;
+import dev.statefulstack.internal.ops.members.Replace;
+import dev.statefulstack.internal.ops.rollout.RollingRestart;
+import dev.statefulstack.internal.ops.rotate.Rotate;
+import dev.statefulstack.internal.ops.members.Switchover;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.daily.Status;
@@ -26,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Runs a command line as the CLI does, but with the simulated servers' health and role checks. */
-record SimulatedCli(Cluster cluster, Instant now, PrintStream out) implements Apply.User {
+record SimulatedCli(Cluster cluster, Instant now, PrintStream out) implements User {
 
     /** Returns the exit code, or throws as the command does. */
     int run(Command command, List<Declaration> script) {

@@ -1,8 +1,8 @@
 package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.ops.apply.Options;
-import dev.statefulstack.internal.ops.apply.Rebalance;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.members.Rebalance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

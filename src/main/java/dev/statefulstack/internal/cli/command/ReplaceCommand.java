@@ -1,8 +1,8 @@
 package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.internal.model.action.Console;
-import dev.statefulstack.internal.ops.apply.Options;
-import dev.statefulstack.internal.ops.apply.Replace;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.members.Replace;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import java.util.ArrayList;
 import java.util.List;

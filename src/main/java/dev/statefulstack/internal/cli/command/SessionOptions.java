@@ -2,7 +2,7 @@ package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.action.Console;
-import dev.statefulstack.internal.ops.apply.Options;
+import dev.statefulstack.internal.ops.engine.Options;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import java.time.Duration;
 import java.util.List;

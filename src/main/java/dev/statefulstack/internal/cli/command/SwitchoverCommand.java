@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.cli.command;
 
-import dev.statefulstack.internal.ops.apply.Options;
-import dev.statefulstack.internal.ops.apply.Switchover;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.members.Switchover;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import java.util.Objects;
 import java.util.concurrent.Callable;

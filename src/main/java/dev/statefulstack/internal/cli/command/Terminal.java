@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.cli.command;
 
+import dev.statefulstack.internal.ops.engine.User;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.action.KubectlText;
@@ -13,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The person at the command line, for the commands that change a cluster. */
-record Terminal(Commands commands, String context, boolean yes) implements Apply.User {
+record Terminal(Commands commands, String context, boolean yes) implements User {
     /** The exit code of a command that waits for an approval, a flag or a manual step. */
     static final int PAUSED = 3;
 

@@ -156,4 +156,15 @@ public final class Actions {
                 // A resumed run creates the Job again if it has vanished.
                 new Action(new Wait.JobComplete(name, true), job).needingPrevious());
     }
+
+/** Returns the manifests that the actions apply. */
+public    static List<Document> applied(List<Action> actions) {
+        List<Document> documents = new ArrayList<>();
+        for (Action action : actions) {
+            if (action.operation() instanceof Operation.Apply apply) {
+                documents.addAll(apply.documents());
+            }
+        }
+        return documents;
+    }
 }

@@ -1,5 +1,12 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.internal.ops.engine.User;
+import dev.statefulstack.internal.ops.engine.Target;
+import dev.statefulstack.internal.ops.engine.Suspension;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.DriftCheck;
+import dev.statefulstack.internal.ops.engine.Survey;
+import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.SystemComparison;
@@ -17,19 +24,6 @@ import java.util.List;
 /** Takes a cluster to the state of some manifests: plans, asks, locks, creates the prerequisites, and runs the steps. */
 @Internal
 public final class Apply {
-    /** The person or CI job that runs the command. */
-    public interface User {
-        /** Whether the plan that was printed may run; false also if nobody can be asked. */
-        boolean approves();
-
-        /** Prints {@code doctor}'s report on a namespace; an empty string is that of the context. */
-        void diagnose(String namespace);
-
-        /** The same for some of its stacks; for all if the list is empty. */
-        default void diagnose(String namespace, List<String> stacks) {
-            diagnose(namespace);
-        }
-    }
 
     private final Cluster cluster;
 

@@ -1,5 +1,8 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.rotate.RenewalRun;
+import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.change.CertificateChange;
 import dev.statefulstack.change.Effect;

@@ -1,5 +1,12 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.internal.ops.engine.ActionRunner;
+import dev.statefulstack.internal.ops.engine.SessionConsole;
+import dev.statefulstack.internal.ops.members.Replacement;
+import dev.statefulstack.internal.ops.rollout.RollingRestart;
+import dev.statefulstack.internal.ops.engine.RunningStack;
+import dev.statefulstack.internal.ops.record.Notes;
+import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.change.StackSystems;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.internal.model.action.Action;

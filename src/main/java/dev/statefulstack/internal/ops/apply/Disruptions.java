@@ -1,5 +1,7 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.internal.ops.engine.Guard;
+import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Step;
@@ -81,7 +83,7 @@ final class Disruptions {
         List<Action> actions = steps.get(position.step()).actions();
         List<Action> begun = actions.subList(0, position.action() + 1);
         List<Action> rest = actions.subList(position.action(), actions.size());
-        List<Document> unapplied = notApplied.apply(Schedule.applied(rest).stream()
+        List<Document> unapplied = notApplied.apply(Actions.applied(rest).stream()
                 .filter(document -> rolling.contains(document.toString()) || shrinking.contains(document.toString()))
                 .toList());
         List<Guard> found = new ArrayList<>();

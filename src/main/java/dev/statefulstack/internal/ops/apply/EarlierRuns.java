@@ -1,5 +1,9 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.ops.engine.Survey;
+import dev.statefulstack.internal.ops.record.RecordStore;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Groups;
 import dev.statefulstack.internal.ops.cluster.Kube;

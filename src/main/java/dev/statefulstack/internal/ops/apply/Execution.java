@@ -1,5 +1,13 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.internal.ops.engine.Owners;
+import dev.statefulstack.internal.ops.engine.ActionRunner;
+import dev.statefulstack.internal.ops.engine.SessionConsole;
+import dev.statefulstack.internal.ops.engine.Guard;
+import dev.statefulstack.internal.ops.members.VolumeMove;
+import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.change.PlanText;
 import dev.statefulstack.change.StackSystems;
 import dev.statefulstack.change.Step;

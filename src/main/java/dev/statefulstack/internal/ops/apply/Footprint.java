@@ -65,12 +65,12 @@ record Footprint(Goal goal, Track track, Position position, List<Document> live)
         if (action.operation() instanceof Write.Delete && isAbout(action, set)) {
             return Optional.of(-1);
         }
-        return find(Schedule.applied(List.of(action)), set).map(Footprint::replicas);
+        return find(Actions.applied(List.of(action)), set).map(Footprint::replicas);
     }
 
     /** Whether the action gives the StatefulSet a pod template. */
     static boolean writes(Action action, Document set) {
-        return find(Schedule.applied(List.of(action)), set).isPresent()
+        return find(Actions.applied(List.of(action)), set).isPresent()
                 || (action.operation() instanceof Write.Patch patch
                         && isAbout(action, set)
                         && patch.fields().stream()
@@ -83,7 +83,7 @@ record Footprint(Goal goal, Track track, Position position, List<Document> live)
 
     /** Whether a StatefulSet may have its new manifest. */
     boolean hasAppliedAny() {
-        return !Workload.statefulSetsIn(Schedule.applied(track.begun(position))).isEmpty();
+        return !Workload.statefulSetsIn(Actions.applied(track.begun(position))).isEmpty();
     }
 
     /** Returns the commands that give the StatefulSets the state in which the operation has left them. */

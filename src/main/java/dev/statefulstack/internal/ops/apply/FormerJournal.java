@@ -1,5 +1,9 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.internal.ops.engine.RunningStack;
+import dev.statefulstack.internal.ops.engine.Owners;
+import dev.statefulstack.internal.ops.engine.Target;
+import dev.statefulstack.internal.ops.engine.Survey;
 import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Snapshot;

@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.internal.ops.record.RecordStore;
 import dev.statefulstack.change.PlanText;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.action.Action;

@@ -1,5 +1,11 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.internal.ops.engine.Owners;
+import dev.statefulstack.internal.ops.engine.Target;
+import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.RunningStack;
+import dev.statefulstack.internal.ops.engine.Survey;
 import static java.util.function.Predicate.not;
 
 import dev.statefulstack.change.Change;
@@ -89,7 +95,7 @@ final class Planner {
         // A dry run would accept any change of the immutable fields of what a cleanup restores, and misjudge a dropped
         // move.
         List<Document> recreated = new ArrayList<>();
-        resolutions.values().forEach(each -> recreated.addAll(Schedule.applied(each.undo())));
+        resolutions.values().forEach(each -> recreated.addAll(Actions.applied(each.undo())));
         for (StackName stack : stacks) {
             Resolution resolution = resolutions.get(stack);
             List<Document> objects = resolution == null ? live.getOrDefault(stack, List.of()) : resolution.objects();

@@ -1,5 +1,10 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.internal.ops.engine.Owners;
+import dev.statefulstack.internal.ops.rotate.Rotate;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.RunningStack;
+import dev.statefulstack.internal.ops.engine.Survey;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Verdict;

@@ -1,5 +1,7 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.ProcedureKind;

@@ -1,5 +1,10 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.internal.ops.preflight.Preflight;
+import dev.statefulstack.internal.ops.engine.Target;
+import dev.statefulstack.internal.ops.record.Lock;
+import dev.statefulstack.internal.ops.engine.Survey;
+import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.change.StackDependencies;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.check.Counts;

@@ -1,5 +1,8 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.plan.Sha256;
+import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.change.Step;
 import dev.statefulstack.change.Turn;
 import dev.statefulstack.internal.model.action.Action;
@@ -79,8 +82,8 @@ final class Schedule {
 
     /** For {@code --done}. Unlike a number, an id that is left in a CI job cannot skip a step of the next change. */
     String id(int step) {
-        return Target.digest(digest, 2)
-                + Target.digest(
+        return Sha256.hex(digest, 2)
+                + Sha256.hex(
                         (isProcedure ? stacks.toString() : "")
                                 + key(step)
                                 + steps.get(step).title(),
@@ -89,7 +92,7 @@ final class Schedule {
 
     /** Whether an id is for the script with this digest. */
     static boolean isIdFor(String digest, String id) {
-        return id.startsWith(Target.digest(digest, 2));
+        return id.startsWith(Sha256.hex(digest, 2));
     }
 
     boolean isDone(int step, Options options) {
@@ -181,23 +184,14 @@ final class Schedule {
     }
 
     List<Document> appliedBefore(Position position) {
-        return applied(
+        return Actions.applied(
                 positions().stream().filter(position::isPast).map(this::action).toList());
     }
 
     static List<Document> applied(Step step) {
-        return applied(step.actions());
+        return Actions.applied(step.actions());
     }
 
-    static List<Document> applied(List<Action> actions) {
-        List<Document> documents = new ArrayList<>();
-        for (Action action : actions) {
-            if (action.operation() instanceof Operation.Apply apply) {
-                documents.addAll(apply.documents());
-            }
-        }
-        return documents;
-    }
 
     static Set<String> names(List<Document> documents) {
         return documents.stream().map(Document::toString).collect(Collectors.toSet());

@@ -1,5 +1,7 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.internal.ops.engine.Owners;
+import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.ops.apply.StackProgress.Mark;
@@ -25,7 +27,7 @@ record Track(Schedule schedule, List<Position> own) {
         schedule.stacks().forEach(stack -> tracks.put(stack, new Track(schedule, new ArrayList<>())));
         for (Position position : schedule.positions()) {
             Action action = schedule.action(position);
-            Set<StackName> about = new TreeSet<>(owners.of(Schedule.applied(List.of(action))));
+            Set<StackName> about = new TreeSet<>(owners.of(Actions.applied(List.of(action))));
             owners.of(action.target()).ifPresent(about::add);
             about.retainAll(tracks.keySet());
             (about.isEmpty() ? tracks.keySet() : about)

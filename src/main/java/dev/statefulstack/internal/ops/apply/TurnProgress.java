@@ -1,5 +1,8 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.internal.ops.engine.Owners;
+import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.ops.apply.Resolution.Kind;
 import dev.statefulstack.internal.ops.apply.StackProgress.Mark;
@@ -78,7 +81,7 @@ final class TurnProgress {
 
     /** Returns the manifests of the actions that earlier runs have finished. */
     List<Document> appliedEarlier() {
-        return Schedule.applied(schedule.positions().stream()
+        return Actions.applied(schedule.positions().stream()
                 .filter(each -> !pending.contains(each))
                 .map(schedule::action)
                 .toList());

@@ -1,5 +1,9 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.User;
+import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.ops.engine.FakeCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -81,7 +85,7 @@ class CertificatesTest {
     private void apply(String old, String now) {
         Certificates certificates = plan(old, now);
         certificates.check();
-        Apply.User user = new Apply.User() {
+        User user = new User() {
             @Override
             public boolean approves() {
                 return true;

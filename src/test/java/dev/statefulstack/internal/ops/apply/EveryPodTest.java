@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.internal.ops.preflight.ProbeJob;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Changes;

@@ -1,7 +1,10 @@
 package dev.statefulstack.internal.ops.apply;
 
-import static dev.statefulstack.internal.ops.apply.FakeCluster.error;
-import static dev.statefulstack.internal.ops.apply.FakeCluster.ok;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.HealthGate;
+import dev.statefulstack.internal.ops.engine.FakeCluster;
+import static dev.statefulstack.internal.ops.engine.FakeCluster.error;
+import static dev.statefulstack.internal.ops.engine.FakeCluster.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;

@@ -1,5 +1,8 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.Survey;
+import dev.statefulstack.internal.ops.engine.Target;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.Turn;

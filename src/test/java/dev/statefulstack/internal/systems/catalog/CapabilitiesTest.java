@@ -18,7 +18,7 @@ import dev.statefulstack.internal.model.credential.SecretNeeds;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.ops.apply.Rotate;
+import dev.statefulstack.internal.ops.rotate.Rotate;
 import dev.statefulstack.internal.ops.secrets.SecretPlan;
 import dev.statefulstack.internal.ops.secrets.SecretStatus;
 import dev.statefulstack.internal.systems.catalog.Systems.Known;

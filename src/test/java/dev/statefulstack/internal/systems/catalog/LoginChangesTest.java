@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.statefulstack.Changes;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.ops.apply.Rotate;
+import dev.statefulstack.internal.ops.rotate.Rotate;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.Phase;
 import dev.statefulstack.postgresql.PostgreSqlStack;

@@ -1,0 +1,261 @@
+package dev.statefulstack.internal.ops.engine;
+
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.change.AppliedManifest;
+import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.check.Counts;
+import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.action.Wait;
+import dev.statefulstack.internal.model.action.Write;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.ops.cluster.Cluster;
+import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.ops.cluster.Prerequisites;
+import dev.statefulstack.internal.ops.cluster.ProgressLog;
+import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.cluster.Timer;
+import dev.statefulstack.internal.ops.cluster.Waiter;
+import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
+import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.text.yaml.YamlWriter;
+import dev.statefulstack.plan.Quantities;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Runs one action until the cluster shows its effect, or throws {@link StoppedException}. */
+@Internal
+public final class ActionRunner {
+    /** kubectl waits this long at a time, so that the progress is shown in between. */
+    private static final String SLICE = "--timeout=5s";
+
+    /** Errors of a wait that time does not fix. */
+    private static final Pattern HOPELESS = Pattern.compile("\\(Forbidden\\)|exceeded its progress deadline");
+
+    private final Cluster cluster;
+    private final Kube kube;
+    private final Waiter waiter;
+    private final Timer timer;
+    private final ProgressLog log;
+    private final Duration timeout;
+    private final UnaryOperator<String> redaction;
+    private final Outcomes outcomes;
+    private final ExecRunner execs;
+    private List<Document> watched = List.of();
+
+    /** @param redaction hides secrets in what kubectl and the servers print */
+    public ActionRunner(Cluster cluster, Waiter waiter, ProgressLog log, Duration timeout, UnaryOperator<String> redaction) {
+        this.cluster = cluster;
+        kube = cluster.kube();
+        this.waiter = waiter;
+        timer = cluster.timer();
+        this.log = log;
+        this.timeout = timeout;
+        this.redaction = redaction;
+        outcomes = new Outcomes(redaction);
+        execs = new ExecRunner(kube, waiter, timeout, redaction);
+    }
+
+    /** From now on, each wait also shows the pods of these workloads, and counts them and the bytes that they copy as progress. */
+    public void watch(List<Document> workloads) {
+        watched = workloads;
+        waiter.measure(CopiedBytes.ofUnready(kube, workloads));
+    }
+
+    /** Runs a kubectl call that only reads, without a line in the progress. */
+    public void check(Action action) {
+        outcomes.outcome(action, kubectl(action, ((Operation.CheckSecrets) action.operation()).arguments()));
+    }
+
+    /** @param line the action as {@code plan} prints it */
+    public void run(Action action, String line) {
+        waiter.workOn(Stream.ofNullable(action.target()).toList());
+        Operation operation = action.operation();
+        if (operation instanceof Operation.Apply apply) {
+            apply(apply.documents());
+            return;
+        }
+        if (operation instanceof Operation.AwaitCapacity capacity) {
+            until(action, () -> capacity(action, capacity));
+            return;
+        }
+        if (operation instanceof Operation.RunJob run) {
+            jobs().run(run.job());
+            return;
+        }
+        if (line.isEmpty()) {
+            // A notice: the step's title was all.
+            return;
+        }
+        log.line(line);
+        if (operation instanceof Write write) {
+            write(action, write);
+        } else if (operation instanceof Operation.CheckSecrets) {
+            check(action);
+        } else if (operation instanceof Operation.Exec exec) {
+            execs.run(action, exec);
+        } else if (operation instanceof Operation.ExecWithId exec) {
+            execs.runWithId(action, exec);
+        } else if (operation instanceof Operation.ExecWithSecret exec) {
+            execs.runWithSecret(action, exec);
+        } else if (operation instanceof Operation.AwaitValue value) {
+            execs.await(action, value);
+        } else if (operation instanceof Operation.DeleteRuns runs) {
+            write(action, runs.with(activeJobs(action, runs.cronJob())));
+        } else if (operation instanceof Operation.AwaitRuns runs) {
+            until(action, () -> idle(activeJobs(action, runs.cronJob())));
+        } else if (operation instanceof Operation.AwaitTerminated pods) {
+            until(action, () -> terminated(action, pods));
+        } else if (operation instanceof Wait wait) {
+            until(action, () -> await(action, wait));
+        } else if (operation instanceof Operation.Sleep sleep) {
+            timer.sleep(Duration.ofSeconds(sleep.seconds()));
+        } else {
+            throw new IllegalArgumentException("only a person runs " + line);
+        }
+    }
+
+    public JobRunner jobs() {
+        return new JobRunner(kube, waiter, log, timeout, outcomes);
+    }
+
+    /** Sends the documents on standard input: what is applied is what was planned, even if a file changes meanwhile. */
+    public void apply(List<Document> documents) {
+        if (documents.isEmpty()) {
+            return;
+        }
+        log.line("applying " + Counts.of(documents.size(), "object"));
+        String yaml = YamlWriter.write(
+                Prerequisites.first(documents).stream().map(Document::root).toList());
+        // A short timeout is meant for waits. Killing kubectl here would leave a part of the objects applied.
+        Duration limit = timeout.compareTo(Kube.QUICK) < 0 ? Kube.QUICK : timeout;
+        Kube.Result result =
+                Prerequisites.retrying(documents, timer, () -> kube.run(limit, yaml, List.of("apply", "-f", "-")));
+        // After a failure, an object that had the manifest before may still have edits that the apply was to overwrite.
+        if (!result.isSuccess()) {
+            throw StoppedException.failed("kubectl apply failed:"
+                    + outcomes.quoted(result.err().isBlank() ? result.problem() : result.err()));
+        }
+        redaction.apply(result.err()).lines().forEach(log::line);
+        List<Document> lacking = notApplied(documents).stream()
+                .filter(document -> !WorkloadStatus.hasTtl(document))
+                .toList();
+        if (!lacking.isEmpty()) {
+            throw StoppedException.failed("kubectl cannot apply " + lacking.get(0) + ": " + Kube.withoutEffect(result));
+        }
+    }
+
+    /** Reads the cluster, and returns those of the manifests that it does not have. */
+    public List<Document> notApplied(List<Document> documents) {
+        Map<String, List<Document>> live =
+                cluster.live(documents).stream().collect(Collectors.groupingBy(Document::name));
+        return documents.stream()
+                .filter(document -> !AppliedManifest.isIn(live.getOrDefault(document.name(), List.of()), document))
+                .toList();
+    }
+
+    private void write(Action action, Write write) {
+        List<Document> before = write instanceof Write.Update ? List.of() : read(action, write);
+        Kube.Result result = kubectl(action, completed(write));
+        until(action, () -> switch (write.state(before, read(action, write))) {
+            case PRESENT -> Poll.DONE;
+            case UNDER_WAY -> Poll.pending("still terminating");
+            case MISSING -> {
+                if (Outcomes.matches(action.donePattern(), result.output())) {
+                    yield Outcomes.ALREADY_DONE;
+                }
+                throw result.isSuccess()
+                        ? outcomes.failure(action, Kube.withoutEffect(result))
+                        : outcomes.failure(action, result);
+            }
+        });
+    }
+
+    private void until(Action action, Supplier<Poll> condition) {
+        waiter.until(timeout, List.of(action.namespace()), condition);
+    }
+
+    /** An interrupted run may have deleted the object already. */
+    private static List<String> completed(Write write) {
+        if (write instanceof Write.Deletion) {
+            return Actions.concat(write.arguments(), List.of("--ignore-not-found"));
+        }
+        return write.arguments();
+    }
+
+    private List<Document> read(Action action, Operation.Call call) {
+        return kube.get(action.namespace(), call.objects().query().toArray(String[]::new));
+    }
+
+    private Kube.Result kubectl(Action action, List<String> arguments) {
+        return kube.run(timeout, "", Kube.in(action.namespace(), arguments));
+    }
+
+    private Poll await(Action action, Wait wait) {
+        Document workload = Objects.requireNonNull(action.target());
+        // Of two timeouts, kubectl takes the last.
+        Kube.Result result =
+                kube.run(Kube.QUICK, "", Kube.in(action.namespace(), Actions.concat(wait.arguments(), List.of(SLICE))));
+        if (result.isSuccess() && wait.isMet(read(action, wait), live -> new WorkloadStatus(live).isComplete())) {
+            return Poll.DONE;
+        }
+        if (HOPELESS.matcher(result.err()).find()) {
+            throw outcomes.failure(action, result);
+        }
+        if (wait instanceof Wait.Deleted) {
+            return Poll.pending(terminating(action, wait));
+        }
+        return Poll.pending(
+                waiter.poll(List.of(workload), watched, status -> false).status());
+    }
+
+    /** The owner of the objects may be gone, so they are counted themselves. */
+    private String terminating(Action action, Wait wait) {
+        try {
+            return read(action, wait).size() + " still terminating";
+        } catch (UnusableInputException unreadable) {
+            return String.valueOf(unreadable.getMessage());
+        }
+    }
+
+    private List<String> activeJobs(Action action, String cronJob) {
+        return kube.get(action.namespace(), "cronjob/" + cronJob).stream()
+                .flatMap(live -> Nodes.maps(live.root(), "status", "active").stream())
+                .map(job -> Nodes.text(job, "name"))
+                .toList();
+    }
+
+    private static Poll idle(List<String> jobs) {
+        return jobs.isEmpty() ? Poll.DONE : Poll.pending("job/" + jobs.get(0) + ": running");
+    }
+
+    private Poll terminated(Action action, Operation.AwaitTerminated pods) {
+        long left = kube.get(action.namespace(), "pods", pods.selector()).stream()
+                .filter(Members::isTerminating)
+                .count();
+        return left == 0 ? Poll.DONE : Poll.pending(Counts.of(left, "pod") + " still terminating");
+    }
+
+    public Poll capacity(Action action, Operation.AwaitCapacity capacity) {
+        Kube.Result result = kube.run(Kube.QUICK, "", Kube.in(action.namespace(), capacity.arguments()));
+        long grown = result.out()
+                .lines()
+                .filter(line -> {
+                    BigDecimal size = Quantities.parse(line.strip());
+                    return size != null && size.compareTo(capacity.bytes()) >= 0;
+                })
+                .count();
+        int all = capacity.claims().size();
+        return new Poll(grown == all, grown + "/" + all + " PVCs have the new size");
+    }
+}

@@ -1,0 +1,92 @@
+package dev.statefulstack.internal.ops.engine;
+
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.check.Printable;
+import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.ops.cluster.Cluster;
+import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.drift.Drift;
+import dev.statefulstack.internal.ops.drift.StackDrift;
+import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.ops.live.StackName;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/**
+ * Ends a command by comparing stacks with their declarations. It reads the reports of the reconcile Jobs. A later step or a person may have
+ * fixed a difference since, so it runs the resync CronJob of each stack that has one, and prints what is left. It corrects nothing itself.
+ *
+ * @param documents include the StatefulSets of the stacks
+ */
+@Internal
+public record DriftCheck(Cluster cluster, List<Document> documents, PrintStream out) {
+
+    /** Is the whole of an apply that changes no manifest. Without an approval, it shows the last reports. */
+    public void runAlone(Session session, User user) {
+        Drift drift = read();
+        List<LiveStack> outdated = drift.stacks().stream()
+                .filter(StackDrift::isWorthComparingAgain)
+                .map(StackDrift::stack)
+                .toList();
+        if (!outdated.isEmpty()) {
+            out.println(Printable.line(
+                    "With your approval, apply runs the Job that compares these stacks with their declarations: "
+                            + outdated.stream().map(LiveStack::toString).collect(Collectors.joining(", "))));
+            out.flush();
+        }
+        if (outdated.isEmpty() || !user.approves()) {
+            conclude(drift);
+            return;
+        }
+        session.locked(outdated.stream().map(StackName::of).toList(), () -> {
+            run(session);
+            session.log.heading("the servers have all that is declared");
+        });
+    }
+
+    /**
+     * Prints the present differences.
+     *
+     * @throws StoppedException if a server has less than is declared
+     */
+    public void run(Session session) {
+        StoppedException.within("the manifests are applied, but ", "", () -> conclude(refreshed(session)));
+    }
+
+    /** Prints the present differences after a command that fixes some, and is not responsible for the others. */
+    public void show(Session session) {
+        StoppedException.within(
+                "the change is complete, but ",
+                "",
+                () -> out.print(refreshed(session).text()));
+    }
+
+    private Drift refreshed(Session session) {
+        Drift drift = read();
+        List<StackDrift> outdated = drift.stacks().stream()
+                .filter(StackDrift::isWorthComparingAgain)
+                .toList();
+        for (StackDrift each : outdated) {
+            session.log.heading("comparing " + each.stack() + " with its declarations");
+            // The Job stays, because its pod has the report. The CronJob's history limit removes it.
+            Actions.runOnce(Objects.requireNonNull(each.resync()), "-compare").forEach(session::run);
+        }
+        return outdated.isEmpty() ? drift : read();
+    }
+
+    private void conclude(Drift drift) {
+        out.print(drift.text());
+        out.flush();
+        if (drift.hasErrors()) {
+            throw StoppedException.failed(
+                    "the servers have less than is declared\n  fix: follow the fix of each error above, and run the same command");
+        }
+    }
+
+    private Drift read() {
+        return Drift.read(cluster.kube(), documents);
+    }
+}

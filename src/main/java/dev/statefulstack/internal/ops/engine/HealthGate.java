@@ -1,0 +1,259 @@
+package dev.statefulstack.internal.ops.engine;
+
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.check.Counts;
+import dev.statefulstack.internal.model.health.Diagnostics;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.ops.cluster.Cluster;
+import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.ops.cluster.ProgressLog;
+import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.cluster.Timer;
+import dev.statefulstack.internal.ops.cluster.Waiter;
+import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps a step from taking down a member of a system that has lost one already, unless the step is the repair. */
+@Internal
+public final class HealthGate {
+    /** Long enough for a pod that is just restarting. */
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    /** One round of health checks can take longer than the patience. */
+    private static final int FEWEST_ROUNDS = 3;
+
+    private static final String REPAIR = "If this change is the repair, add --repair";
+
+    private final Kube kube;
+    private final Timer timer;
+    private final Waiter waiter;
+    private final ProgressLog log;
+    private final Options options;
+    private final ServerHealth servers;
+
+    public HealthGate(Cluster cluster, Waiter waiter, ProgressLog log, Options options, List<Diagnostics> systems) {
+        kube = cluster.kube();
+        timer = cluster.timer();
+        this.waiter = waiter;
+        this.log = log;
+        this.options = options;
+        servers = new ServerHealth(kube, systems);
+    }
+
+    /** Returns if the system may be disrupted, and throws {@link StoppedException} otherwise. */
+    public void pass(Guard guard) {
+        waiter.workOn(guard.sets());
+        if (guard.isIrreversible()) {
+            waiter.untilAll(options.timeout(), guard.sets(), WorkloadStatus::isComplete);
+        }
+        List<Members> all = Members.read(kube, guard);
+        if (!awaitPods(guard, all) || guard.scope() == Guard.Scope.STAYING_PODS || options.skipsHealthChecks()) {
+            return;
+        }
+        if (!isSingle(all)) {
+            awaitServers(guard, all);
+        }
+    }
+
+    /** Like {@link #pass}, for the deletion of one pod. Deleting an unavailable one costs nothing. */
+    public void pass(Guard guard, String pod) {
+        if (!isUnavailable(guard, pod)) {
+            pass(guard);
+        }
+    }
+
+    public boolean isUnavailable(Guard guard, String pod) {
+        return Members.read(kube, guard).stream()
+                .anyMatch(members -> members.unavailable().contains(pod));
+    }
+
+    /** Waits until a system that was disrupted is healthy again. After a repair, it may stay unhealthy for other reasons. */
+    public void awaitRecovery(Guard guard) {
+        if (options.isRepair()) {
+            return;
+        }
+        List<String> namespaces =
+                guard.sets().stream().map(Document::namespace).distinct().toList();
+        waiter.until(options.timeout(), namespaces, () -> {
+            List<Members> all = Members.read(kube, guard);
+            if (!unhealthy(all).isEmpty()) {
+                return Waiter.Poll.pending(text(unhealthy(all)));
+            }
+            // The status omits the problem: a lag differs in each answer, and would count as progress.
+            return options.skipsHealthChecks()
+                            || isSingle(all)
+                            || servers.ask(all, guard.scope()).isHealthy()
+                    ? Waiter.Poll.DONE
+                    : Waiter.Poll.pending("the health checks do not pass yet");
+        });
+    }
+
+    /** A single server has no quorum or replica to lose. */
+    private static boolean isSingle(List<Members> all) {
+        return all.stream().mapToInt(members -> members.set().replicas()).sum() <= 1;
+    }
+
+    private Duration patience(Guard guard) {
+        return guard.isIrreversible() || guard.isPatient() || options.timeout().compareTo(PATIENCE) < 0
+                ? options.timeout()
+                : PATIENCE;
+    }
+
+    /** Returns false if the pods are not all ready, and the step may run nevertheless. */
+    private boolean awaitPods(Guard guard, List<Members> all) {
+        List<Members> unhealthy = unhealthy(all);
+        if (unhealthy.isEmpty()) {
+            return true;
+        }
+        if (continues(text(unhealthy), excuse(guard, all, unhealthy))) {
+            return false;
+        }
+        try {
+            waiter.until(patience(guard), namespaces(all), () -> {
+                List<Members> still = unhealthy(Members.read(kube, guard));
+                return new Waiter.Poll(still.isEmpty(), text(still));
+            });
+            return true;
+        } catch (StoppedException e) {
+            // The PVCs have grown in an earlier step, so the wait was the pods' chance to recover before they restart.
+            if (continues(text(unhealthy), forEach(guard, unhealthy, repair -> fullVolume(repair, all)))) {
+                return false;
+            }
+            throw blocked(all, text(unhealthy), "make the pods ready first. " + REPAIR);
+        }
+    }
+
+    /** Returns why a step may run although these pods are unavailable; empty if it may not. */
+    private String excuse(Guard guard, List<Members> all, List<Members> unhealthy) {
+        if (options.isRepair()) {
+            return "of --repair";
+        }
+        List<Members> disrupted = all.stream()
+                .filter(members -> guard.rolling().isEmpty() || next(guard, members) != null)
+                .toList();
+        if (disrupted.stream().allMatch(members -> members.ready() == 0)) {
+            return "it disrupts no ready pod";
+        }
+        Members first = unhealthy.get(0);
+        // A rollout begins at the highest ordinal, and reaches the ready pods only if the new template works.
+        if (!guard.rolling().isEmpty()
+                && unhealthy.size() == 1
+                && disrupted.equals(unhealthy)
+                && first.unavailable()
+                        .equals(first.names().subList(0, first.unavailable().size()))) {
+            return "it replaces the unready pods first";
+        }
+        return forEach(guard, unhealthy, Repair::evidence);
+    }
+
+    /** Returns the evidence for one StatefulSet if there is some for each; otherwise an empty string. */
+    private static String forEach(Guard guard, List<Members> sets, Function<Repair, String> search) {
+        String evidence = "";
+        for (Members members : sets) {
+            Workload next = next(guard, members);
+            evidence = next == null ? "" : search.apply(new Repair(members, next));
+            if (evidence.isEmpty()) {
+                break;
+            }
+        }
+        return evidence;
+    }
+
+    private String fullVolume(Repair repair, List<Members> all) {
+        return repair.evidenceOfFullVolume(() -> !options.skipsHealthChecks()
+                && servers.ask(all, Guard.Scope.ALL).hasFullVolume());
+    }
+
+    /** A ready pod may still be outside the quorum, or not replicate. */
+    private void awaitServers(Guard guard, List<Members> all) {
+        Duration start = timer.now();
+        ServerHealth.Report report = servers.ask(all, guard.scope());
+        if (report.unchecked() > 0) {
+            log.line("warning: " + Counts.of(report.unchecked(), "health check")
+                    + " cannot run, so ready pods count instead");
+        }
+        if (report.isHealthy() || continues(report.problem(), excuse(guard, all, report))) {
+            return;
+        }
+        // A lag differs in each answer, so a new status is no progress here.
+        for (int round = 1; !report.isHealthy(); round++) {
+            log.status(report.problem());
+            if (report.isForbidden() || (round >= FEWEST_ROUNDS && timer.hasPassed(patience(guard), start))) {
+                throw report.isAnswered()
+                        ? blocked(all, report.problem(), "restore the members' replication first. " + REPAIR)
+                        : unanswered(all, report);
+            }
+            timer.sleep(Waiter.POLL);
+            report = servers.ask(all, guard.scope());
+        }
+    }
+
+    private String excuse(Guard guard, List<Members> all, ServerHealth.Report report) {
+        if (options.isRepair()) {
+            return "of --repair";
+        }
+        return all.stream()
+                .map(members -> forEach(
+                        guard,
+                        List.of(members),
+                        repair -> repair.evidence().isEmpty()
+                                ? repair.evidenceOfFullVolume(report::hasFullVolume)
+                                : repair.evidence()))
+                .filter(evidence -> !evidence.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
+    private boolean continues(String symptom, String excuse) {
+        if (!excuse.isEmpty()) {
+            log.line(symptom + "; continuing, because " + excuse);
+        }
+        return !excuse.isEmpty();
+    }
+
+    private static StoppedException blocked(List<Members> all, String symptom, String fix) {
+        return StoppedException.failedIn(
+                namespaces(all),
+                "it would disrupt a system that is unhealthy: " + symptom
+                        + "\n  why: one more unavailable member can cost the quorum, or the last copy of some data"
+                        + "\n  fix: " + fix);
+    }
+
+    private static StoppedException unanswered(List<Members> all, ServerHealth.Report report) {
+        return StoppedException.failedIn(
+                report.isForbidden() ? List.of() : namespaces(all),
+                "it would disrupt a system whose health is unknown: " + report.problem()
+                        + "\n  why: a ready pod may be outside the quorum, or lack recent data"
+                        + "\n  fix: "
+                        + (report.isForbidden()
+                                ? "get the permission create on pods/exec"
+                                : "find out why the server does not answer")
+                        + ". To rely on ready pods alone, add --skip-health-checks");
+    }
+
+    /** Returns the StatefulSet's new manifest if the step only restarts its pods, and otherwise null. */
+    private static @Nullable Workload next(Guard guard, Members members) {
+        return guard.rolling().stream()
+                .filter(set -> set.name().equals(members.set().name()))
+                .map(Workload::new)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static List<Members> unhealthy(List<Members> all) {
+        return all.stream().filter(members -> !members.isHealthy()).toList();
+    }
+
+    private static String text(List<Members> sets) {
+        return sets.stream().map(String::valueOf).collect(Collectors.joining("; "));
+    }
+
+    private static List<String> namespaces(List<Members> all) {
+        return all.stream().map(members -> members.set().namespace()).distinct().toList();
+    }
+}

@@ -1,0 +1,101 @@
+package dev.statefulstack.internal.ops.engine;
+
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.change.AppliedManifest;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.tree.ScalarNode;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * The pods of one StatefulSet, as the health gate has read them. It counts pods, because the StatefulSet's status lags behind,
+ * and because the StatefulSet is missing while it is recreated.
+ *
+ * @param names the pods that should run, the highest ordinal first
+ * @param pods those of them that exist
+ */
+@Internal
+public record Members(Workload set, List<String> names, List<Document> pods) {
+    /** Reads all StatefulSets of the guard's system. */
+    public static List<Members> read(Kube kube, Guard guard) {
+        List<Members> all = new ArrayList<>();
+        for (Document manifest : guard.sets()) {
+            List<Document> found = new ArrayList<>(kube.get(manifest.namespace(), WorkloadStatus.resource(manifest)));
+            guard.former().stream()
+                    .filter(set -> AppliedManifest.isSame(set, manifest))
+                    .forEach(found::add);
+            if (found.isEmpty()) {
+                continue;
+            }
+            Workload set = new Workload(found.get(0));
+            List<String> names = set.pods();
+            if (guard.scope() != Guard.Scope.ALL) {
+                names.retainAll(new HashSet<>(new Workload(manifest).pods()));
+            }
+            // By name: a changed selector has relabeled the pods.
+            String[] pods = names.stream().map(name -> "pod/" + name).toArray(String[]::new);
+            all.add(new Members(set, names, names.isEmpty() ? List.of() : kube.get(set.namespace(), pods)));
+        }
+        return all;
+    }
+
+    public static boolean isTerminating(Document object) {
+        return Nodes.find(object.root(), "metadata", "deletionTimestamp") != null;
+    }
+
+    /** Returns the pods that are missing, terminating or not ready, the highest ordinal first. */
+    List<String> unavailable() {
+        List<String> unavailable = new ArrayList<>(names);
+        pods.stream()
+                .filter(pod -> WorkloadStatus.hasCondition(pod, "Ready") && !isTerminating(pod))
+                .forEach(pod -> unavailable.remove(pod.name()));
+        return unavailable;
+    }
+
+    /** Returns the StatefulSet as the health checks should expect it: without the members that leave. */
+    Workload expected() {
+        MapNode root = set.document().root();
+        return names.size() == set.replicas() || !(root.get("spec") instanceof MapNode spec)
+                ? set
+                : new Workload(new Document(
+                        root.with("spec", spec.with("replicas", ScalarNode.integer(names.size()))), ""));
+    }
+
+    public Members without(String pod) {
+        return new Members(set, names.stream().filter(name -> !name.equals(pod)).toList(), pods);
+    }
+
+    /** Whether the pod is one of the StatefulSet's that leave. */
+    boolean loses(String pod) {
+        return !names.contains(pod) && set.pods().contains(pod);
+    }
+
+    int ready() {
+        return names.size() - unavailable().size();
+    }
+
+    public boolean isHealthy() {
+        return unavailable().isEmpty();
+    }
+
+    /** Whether each unavailable pod exists, and passes the test. */
+    boolean explainsAll(Predicate<Document> cause) {
+        return unavailable().stream()
+                .allMatch(name -> pods.stream().anyMatch(pod -> pod.name().equals(name) && cause.test(pod)));
+    }
+
+    /** {@code statefulset/etcd: 2/3 ready, etcd-0 is not}. */
+    @Override
+    public String toString() {
+        List<String> unavailable = unavailable();
+        return WorkloadStatus.resource(set.document()) + ": " + ready() + "/" + names.size() + " ready"
+                + (unavailable.size() == 1 ? ", " + unavailable.get(0) + " is not" : "");
+    }
+}

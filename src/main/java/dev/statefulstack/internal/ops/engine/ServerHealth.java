@@ -1,0 +1,123 @@
+package dev.statefulstack.internal.ops.engine;
+
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.model.health.Diagnostics;
+import dev.statefulstack.internal.model.health.Fact;
+import dev.statefulstack.internal.model.health.HealthCheck;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.ops.cluster.ParallelCalls;
+import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.text.redact.Redactor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Runs the health checks of {@code doctor --ask-servers} in the members of one system. */
+@Internal
+public final class ServerHealth {
+    private static final int MAX_LENGTH = 200;
+
+    /**
+     * What the servers have said.
+     *
+     * @param problem the first sign of a degraded system, or else the first missing answer; empty for a healthy system
+     * @param isAnswered false if the problem is a missing answer
+     * @param unchecked how many optional checks cannot work
+     */
+    public record Report(String problem, boolean isAnswered, boolean isForbidden, boolean hasFullVolume, int unchecked) {
+        boolean isHealthy() {
+            return problem.isEmpty();
+        }
+    }
+
+    private record Query(Workload set, String pod, HealthCheck check) {}
+
+    private final Kube kube;
+    private final List<Diagnostics> systems;
+
+    ServerHealth(Kube kube, List<Diagnostics> systems) {
+        this.kube = kube;
+        this.systems = systems;
+    }
+
+    /** Runs all checks once. */
+    public Report ask(List<Members> sets, Guard.Scope scope) {
+        List<Query> queries = queries(sets);
+        List<Kube.Result> results = ParallelCalls.map(queries, this::answer);
+        Set<String> clusters = new TreeSet<>();
+        List<String> degraded = new ArrayList<>();
+        List<String> unanswered = new ArrayList<>();
+        int unchecked = 0;
+        boolean isForbidden = false;
+        boolean hasFullVolume = false;
+        for (int i = 0; i < queries.size(); i++) {
+            Query query = queries.get(i);
+            Kube.Result result = results.get(i);
+            String answer = result.out() + result.err();
+            // The settings of a third-party server are unknown, so a check that cannot work there is like none.
+            boolean isOptional = query.check().isOptional()
+                    || scope == Guard.Scope.ROTATING
+                    || !query.set().document().isGenerated();
+            boolean isAnswered = query.check().isAnsweredBy(answer);
+            // kubectl's own errors quote the command, in which the pattern may occur.
+            if (result.isUnfinished()
+                    || result.isForbidden()
+                    || !(isOptional ? query.check().answer().matcher(answer).find() : isAnswered)) {
+                isForbidden |= result.isForbidden();
+                unanswered.add("pod/" + query.pod() + " does not answer its health check: "
+                        + shortened(answer.isBlank() ? result.problem() : answer));
+                continue;
+            }
+            unchecked += isAnswered ? 0 : 1;
+            for (Fact fact : query.check().facts().apply(answer)) {
+                hasFullVolume |= fact.kind() == Fact.Kind.VOLUME_FULL;
+                if (fact.kind() == Fact.Kind.DEGRADED
+                        && !(scope == Guard.Scope.MEMBERS && fact.pod().equals(Fact.CLUSTER))
+                        && sets.stream().noneMatch(members -> members.loses(fact.pod()))) {
+                    degraded.add(text(query, fact));
+                } else if (fact.kind() == Fact.Kind.MEMBER_OF) {
+                    clusters.add(fact.what());
+                }
+            }
+        }
+        if (clusters.size() > 1) {
+            degraded.add("the members form " + clusters.size() + " clusters");
+        }
+        String problem = (degraded.isEmpty() ? unanswered : degraded)
+                .stream().findFirst().orElse("");
+        return new Report(problem, !degraded.isEmpty() || unanswered.isEmpty(), isForbidden, hasFullVolume, unchecked);
+    }
+
+    private List<Query> queries(List<Members> sets) {
+        List<Query> queries = new ArrayList<>();
+        for (Members members : sets) {
+            Workload set = members.expected();
+            for (Diagnostics system : systems) {
+                for (String pod : system.owns().test(set) ? members.names() : List.<String>of()) {
+                    system.healthChecks().apply(set, pod).forEach(check -> queries.add(new Query(set, pod, check)));
+                }
+            }
+        }
+        return queries;
+    }
+
+    private Kube.Result answer(Query query) {
+        List<String> arguments =
+                new ArrayList<>(List.of("exec", query.pod(), "-c", query.check().container(), "--"));
+        arguments.addAll(query.check().program());
+        return kube.run(Kube.QUICK, "", Kube.in(query.set().namespace(), arguments));
+    }
+
+    private static String text(Query query, Fact fact) {
+        String pod = fact.pod().isEmpty() ? query.pod() : fact.pod();
+        return (pod.equals(Fact.CLUSTER) ? WorkloadStatus.resource(query.set().document()) : "pod/" + pod) + ": "
+                + shortened(fact.what());
+    }
+
+    private static String shortened(String text) {
+        String line = Redactor.text(text).strip().replaceAll("\\s+", " ");
+        return line.length() > MAX_LENGTH ? line.substring(0, MAX_LENGTH) + "..." : line;
+    }
+}

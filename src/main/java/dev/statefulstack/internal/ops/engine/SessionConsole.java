@@ -1,0 +1,122 @@
+package dev.statefulstack.internal.ops.engine;
+
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.ops.record.Notes;
+import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.action.Console;
+import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.cluster.Waiter;
+import dev.statefulstack.internal.ops.live.OperationRecord;
+import dev.statefulstack.internal.ops.live.StackName;
+import dev.statefulstack.internal.text.redact.Redactor;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Runs a system's own procedure in a session. */
+@Internal
+public record SessionConsole(Session session, Notes notes) implements Console {
+    /** The pauses double, and add up to 45 seconds. */
+    private static final int RECONNECTS = 4;
+
+    /** Runs a routine, and forgets its notes when it has finished. */
+    public static void run(Session session, Action action, Operation.Routine routine) {
+        List<String> command = routine.command();
+        Notes notes = new Notes(
+                session.records,
+                StackName.of(new Workload(Objects.requireNonNull(action.target()))),
+                OperationRecord.Section.REBALANCE,
+                Collections.singletonMap(
+                        OperationRecord.ARGUMENTS, command.stream().skip(2).collect(Collectors.joining("\n"))));
+        session.waiter.workOn(Stream.ofNullable(action.target()).toList());
+        routine.body().accept(new SessionConsole(session, notes));
+        if (routine.ownsNotes()) {
+            notes.delete();
+        }
+    }
+
+    @Override
+    public String ask(Operation.Exec program, String complete) {
+        session.lock.check();
+        Kube.Result result = exec(program);
+        for (int i = 0; i < RECONNECTS && isDropped(result, complete); i++) {
+            session.cluster.timer().sleep(Waiter.POLL.multipliedBy(1L << i));
+            session.lock.check();
+            result = exec(program);
+        }
+        if (!result.isSuccess() || !Outcomes.matches(complete, result.out())) {
+            throw new UnusableInputException("a command in " + program.pod() + " gave no complete answer:"
+                    + new Outcomes(Redactor::text).quoted(result.problem() + "\n" + result.out())
+                    + (result.isUnfinished() ? "\n  fix: if it needs more time, add a flag such as --timeout 6h" : ""));
+        }
+        return result.out();
+    }
+
+    private Kube.Result exec(Operation.Exec program) {
+        return session.kube.run(
+                session.options.timeout(),
+                String.join("\n", program.input()),
+                Kube.in(notes.namespace(), program.arguments()));
+    }
+
+    /** Whether the connection has failed, rather than the program or its pod. */
+    private static boolean isDropped(Kube.Result result, String complete) {
+        return result.isSuccess() ? !Outcomes.matches(complete, result.out()) : result.isDisconnected();
+    }
+
+    @Override
+    public Optional<Document> read(String object) {
+        return session.kube.get(notes.namespace(), object).stream().findFirst();
+    }
+
+    @Override
+    public void run(Action action) {
+        session.run(action);
+    }
+
+    @Override
+    public void await(Supplier<String> status) {
+
+        session.waiter.until(session.options.timeout(), List.of(notes.namespace()), () -> {
+            String text = status.get();
+            if (!text.isEmpty()) {
+                session.hadWork();
+            }
+            return new Waiter.Poll(text.isEmpty(), text);
+        });
+    }
+
+    @Override
+    public void say(String line) {
+        session.log.line(line);
+    }
+
+    @Override
+    public RuntimeException failure(String reason, String fix) {
+        return StoppedException.failed(reason + "\n  fix: " + fix);
+    }
+
+    @Override
+    public String recall(String key) {
+        return notes.get(key);
+    }
+
+    @Override
+    public void remember(String key, String value) {
+        notes.put(key, value);
+    }
+
+    @Override
+    public long throttle() {
+        return session.options.throttle();
+    }
+}

@@ -1,0 +1,247 @@
+package dev.statefulstack.internal.ops.members;
+
+import dev.statefulstack.internal.ops.engine.SessionConsole;
+import dev.statefulstack.internal.ops.engine.Members;
+import dev.statefulstack.internal.ops.engine.Guard;
+import dev.statefulstack.internal.ops.engine.MemberVolumes;
+import dev.statefulstack.internal.ops.engine.CopiedBytes;
+import dev.statefulstack.internal.ops.engine.RunningStack;
+import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.check.Counts;
+import dev.statefulstack.internal.model.action.Console;
+import dev.statefulstack.internal.model.health.Administration;
+import dev.statefulstack.internal.model.health.Rebuild;
+import dev.statefulstack.internal.model.health.Role;
+import dev.statefulstack.internal.model.manifest.Claims;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Server;
+import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.cluster.Timer;
+import dev.statefulstack.internal.ops.cluster.Waiter;
+import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.ops.live.Roles;
+import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.tree.MapNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/** The evidence that a member can lose its volumes, and later that it has its data again. No flag skips it. */
+record RebuildChecks(Session session, RunningStack stack, String pod) {
+    /** The id for {@code --accept-risk}. */
+    static final String DATA_LOST = "data-lost";
+
+    /** Elasticsearch allocates no shard to a node above 85 percent, and the other servers need room for logs and compactions. */
+    private static final int FULLEST_PERCENT = 80;
+
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final int SHOWN = 20;
+
+    Administration system() {
+        return Objects.requireNonNull(stack.found().administration());
+    }
+
+    Console console() {
+        return new SessionConsole(session, Replacement.notes(session, stack));
+    }
+
+    LiveStack.Member member(LiveStack now) {
+        return now.member(pod).orElseThrow(() -> StoppedException.failed(pod + " is no longer a member of " + now));
+    }
+
+    /** Reads the stack. */
+    Rebuild.Scene scene() {
+        LiveStack now = stack.now();
+        List<Rebuild.Pod> others = now.members().stream()
+                .filter(other -> !other.name().equals(pod))
+                .sorted(Comparator.comparing((LiveStack.Member other) -> !system().servesClients(other.set()))
+                        .thenComparing(other -> !other.isReady()))
+                .map(other -> new Rebuild.Pod(other.set(), other.name()))
+                .toList();
+        return new Rebuild.Scene(
+                console(), new Rebuild.Pod(member(now).set(), pod), member(now).isReady(), others);
+    }
+
+    /** Throws unless the new volumes can be created, and have room for the data. For a member that is down, a peer is measured. */
+    void checkRoom(MemberVolumes volumes) {
+        Rebuild.Scene scene = scene();
+        for (Document claim : volumes.claims()) {
+            MapNode template = volumes.template(claim);
+            long size = bytes(template);
+            if (!volumes.differs(claim) || size >= bytes(claim.root())) {
+                continue;
+            }
+            Rebuild.Scene measured = scene.isUp() ? scene : ofPeer(scene);
+            long used = Nodes.maps(Server.of(measured.member().set()).container(), "volumeMounts").stream()
+                    .filter(mount -> Nodes.text(mount, "name").equals(Nodes.text(template, "metadata", "name")))
+                    .mapToLong(mount -> system().rebuild().usedBytes(measured, Nodes.text(mount, "mountPath")))
+                    .sum();
+            if (used > size / 100 * FULLEST_PERCENT) {
+                throw console()
+                        .failure(
+                                claim.name() + " needs " + (used >> 20) + " MiB, which is more than " + FULLEST_PERCENT
+                                        + "% of " + Claims.size(template),
+                                "request at least " + (((used * 100 / FULLEST_PERCENT) >> 30) + 1)
+                                        + "Gi in .storage, such as its present " + Claims.size(claim.root())
+                                        + ", and run statefulstack apply" + (scene.isUp() ? "" : " --repair"));
+            }
+        }
+    }
+
+    /** Returns the scene of a ready member, of the same StatefulSet if it has one. */
+    private Rebuild.Scene ofPeer(Rebuild.Scene scene) {
+        LiveStack.Member peer = stack.now().members().stream()
+                .filter(LiveStack.Member::isReady)
+                .max(Comparator.comparing(
+                        each -> each.set().name().equals(scene.member().set().name())))
+                .orElseThrow(() -> console()
+                        .failure(
+                                "no member is ready, so the size of the data is unknown",
+                                "make the other members healthy first"));
+        return new RebuildChecks(session, stack, peer.name()).scene();
+    }
+
+    private static long bytes(MapNode claim) {
+        return Objects.requireNonNull(Quantities.parse(Claims.size(claim))).longValue();
+    }
+
+    /** Throws unless the others are healthy within a minute. A ready member must be healthy too, except in a repair. */
+    void checkHealth() {
+        Timer timer = session.cluster.timer();
+        Duration start = timer.now();
+        for (int round = 1; ; round++) {
+            boolean isWhole = member(stack.now()).isReady() && !session.options.isRepair();
+            String problem = isWhole ? problem("", Guard.Scope.ALL) : problem(pod, Guard.Scope.MEMBERS);
+            if (problem.isEmpty()) {
+                return;
+            }
+            session.log.status(problem);
+            if (round > 2 && timer.hasPassed(PATIENCE, start)) {
+                throw StoppedException.failedIn(
+                        List.of(stack.found().namespace()),
+                        pod + " cannot be rebuilt from a system that is not known to be healthy: " + problem
+                                + "\n  fix: make the other members healthy first"
+                                + (isWhole ? ". If only " + pod + " is at fault, add --repair" : ""));
+            }
+            timer.sleep(Waiter.POLL);
+        }
+    }
+
+    /** Empty if all members but the ignored one are healthy. */
+    private String problem(String ignored, Guard.Scope scope) {
+        List<Members> all = Members.read(session.kube, stack.guard()).stream()
+                .map(each -> each.without(ignored))
+                .toList();
+        return all.stream()
+                .filter(each -> !each.isHealthy())
+                .map(String::valueOf)
+                .findFirst()
+                .orElseGet(() -> session.servers.ask(all, scope).problem());
+    }
+
+    /**
+     * Throws if the member has data that no other has, unless it is down and the user accepts the loss. Returns whether there is any.
+     *
+     * @param isInMove whether a volume move has begun, which any other change would have to wait for
+     */
+    boolean checkCopies(boolean isInMove) {
+        Rebuild.Scene scene = scene();
+        Set<String> sole = new TreeSet<>(system().rebuild().unreplicated(scene));
+        if (sole.isEmpty()) {
+            return false;
+        }
+        String names = Counts.first(SHOWN, sole);
+        if (scene.isUp()) {
+            throw console()
+                    .failure(
+                            pod + " has data that no other member has: " + names,
+                            (isInMove ? "apply the former manifests, and then" : "first")
+                                    + " give each more replicas, in a change of its own, or remove what nobody needs");
+        }
+        if (!session.options.acceptedRisks().contains(DATA_LOST)) {
+            throw console()
+                    .failure(
+                            pod + " is down, and no other member has all of " + names,
+                            "bring it back if you can. If its disk is lost, that data is gone: add --accept-risk "
+                                    + DATA_LOST);
+        }
+        session.log.line("warning: data is lost in " + names);
+        return true;
+    }
+
+    /** Returns the roles when a single member leads, and it passes the test. */
+    Roles awaitLeader(Predicate<String> test) {
+        List<Roles> answers = new ArrayList<>();
+        console().await(() -> {
+            answers.add(0, stack.roles(stack.now()));
+            return answers.get(0).leader().filter(test).isPresent() ? "" : "waiting for a " + stack.leaderTerm();
+        });
+        return answers.get(0);
+    }
+
+    /** Waits until these members have a role, and all that the leader has now. */
+    void awaitLog(List<String> pods) {
+        if (stack.leaderTerm().isEmpty()) {
+            return;
+        }
+        Roles first = awaitLeader(leader -> true);
+        long end = first.leader().flatMap(first::role).orElseThrow().position();
+        if (!behind(first, pods, end).isEmpty()) {
+            console().await(() -> behind(stack.roles(stack.now()), pods, end));
+        }
+    }
+
+    private String behind(Roles roles, List<String> pods, long end) {
+        for (String each : pods) {
+            Role role = roles.role(each).orElse(null);
+            if (role == null || (end != Role.UNKNOWN && role.position() == Role.UNKNOWN)) {
+                return each + " does not follow the " + stack.leaderTerm() + " yet";
+            }
+            long lag = end == Role.UNKNOWN ? 0 : system().lag(end, role.position());
+            if (lag > 0) {
+                return each + " is " + lag + " " + system().lagUnit() + " behind";
+            }
+        }
+        return "";
+    }
+
+    /** Waits until the new member has caught up. A system that has lost data, or the ignored member, may stay degraded as a whole. */
+    void awaitCaughtUp(boolean hasLostData, String ignored, Collection<String> retained) {
+        try {
+            awaitCaughtUp(hasLostData, ignored);
+        } catch (StoppedException stuck) {
+            String advice = hasLostData
+                    ? ""
+                    : new MemberVolumes(session, member(stack.found()).set(), pod).adviceIfPending(retained);
+            throw advice.isEmpty() || !problem(pod, Guard.Scope.MEMBERS).isEmpty()
+                    ? stuck
+                    : StoppedException.failedIn(stuck.namespaces(), stuck.getMessage() + advice);
+        }
+    }
+
+    private void awaitCaughtUp(boolean hasLostData, String ignored) {
+        session.waiter.measuring(
+                CopiedBytes.of(session.kube, member(stack.found()).set(), pod), () -> {
+                    console().await(() -> {
+                        LiveStack.Member member = member(stack.now());
+                        return member.isReady() ? "" : pod + ": " + member.state();
+                    });
+                    stack.awaitAvailable(session);
+                    awaitLog(List.of(pod));
+                    system().rebuild().awaitData(scene());
+                });
+        // The status omits the problem: a lag differs in each answer, and would count as progress.
+        console()
+                .await(() -> problem(ignored, hasLostData || !ignored.isEmpty() ? Guard.Scope.MEMBERS : Guard.Scope.ALL)
+                                .isEmpty()
+                        ? ""
+                        : "the health checks do not pass yet");
+    }
+}

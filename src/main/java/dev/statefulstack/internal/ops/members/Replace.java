@@ -1,0 +1,132 @@
+package dev.statefulstack.internal.ops.members;
+
+import dev.statefulstack.internal.ops.engine.User;
+import dev.statefulstack.internal.ops.preflight.Preflight;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.MemberVolumes;
+import dev.statefulstack.internal.ops.engine.RunningStack;
+import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.check.Printable;
+import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.health.Administration;
+import dev.statefulstack.internal.model.health.Diagnostics;
+import dev.statefulstack.internal.model.health.Rebuild;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.ops.cluster.Cluster;
+import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.ops.live.OperationRecord;
+import dev.statefulstack.internal.ops.live.PrimaryLosses;
+import java.io.PrintStream;
+import java.util.List;
+
+/** {@code replace}: says what it will delete, asks, takes the stack's lock, and runs one {@link Replacement}. */
+@Internal
+public final class Replace {
+    private Replace() {}
+
+    /**
+     * Returns when the member has caught up on its new volumes.
+     *
+     * @param onlyFinishes whether it ends an interrupted replacement, and begins no new one
+     * @throws StoppedException otherwise
+     */
+    public static void run(
+            Cluster cluster,
+            LiveStack found,
+            String pod,
+            boolean onlyFinishes,
+            List<Diagnostics> diagnostics,
+            Options options,
+            User user,
+            PrintStream out) {
+        LiveStack.Member member = found.member(pod).orElseThrow();
+        check(found, member.set(), options);
+        out.println(cluster.contextLine());
+        RunningStack stack = new RunningStack(cluster.kube(), found);
+        boolean continues = stack.record().replacedPod().equals(pod);
+        // A broken member may be what blocks a rollout, or another operation.
+        boolean needsQuiet = !continues && member.isReady() && !options.isRepair();
+        if (continues) {
+            out.println("An earlier replacement stopped. This one continues it."
+                    + (onlyFinishes
+                            ? ""
+                            : " If " + pod
+                                    + " has caught up meanwhile, it is replaced again; --finish prevents that."));
+        } else if (onlyFinishes) {
+            out.println(Printable.line("No replacement of " + pod + " is unfinished, so nothing changes."));
+            return;
+        } else if (needsQuiet) {
+            stack.check(found, OperationRecord.Section.REPLACE, options);
+        }
+        out.println(Printable.line("Replacement in " + found + ": if the other members have its data, delete " + pod
+                + " and " + String.join(", ", member.set().claimsOf(pod)) + "."));
+        MemberVolumes.resizes(cluster.kube(), member.set(), pod).forEach(out::println);
+        out.println("It copies the data to a new volume. The old PV stays until it has caught up.");
+        if (member.isReady()) {
+            out.print(PrimaryLosses.warnings(cluster.kube(), found, pod::equals));
+        }
+        out.flush();
+        if (!options.deletesData()) {
+            throw StoppedException.paused(
+                    "nothing was changed, because this deletes data. To run it, add --delete-data");
+        }
+        if (!user.approves()) {
+            throw StoppedException.paused("nothing was changed. To replace the member, answer yes or add --yes");
+        }
+        Session session = new Session(cluster, diagnostics, options, user, out);
+        session.locked(List.of(stack.name()), () -> {
+            if (needsQuiet) {
+                RunningStack.checkRecord(stack.record(), OperationRecord.Section.REPLACE, options);
+            }
+            Preflight.check(
+                    session, List.of(Actions.of(member.set(), new Operation.ReplaceMember(member.set(), pod))), found);
+            StoppedException.within(
+                    "stopped: ",
+                    "\nRun the same command to continue. If its new volume is broken too, add --repair."
+                            + adviceOnApply(session.records.of(stack.name())),
+                    () -> new Replacement(session, stack, pod).run(onlyFinishes));
+            session.log.heading("replaced " + pod);
+        });
+    }
+
+    /** A scale-down may have taken a member out of its cluster, and no replacement passes its health checks until that pod is gone. */
+    private static String adviceOnApply(OperationRecord record) {
+        return record.get(OperationRecord.Section.APPLY, OperationRecord.ABANDONABLE)
+                        .equals("false")
+                ? "\nIf the unfinished apply keeps another member down, first " + record.fix() + "."
+                : "";
+    }
+
+    private static void check(LiveStack found, Workload set, Options options) {
+        Administration system = found.administration();
+        if (system == null) {
+            throw new UnusableInputException(
+                    found
+                            + " is a custom stack, so it is unknown whether other members have the data\n  fix: follow the server's own documentation");
+        }
+        if (options.skipsHealthChecks()) {
+            throw new UnusableInputException(
+                    "--skip-health-checks: only the servers know who has the data\n  fix: get the permission create on pods/exec, and remove the flag");
+        }
+        if (!List.of(RebuildChecks.DATA_LOST).containsAll(options.acceptedRisks())) {
+            throw new UnusableInputException(
+                    "--accept-risk: replace has only one risk\n  fix: write --accept-risk " + RebuildChecks.DATA_LOST);
+        }
+        if (set.claimTemplates().isEmpty()) {
+            throw RunningStack.refusal(
+                    set.document() + " has no PVCs",
+                    "for new pods, run " + KubectlText.statefulstack(found.namespace(), "restart", found.name()));
+        }
+        Rebuild.Obstacle obstacle = system.rebuild().obstacle(set, found.sets());
+        if (obstacle != null) {
+            throw RunningStack.refusal(
+                    obstacle.reason(),
+                    "first " + obstacle.fix() + ". Or restore a backup into a new stack with .restoredFrom");
+        }
+    }
+}

@@ -1,0 +1,298 @@
+package dev.statefulstack.internal.ops.members;
+
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.ops.engine.Members;
+import dev.statefulstack.internal.ops.engine.MemberVolumes;
+import dev.statefulstack.internal.ops.engine.RunningStack;
+import dev.statefulstack.internal.ops.record.Notes;
+import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.Console;
+import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.internal.model.action.ResourceType;
+import dev.statefulstack.internal.model.action.Selection;
+import dev.statefulstack.internal.model.action.Write.Deletion.Flag;
+import dev.statefulstack.internal.model.health.Rebuild;
+import dev.statefulstack.internal.model.manifest.Claims;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.ops.live.OperationRecord;
+import dev.statefulstack.internal.ops.live.Roles;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Rebuilds one member on new volumes. The notes name the old PVCs by their UIDs, and the cluster shows the rest: while an old PVC
+ * exists, all checks run again before anything is deleted.
+ */
+@Internal
+public final class Replacement {
+    private static final String MEMBER = OperationRecord.MEMBER;
+
+    private static final String LOSS = "loss";
+
+    /** The note of another member, whose replacement continues after this one. */
+    private static final String POSTPONED = "postponed";
+
+    private final Session session;
+    private final RunningStack stack;
+    private final String pod;
+    private final Workload set;
+    private final RebuildChecks checks;
+    private final Console console;
+    private final Rebuild rebuild;
+    private final MemberVolumes volumes;
+
+    /** The PersistentVolume of each old PVC, by the PVC's UID. */
+    private final Map<String, String> old = new TreeMap<>();
+
+    private boolean isInMove;
+
+    Replacement(Session session, RunningStack stack, String pod) {
+        this.session = session;
+        this.stack = stack;
+        this.pod = pod;
+        checks = new RebuildChecks(session, stack, pod);
+        set = checks.member(stack.now()).set();
+        console = checks.console();
+        rebuild = checks.system().rebuild();
+        volumes = new MemberVolumes(session, set, pod);
+    }
+
+    static Notes notes(Session session, RunningStack stack) {
+        return new Notes(session.records, stack.name(), OperationRecord.Section.REPLACE);
+    }
+
+    /** Returns the member whose replacement was interrupted; empty for none. */
+    static String unfinished(Session session, RunningStack stack) {
+        return session.records.of(stack.name()).replacedPod();
+    }
+
+    /**
+     * Ends an interrupted replacement before something else. It is abandoned if it has deleted no PVC yet, and otherwise finishes.
+     *
+     * @param ignored another member that may be unavailable; empty for none
+     */
+    public static void settle(Session session, RunningStack stack, String ignored) {
+        String pod = unfinished(session, stack);
+        if (stack.now().member(pod).isEmpty()) {
+            session.log.line(
+                    "warning: " + pod + " is no longer a member, so its retained PVs stay until you remove them");
+            notes(session, stack).delete();
+            return;
+        }
+        Replacement earlier = new Replacement(session, stack, pod);
+        earlier.load();
+        List<Document> claims = earlier.volumes.claims();
+        if (claims.size() == earlier.old.size()
+                && claims.stream().allMatch(claim -> earlier.isOld(claim) && !Members.isTerminating(claim))) {
+            session.log.line("abandoning the replacement of " + pod + ", which still has its volumes");
+            claims.stream().filter(MemberVolumes::isHeld).forEach(earlier.volumes::endHold);
+            earlier.close(false);
+        } else {
+            session.log.line("finishing the replacement of " + pod);
+            earlier.rebuild(earlier::isOld, ignored);
+        }
+    }
+
+    /** Replaces the member as a part of a {@link VolumeMove}. */
+    void move() {
+        isInMove = true;
+        run(true);
+    }
+
+    /**
+     * Replaces the member, after the interrupted replacement of any member.
+     *
+     * @param onlyOnce whether an interrupted replacement of this member is enough, even if that has finished by itself
+     */
+    void run(boolean onlyOnce) {
+        String other = unfinished(session, stack);
+        if (other.equals(pod)) {
+            load();
+            LiveStack.Member member = checks.member(stack.now());
+            boolean hasFailedAgain = !onlyOnce
+                    && !member.isReady()
+                    && volumes.claims().stream().noneMatch(this::isOld)
+                    && (session.options.isRepair() || (!member.isRunning() && member.restarts() > 0));
+            // New PVCs differ from the templates if the user has reverted to a class that works.
+            boolean hadFinished = session.findsDone(
+                    () -> rebuild(claim -> hasFailedAgain || isOld(claim) || volumes.differs(claim), ""));
+            if (onlyOnce || !hadFinished) {
+                return;
+            }
+            console.say("the earlier replacement had finished, so this is a new one");
+            old.clear();
+        } else if (!other.isEmpty() && mustPrecede(other)) {
+            console.say("the replacement of " + other + " needs " + pod + ", so it continues afterwards");
+            console.remember(POSTPONED, console.recall(MEMBER));
+        } else if (!other.isEmpty()) {
+            settle(session, stack, pod);
+        }
+        rebuild(claim -> true, "");
+    }
+
+    /**
+     * Whether this member is down while the other still runs on a terminating PVC. That replacement can be neither abandoned nor finished
+     * now, but its member has all its data.
+     */
+    private boolean mustPrecede(String other) {
+        LiveStack now = stack.now();
+        if (checks.member(now).isReady()
+                || now.member(other).filter(LiveStack.Member::isReady).isEmpty()) {
+            return false;
+        }
+        Replacement earlier = new Replacement(session, stack, other);
+        return earlier.postponed().isEmpty()
+                && earlier.volumes.claims().stream().anyMatch(Members::isTerminating);
+    }
+
+    /** Returns the note of the replacement that waits for this one; empty for none. */
+    private String postponed() {
+        String note = console.recall(POSTPONED);
+        return note.startsWith(pod + "\n") ? "" : note;
+    }
+
+    private void rebuild(Predicate<Document> isDiscarded, String ignored) {
+        List<Document> claims = volumes.claims().stream().filter(isDiscarded).toList();
+        if (old.isEmpty() || !claims.isEmpty()) {
+            session.hadWork();
+            discard(claims);
+        }
+        boolean hasLostData = !console.recall(LOSS).isEmpty();
+        console.say("waiting until " + pod + " has caught up");
+        checks.awaitCaughtUp(hasLostData, ignored, old.values());
+        close(hasLostData);
+    }
+
+    private void close(boolean keepsVolumes) {
+        old.values().forEach(volume -> volumes.release(volume, keepsVolumes));
+        if (postponed().isEmpty()) {
+            notes(session, stack).delete();
+        } else {
+            console.remember(MEMBER, postponed());
+            console.remember(LOSS, "");
+            settle(session, stack, "");
+        }
+    }
+
+    private void load() {
+        console.recall(MEMBER)
+                .lines()
+                .map(line -> line.split(" ", -1))
+                .filter(words -> words.length == 2)
+                .forEach(words -> old.put(words[0], words[1]));
+    }
+
+    private boolean isOld(Document claim) {
+        return old.containsKey(claim.uid());
+    }
+
+    private void discard(List<Document> claims) {
+        if (claims.isEmpty()) {
+            throw console.failure(pod + " has no PVC yet", "wait until its StatefulSet has created one");
+        }
+        boolean hasStopped = claims.stream().allMatch(claim -> isOld(claim) && Members.isTerminating(claim))
+                && checks.member(stack.now()).pod() == null;
+        if (!hasStopped) {
+            prepare(claims);
+            stop(claims);
+        }
+        List<Document> held =
+                volumes.claims().stream().filter(MemberVolumes::isHeld).toList();
+        if (!held.isEmpty()) {
+            console.say("holding " + pod + " back until the others have the " + stack.leaderTerm() + "'s log");
+            checks.awaitLeader(leader -> !leader.equals(pod));
+            Rebuild.Scene scene = checks.scene();
+            checks.awaitLog(scene.others().stream().map(Rebuild.Pod::name).toList());
+            if (hasStopped) {
+                checks.checkHealth();
+            }
+            rebuild.whileHeld(scene);
+            held.forEach(volumes::endHold);
+        }
+        console.await(() -> volumes.claims().stream()
+                .filter(this::isOld)
+                .map(claim -> "pvc/" + claim.name() + " is terminating")
+                .findFirst()
+                .orElse(""));
+    }
+
+    private void prepare(List<Document> claims) {
+        if (rebuild.isHeld(set)
+                && claims.stream().anyMatch(claim -> Members.isTerminating(claim) && !MemberVolumes.isHeld(claim))) {
+            throw console.failure(
+                    "a PVC of " + pod + " is terminating already, so the empty member cannot be held back",
+                    "when the pod has started on a new PVC, run this command again");
+        }
+        for (Document claim : claims) {
+            if (isOld(claim) && Members.isTerminating(claim)) {
+                console.say(
+                        "warning: " + claim.name() + " is terminating, and goes with its pod. Its data stays on the PV "
+                                + MemberVolumes.volume(claim));
+            } else if (volumes.differs(claim)) {
+                console.say("the new " + claim.name() + " gets " + Claims.size(volumes.template(claim))
+                        + " of the class '" + volumes.wantedClass(claim) + "'");
+            }
+        }
+        checks.checkRoom(volumes);
+        checks.checkHealth();
+        // A member that the user cannot replace should not cost a switchover or a repair.
+        boolean losesData = checks.checkCopies(isInMove);
+        Duration checked = session.cluster.timer().now();
+        boolean hasMoved = handOver();
+        rebuild.prepare(checks.scene());
+        if (hasMoved || session.cluster.timer().hasPassed(Duration.ofMinutes(1), checked)) {
+            checks.checkHealth();
+            losesData = checks.checkCopies(isInMove);
+        }
+        claims.forEach(claim -> old.put(claim.uid(), MemberVolumes.volume(claim)));
+        StringBuilder note = new StringBuilder(pod);
+        old.forEach((uid, volume) -> note.append("\n" + uid + " " + volume));
+        console.remember(MEMBER, note.toString());
+        if (losesData) {
+            console.remember(LOSS, "accepted");
+        }
+    }
+
+    /** Moves the leader away if the system can, and returns whether it has. A member that is down must have been failed over. */
+    private boolean handOver() {
+        if (stack.leaderTerm().isEmpty()) {
+            return false;
+        }
+        LiveStack now = stack.now();
+        Roles roles = checks.awaitLeader(leader -> checks.member(now).isReady() || !leader.equals(pod));
+        Switchover switchover = Switchover.of(stack).orElse(null);
+        if (switchover == null || !roles.leaders().contains(pod)) {
+            return false;
+        }
+        String successor = switchover
+                .successor(now, roles, "")
+                .orElseThrow(() -> console.failure(
+                        "no other member is ready and following " + pod,
+                        "run " + KubectlText.statefulstack(now.namespace(), "status", now.name())));
+        switchover.move(session, pod, successor);
+        session.gate.awaitRecovery(stack.guard());
+        return true;
+    }
+
+    private void stop(List<Document> claims) {
+        claims.forEach(volumes::retain);
+        List<Document> intact = volumes.claims().stream()
+                .filter(claim -> isOld(claim) && !Members.isTerminating(claim))
+                .toList();
+        if (rebuild.isHeld(set)) {
+            intact.forEach(volumes::hold);
+        }
+        intact.forEach(claim -> session.run(Actions.deleteClaim(set, claim.name(), Flag.NO_WAIT)));
+        // kubectl can miss the deletion of a pod that is recreated at once, and then waits forever.
+        String uid = checks.member(stack.now()).uid();
+        session.run(Actions.delete(set.document(), Selection.named(ResourceType.POD, pod), Flag.NO_WAIT));
+        console.await(
+                () -> !uid.isEmpty() && checks.member(stack.now()).uid().equals(uid) ? pod + " is terminating" : "");
+    }
+}

@@ -1,0 +1,7 @@
+/**
+ * The locks and the operation records of the stacks that a command changes.
+ */
+@NullMarked
+package dev.statefulstack.internal.ops.record;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,224 @@
+package dev.statefulstack.internal.ops.rollout;
+
+import dev.statefulstack.internal.ops.engine.Guard;
+import dev.statefulstack.internal.ops.members.Switchover;
+import dev.statefulstack.internal.ops.record.Notes;
+import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.ops.engine.User;
+import dev.statefulstack.internal.ops.preflight.Preflight;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.RunningStack;
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.check.Printable;
+import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.health.Administration;
+import dev.statefulstack.internal.model.health.Diagnostics;
+import dev.statefulstack.internal.ops.cluster.Cluster;
+import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
+import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.ops.live.LiveStack.Member;
+import dev.statefulstack.internal.ops.live.OperationRecord;
+import dev.statefulstack.internal.ops.live.PrimaryLosses;
+import dev.statefulstack.internal.ops.live.Roles;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Restarts a stack's members by deleting one pod at a time behind the health gate, the leader last. {@code kubectl rollout restart}
+ * would wait only for ready pods, could move the leader at each pod, and changes a field that Flux reverts with a second restart.
+ */
+@Internal
+public final class RollingRestart {
+    /** The note with the UIDs of the pods that ran when the restart began. */
+    private static final String PODS = "pods";
+
+    private final RunningStack stack;
+    private final Session session;
+
+    /** The UIDs of the pods to replace. */
+    private final Set<String> old;
+
+    /** Whether this or an earlier run has disrupted the stack, so that it may take long to recover. */
+    private boolean hasBegun;
+
+    private RollingRestart(RunningStack stack, Session session, Set<String> old, boolean hasBegun) {
+        this.stack = stack;
+        this.session = session;
+        this.old = old;
+        this.hasBegun = hasBegun;
+    }
+
+    /**
+     * Returns when every member has a new pod, and the stack is healthy again.
+     *
+     * @throws StoppedException otherwise
+     */
+    public static void run(
+            Cluster cluster,
+            LiveStack found,
+            List<Diagnostics> diagnostics,
+            Options options,
+            User user,
+            PrintStream out) {
+        if (found.sets().isEmpty()) {
+            throw new UnusableInputException(found + " has no StatefulSet, and a Deployment needs no order\n  fix: run "
+                    + Actions.printed(
+                            List.of(Actions.restart(found.main().get(0).document()))));
+        }
+        out.println(cluster.contextLine());
+        RunningStack stack = new RunningStack(cluster.kube(), found);
+        stack.check(found, OperationRecord.Section.RESTART, options);
+        List<Member> left = left(found, stack.record());
+        List<Member> pods = left.isEmpty() ? among(found, uids(found.members())) : left;
+        if (pods.isEmpty()) {
+            throw RunningStack.refusal(found + " has no pod", "run statefulstack doctor -n " + found.namespace());
+        }
+        print(stack, pods, !left.isEmpty(), out);
+        if (!user.approves()) {
+            throw StoppedException.paused("nothing was changed. To restart, answer yes or add --yes");
+        }
+        Session session = new Session(cluster, diagnostics, options, user, out);
+        RollingRestart restart = new RollingRestart(stack, session, uids(pods), !left.isEmpty());
+        session.locked(
+                List.of(stack.name()),
+                () -> StoppedException.within("stopped: ", "\nRun the same command to continue.", restart::execute));
+    }
+
+    /** Returns the members that an unfinished restart has yet to reach. */
+    public static List<Member> left(LiveStack stack, OperationRecord record) {
+        return among(
+                stack, record.get(OperationRecord.Section.RESTART, PODS).lines().collect(Collectors.toSet()));
+    }
+
+    private static Set<String> uids(List<Member> members) {
+        return members.stream().map(Member::uid).filter(uid -> !uid.isEmpty()).collect(Collectors.toSet());
+    }
+
+    /** Returns the members that have one of these pods: those that are not ready first, then the highest ordinal. */
+    private static List<Member> among(LiveStack stack, Set<String> uids) {
+        List<Member> members = new ArrayList<>(stack.members());
+        members.removeIf(member -> !uids.contains(member.uid()));
+        Collections.reverse(members);
+        members.sort(Comparator.comparing(Member::isReady));
+        return members;
+    }
+
+    private static void print(RunningStack stack, List<Member> pods, boolean isResumed, PrintStream out) {
+        List<String> lines = new ArrayList<>();
+        if (isResumed) {
+            lines.add("An earlier restart stopped. This one continues with the pods that it has left.");
+        }
+        lines.add("Restart of " + stack.found() + ": delete "
+                + pods.stream().map(Member::name).sorted().collect(Collectors.joining(", "))
+                + (pods.size() > 1 ? ", one at a time." : "."));
+        if (stack.found().members().size() == 1) {
+            lines.add("It has one pod, so this is downtime.");
+        } else if (!stack.leaderTerm().isEmpty()) {
+            lines.add("The " + stack.leaderTerm() + " is last"
+                    + (stack.handover() == null ? "." : ", and hands over first."));
+        }
+        Administration system = stack.found().administration();
+        pods.stream()
+                .map(Member::set)
+                .distinct()
+                .filter(set -> !set.hasPersistentVolumes() && (system == null || system.storesData()))
+                .forEach(set -> lines.add(
+                        "warning: " + set.document() + " has no persistent volume, so each pod starts empty"));
+        lines.forEach(line -> out.println(Printable.line(line)));
+        out.print(PrimaryLosses.warnings(stack.kube(), stack.found()));
+        out.flush();
+    }
+
+    private void execute() {
+        Notes notes = new Notes(session.records, stack.name(), OperationRecord.Section.RESTART);
+        stack.check(stack.now(), OperationRecord.Section.RESTART, session.options);
+        Preflight.check(
+                session,
+                among(stack.found(), old).stream()
+                        .flatMap(member -> Actions.replace(member.set(), List.of(member.name())).stream())
+                        .toList(),
+                stack.found());
+        boolean isSaved = false;
+        for (List<Member> left = among(stack.now(), old); !left.isEmpty(); left = among(stack.now(), old)) {
+            Member next = next(left);
+            // A run that the gate has stopped at once leaves nothing to continue.
+            if (!isSaved) {
+                notes.put(PODS, String.join("\n", new TreeSet<>(old)));
+                isSaved = true;
+            }
+            replace(next, left);
+        }
+        session.gate.awaitRecovery(stack.guard());
+        notes.delete();
+        session.log.heading("restarted");
+    }
+
+    /** Returns the member to replace, as soon as the stack can do without it. */
+    private Member next(List<Member> left) {
+        Member first = left.get(0);
+        if (!first.isReady() && session.gate.isUnavailable(stack.guard(), first.name())) {
+            return first;
+        }
+        passGate();
+        if (stack.leaderTerm().isEmpty() || stack.found().members().size() == 1) {
+            return first;
+        }
+        LiveStack now = stack.now();
+        Roles roles = awaitLeader(now);
+        String leader = roles.leader().orElse("");
+        Optional<Member> follower =
+                left.stream().filter(member -> !member.name().equals(leader)).findFirst();
+        Optional<Switchover> switchover = Switchover.of(stack).filter(each -> !each.isOnStop());
+        if (follower.isEmpty() && switchover.isPresent()) {
+            switchover.get().successor(now, roles, "").ifPresent(successor -> {
+                session.log.heading("switching over from " + leader + " to " + successor);
+                switchover.get().move(session, leader, successor);
+                hasBegun = true;
+                passGate();
+            });
+        }
+        return follower.orElse(first);
+    }
+
+    private void passGate() {
+        stack.awaitAvailable(session);
+        session.gate.pass(hasBegun ? stack.guard().midway(Guard.Scope.ALL) : stack.guard());
+    }
+
+    /** A user who skips the health checks, or repairs the stack, accepts that the leader may be unknown. */
+    private Roles awaitLeader(LiveStack now) {
+        boolean isOptional = session.options.skipsHealthChecks() || session.options.isRepair();
+        List<Roles> answers = new ArrayList<>();
+        session.waiter.until(session.options.timeout(), List.of(now.namespace()), () -> {
+            Roles roles = stack.roles(answers.isEmpty() ? now : stack.now());
+            answers.add(0, roles);
+            return roles.leader().isPresent()
+                    ? Poll.DONE
+                    : new Poll(isOptional, "the " + stack.leaderTerm() + " is unknown");
+        });
+        return answers.get(0);
+    }
+
+    private void replace(Member member, List<Member> left) {
+        int total = stack.found().members().size();
+        session.log.heading("pod " + (total - left.size() + 1) + "/" + total + ": " + member.name());
+        hasBegun = true;
+        // Members that are down together may need each other to become ready.
+        boolean needsOthers =
+                !member.isReady() && left.size() > 1 && !left.get(1).isReady();
+        List<Action> actions = needsOthers
+                ? List.of(Actions.deletePod(member.set(), member.name()))
+                : Actions.replace(member.set(), List.of(member.name()));
+        actions.forEach(session::run);
+    }
+}

@@ -1,0 +1,37 @@
+package dev.statefulstack.internal.ops.rotate;
+
+import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.text.redact.Redactor;
+import java.time.Instant;
+import java.util.List;
+
+/** One way in which a changed Secret reaches its readers. Each is safe to repeat. {@link Deliveries} chooses them. */
+interface Delivery {
+    /**
+     * What a delivery works with.
+     *
+     * @param time when the stage began; the same if an interrupted one is repeated
+     */
+    record Context(Session session, Instant time, boolean isRepeated) {
+        void run(Action action) {
+            session.lock.check();
+            session.runner(Redactor::text).run(action, Actions.printed(List.of(action)));
+        }
+    }
+
+    /** Returns a sentence that says what it does. */
+    String title();
+
+    /**
+     * Returns what {@code --print-steps} prints, and {@link #run} runs.
+     *
+     * @param time differs for each stage of each rotation
+     */
+    List<Action> actions(String time);
+
+    default void run(Context context) {
+        actions(context.time().toString()).forEach(context::run);
+    }
+}

@@ -1,0 +1,85 @@
+package dev.statefulstack.internal.ops.rotate;
+
+import dev.statefulstack.internal.ops.engine.Guard;
+import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.action.Selection;
+import dev.statefulstack.internal.model.action.Write;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import javax.naming.Context;
+
+/**
+ * Restarts workloads, and waits until no pod of before is left.
+ *
+ * @param workloads one for a rolling restart; for a full stop, in the order in which they stop
+ * @param system the StatefulSets that must be healthy first
+ * @param scope what of them can be checked
+ */
+record Restart(List<Workload> workloads, List<Document> system, Guard.Scope scope, boolean isFullStop)
+        implements Delivery {
+
+    @Override
+    public String title() {
+        String names =
+                workloads.stream().map(each -> each.document().toString()).collect(Collectors.joining(" and "));
+        if (isFullStop) {
+            return "Stop and start all pods of " + names
+                    + ". This is downtime: members with different values reject each other.";
+        }
+        boolean isSingle = workloads.get(0).isStatefulSet()
+                && system.size() <= 1
+                && workloads.get(0).replicas() == 1;
+        return "Restart " + names + (isSingle ? ". It has one pod, so this is downtime." : ".");
+    }
+
+    @Override
+    public List<Action> actions(String time) {
+        return actions(workloads, time);
+    }
+
+    /** @param pending those of the workloads that have not got this time yet */
+    private List<Action> actions(List<Workload> pending, String time) {
+        List<Action> actions = new ArrayList<>();
+        for (Workload set : isFullStop ? pending : List.<Workload>of()) {
+            actions.add(Actions.scale(set, 0));
+            actions.add(Actions.gone(set, set.pods()));
+        }
+        for (Workload workload : pending) {
+            Integer replicas = isFullStop ? workload.replicas() : null;
+            actions.add(Actions.of(workload, new Write.RestartAt(Selection.of(workload.document()), time, replicas)));
+        }
+        for (Workload workload : workloads) {
+            actions.add(Actions.rolled(workload.document()));
+            // The status of any other workload leaves out pods that are terminating, and these still have the old
+            // value.
+            if (!workload.isStatefulSet()) {
+                actions.add(Actions.of(workload, new Operation.AwaitTerminated(Kube.selector(workload.document()))));
+            }
+        }
+        return actions;
+    }
+
+    @Override
+    public void run(Context context) {
+        List<Workload> pending = workloads.stream()
+                .filter(workload -> !isStamped(context.session().kube, workload, context))
+                .toList();
+        // A full stop was checked before its Secret changed. Members that have restarted since are out of the cluster.
+        if (!pending.isEmpty() && !system.isEmpty() && !isFullStop) {
+            context.session().gate.pass(Guard.of(system).midway(scope));
+        }
+        actions(pending, context.time().toString()).forEach(context::run);
+    }
+
+    private static boolean isStamped(Kube kube, Workload workload, Context context) {
+        return kube.get(workload.namespace(), WorkloadStatus.resource(workload.document())).stream()
+                .anyMatch(live -> Write.restartedAt(live).equals(context.time().toString()));
+    }
+}

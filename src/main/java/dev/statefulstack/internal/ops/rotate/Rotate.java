@@ -1,0 +1,313 @@
+package dev.statefulstack.internal.ops.rotate;
+
+import dev.statefulstack.internal.ops.engine.Guard;
+import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.ops.engine.User;
+import dev.statefulstack.internal.ops.engine.Target;
+import dev.statefulstack.internal.ops.engine.Suspension;
+import dev.statefulstack.internal.ops.preflight.Preflight;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.RunningStack;
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.change.SystemComparison;
+import dev.statefulstack.check.Printable;
+import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.health.Diagnostics;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.PodReferences;
+import dev.statefulstack.internal.model.manifest.StoppedWorkloads;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.ops.cluster.Cluster;
+import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.live.OperationRecord;
+import dev.statefulstack.internal.ops.live.OperationRecord.Section;
+import dev.statefulstack.internal.ops.live.OperationRecords;
+import dev.statefulstack.internal.ops.live.StackName;
+import dev.statefulstack.internal.ops.secrets.RotationPlan;
+import dev.statefulstack.internal.ops.secrets.RotationValues;
+import dev.statefulstack.internal.ops.secrets.RotationValues.Progress;
+import dev.statefulstack.internal.ops.secrets.Stage;
+import java.io.PrintStream;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Replaces one credential in a cluster: shows the steps, asks, takes its stacks' locks, and runs them. */
+@Internal
+public final class Rotate {
+    /** The key of the operation record that is {@code true} while the rotation waits for a person. */
+    public static final String PAUSED = "paused";
+
+    private final Target target;
+    private final RotationPlan plan;
+    private final List<Workload> manifests;
+
+    /**
+     * Plans the rotation from the manifests alone.
+     *
+     * @param name {@code [NAMESPACE/]SECRET[:KEY]}
+     */
+    public Rotate(Snapshot snapshot, List<SystemComparison> systems, String name) {
+        target = new Target(snapshot);
+        plan = RotationPlan.of(snapshot.documents(), systems, name);
+        manifests = Workload.in(snapshot.documents());
+    }
+
+    /** Returns all steps with their commands, for Secrets that another tool manages. It needs no cluster. */
+    public String steps() {
+        List<Workload> running = manifests.stream()
+                .filter(each -> WorkloadStatus.exists(each.document())
+                        && !each.document().kind().equals("Job"))
+                .toList();
+        return text(new Deliveries(plan, manifests, running), true)
+                + "Let each change reach the Secret before you continue. Restart the clients that are not in these manifests too.\n";
+    }
+
+    private String text(Deliveries deliveries, boolean isByHand) {
+        List<String> lines = new ArrayList<>(List.of("Rotation of " + plan + ":"));
+        for (Stage stage : plan.stages()) {
+            lines.add((plan.stages().indexOf(stage) + 1) + ". " + stage.title());
+            if (isByHand) {
+                stage.edits()
+                        .forEach(edit ->
+                                lines.add("   " + Character.toUpperCase(edit.charAt(0)) + edit.substring(1) + "."));
+            }
+            for (Delivery delivery : deliveries.of(stage)) {
+                lines.add("   " + delivery.title());
+                if (isByHand) {
+                    delivery.actions(Actions.NOW).stream()
+                            .map(action -> Actions.printed(List.of(action)))
+                            .forEach(command ->
+                                    lines.add("     " + (command.isEmpty() ? "# apply the manifests again" : command)));
+                }
+            }
+        }
+        plan.possibleCopies()
+                .forEach(other -> lines.add("warning: " + other
+                        + " has the same name, but is not known to be a copy, so it keeps its values"));
+        return lines.stream().map(line -> Printable.line(line) + "\n").collect(Collectors.joining());
+    }
+
+    /**
+     * Returns when the old credential is revoked.
+     *
+     * @param pauses whether to stop after each stage in which both credentials work, so that a person can update other clients
+     * @throws StoppedException otherwise
+     */
+    public void run(
+            Cluster cluster,
+            List<Diagnostics> diagnostics,
+            Options options,
+            boolean pauses,
+            User user,
+            PrintStream out) {
+        out.println(cluster.contextLine());
+        Kube kube = cluster.kube();
+        RotationValues values = RotationValues.of(plan, cluster);
+        values.check();
+        List<Workload> running = new ArrayList<>();
+        plan.namespaces()
+                .forEach(namespace -> running.addAll(Workload.in(
+                        kube.get(namespace, "deployments,statefulsets,daemonsets", "--show-managed-fields"))));
+        Deliveries deliveries = new Deliveries(plan, manifests, running);
+        out.print(text(deliveries, false));
+        Progress earlier = values.progress();
+        if (earlier != null) {
+            out.println("An earlier run stopped. This one continues at step " + (earlier.stage() + 1) + ".");
+        }
+        Set<StackName> stacks = deliveries.servers().stream().map(StackName::of).collect(Collectors.toSet());
+        checkRecords(kube, deliveries, options, earlier != null);
+        List<Document> stopped = check(deliveries, running, earlier != null);
+        Suspension suspension = new Suspension(cluster, target, "secrets --rotate");
+        if (!stopped.isEmpty() && !options.ignoresGitOps()) {
+            suspension.continueEarlier();
+            suspension.add(stopped);
+            out.print(suspension.text(true));
+        }
+        out.flush();
+        if (!user.approves()) {
+            throw StoppedException.paused("nothing was changed. To rotate, answer yes or add --yes");
+        }
+        Session session = new Session(cluster, diagnostics, options, user, out);
+        // A Secret that no server reads has a lock of its own.
+        session.locked(stacks.isEmpty() ? List.of(new StackName(plan.namespace(), plan.secret())) : stacks, () -> {
+            checkRecords(kube, deliveries, options, earlier != null);
+            Preflight.check(
+                    session,
+                    deliveries.actionsFrom(earlier == null ? 0 : earlier.stage()),
+                    target.documents(),
+                    target.documents());
+            suspension.around(session, true, () -> execute(session, values, deliveries, pauses));
+            // Last, so that a run that only has to resume Argo CD or Flux begins no second rotation.
+            record(session, deliveries, Collections.emptyMap());
+            values.finish();
+            session.log.heading("rotated");
+        });
+    }
+
+    /** Throws if a server's stack has another unfinished operation. A rotation that has begun may have stopped it, so that continues. */
+    private void checkRecords(Kube kube, Deliveries deliveries, Options options, boolean isResumed) {
+        if (isResumed) {
+            return;
+        }
+        OperationRecords records = OperationRecords.read(kube, plan.namespaces());
+        for (Workload server : deliveries.servers()) {
+            OperationRecord record = records.of(StackName.of(server), List.of(server));
+            boolean isOwn =
+                    record.get(Section.ROTATE, OperationRecord.ARGUMENTS).equals(plan.toString());
+            RunningStack.checkRecord(record, isOwn ? Section.ROTATE : Section.RESTART, options);
+        }
+    }
+
+    /** Tells the other commands of the rotation. Its own position is in the Secret, where one write changes it with the values. */
+    private void record(Session session, Deliveries deliveries, Stage stage, boolean isPaused) {
+        Map<String, String> keys = new TreeMap<>();
+        keys.put(OperationRecord.TARGET, plan.toString());
+        keys.put(OperationRecord.ARGUMENTS, plan.toString());
+        keys.put(OperationRecord.PHASE, (isPaused ? "paused after" : "at") + " the step \"" + stage.title() + "\"");
+        keys.put(PAUSED, String.valueOf(isPaused));
+        record(session, deliveries, keys);
+    }
+
+    private void record(Session session, Deliveries deliveries, Map<String, String> keys) {
+        session.records.save(deliveries.servers().stream()
+                .map(StackName::of)
+                .distinct()
+                .map(stack -> session.records.of(stack).with(Section.ROTATE, keys))
+                .toList());
+    }
+
+    /** Returns the live StatefulSets that have a full stop, during which Argo CD or Flux would start them. */
+    private List<Document> check(Deliveries deliveries, List<Workload> running, boolean isResumed) {
+        Map<String, Workload> live = new HashMap<>();
+        running.forEach(each -> live.put(each.document().toString(), each));
+        for (Workload server : deliveries.servers()) {
+            if (server.namespace().isEmpty()) {
+                throw refusal(server.document() + " has no namespace", "set metadata.namespace in the manifests");
+            }
+            if (StoppedWorkloads.is(server.document())) {
+                throw refusal(server.document() + " is stopped", "remove .stopped(), and apply the stack first");
+            }
+            Workload found = live.get(server.document().toString());
+            boolean isStopped = isResumed && found != null && found.replicas() == 0;
+            if (found == null
+                    || (found.replicas() != server.replicas() && !isStopped)
+                    || found.document().secureState() != server.document().secureState()
+                    || !secrets(found).equals(secrets(server))) {
+                throw refusal(
+                        server.document() + " differs from the manifests",
+                        "name the manifests that the cluster runs, or apply these first");
+            }
+            if (server.isInPhase()) {
+                throw refusal(
+                        server.document() + " is in a phase of .secure", "continue to .secure() first, or go back");
+            }
+        }
+        List<Document> stopped = new ArrayList<>();
+        for (Stage stage : plan.stages()) {
+            for (Delivery delivery : deliveries.of(stage)) {
+                if (delivery instanceof Restart restart) {
+                    List<Workload> restarted = restart.workloads().stream()
+                            .map(each -> live.getOrDefault(each.document().toString(), each))
+                            .toList();
+                    restarted.forEach(each -> checkRestart(each, restart));
+                    if (restart.isFullStop()) {
+                        restarted.forEach(each -> stopped.add(each.document()));
+                    }
+                }
+            }
+        }
+        return stopped;
+    }
+
+    private static Set<String> secrets(Workload set) {
+        return PodReferences.in(set.template(), "Secret").keySet();
+    }
+
+    private static void checkRestart(Workload live, Restart restart) {
+        String byHand = "add --print-steps, and restart its pods yourself";
+        if (!restart.isFullStop()) {
+            if (new WorkloadStatus(live.document()).heldBack() > 0) {
+                throw refusal(live.document() + " is paused, has a partition, or updates only on delete", byHand);
+            }
+            return;
+        }
+        if (live.losesVolumesWhenScaled()) {
+            throw refusal(
+                    live.document() + " does not keep its PVCs through a full stop", "set whenScaled to Retain first");
+        }
+    }
+
+    private static StoppedException refusal(String reason, String fix) {
+        return StoppedException.failed("nothing was changed, because " + reason + "\n  fix: " + fix);
+    }
+
+    private void execute(Session session, RotationValues values, Deliveries deliveries, boolean pauses) {
+        Progress earlier = values.progress();
+        List<Stage> stages = plan.stages();
+        for (int index = earlier == null ? 0 : earlier.stage(); index < stages.size(); index++) {
+            Stage stage = stages.get(index);
+            Progress begun = earlier != null && earlier.stage() == index ? earlier : null;
+            session.log.heading("step " + (index + 1) + "/" + stages.size() + ": " + stage.title());
+            if (begun != null && begun.hasPaused()) {
+                continue;
+            }
+            int current = index;
+            StoppedException.within(
+                    "stopped at step " + (index + 1) + ": ",
+                    "\nRun the same command to continue from there.",
+                    () -> run(
+                            session,
+                            values,
+                            deliveries,
+                            begun != null ? begun : begin(session, values, deliveries, current),
+                            begun != null));
+            if (pauses && stage.kind() != Stage.Kind.REVOKE && bothWork(stage)) {
+                values.pause();
+                record(session, deliveries, stage, true);
+                throw StoppedException.paused("paused after step " + (index + 1)
+                        + ". Give the clients outside these namespaces the values" + " that "
+                        + String.join(" and ", stage.keys()) + " have now, and run the same command");
+            }
+        }
+    }
+
+    /** Whether the stage has changed what clients read, while the servers accept the former value too. */
+    private boolean bothWork(Stage stage) {
+        return stage.readers().contains(Stage.Reader.CLIENTS)
+                && plan.stages().get(0).readers().contains(Stage.Reader.SERVERS);
+    }
+
+    private Progress begin(Session session, RotationValues values, Deliveries deliveries, int index) {
+        // Later, each restart has its own gate.
+        if (index == 0) {
+            deliveries.servers().stream()
+                    .map(deliveries::system)
+                    .distinct()
+                    .forEach(system -> session.gate.pass(Guard.of(system)));
+        }
+        record(session, deliveries, plan.stages().get(index), false);
+        Progress progress = values.begin(index, Instant.now());
+        session.log.line("updated the Secret " + plan.secret());
+        return progress;
+    }
+
+    private void run(
+            Session session, RotationValues values, Deliveries deliveries, Progress progress, boolean isRepeated) {
+        values.spread(progress, secret -> session.log.line("updated the Secret " + secret));
+        Delivery.Context context = new Delivery.Context(session, progress.time(), isRepeated);
+        for (Delivery delivery : deliveries.of(plan.stages().get(progress.stage()))) {
+            session.log.line(delivery.title());
+            delivery.run(context);
+        }
+    }
+}
