@@ -73,6 +73,7 @@ nav:
       - Secure a running cluster: secure-running-cluster.md
       - Create Secrets: create-secrets.md
       - Apply changes with apply: apply.md
+      - Rollouts: rollouts.md
       - Unfinished operations: operations.md
       - Set up CI: ci.md
       - Deliver with Argo CD or Flux: gitops.md

@@ -19,7 +19,7 @@ public final class AppliedManifest {
 
     /** Whether one of the live objects is the manifest's, and has it. */
     public static boolean isIn(List<Document> live, Document manifest) {
-        return live.stream().anyMatch(object -> isSame(object, manifest) && has(object, manifest));
+        return live.stream().anyMatch(object -> isSame(object, manifest) && has(RolloutHold.hidden(object), manifest));
     }
 
     /** Whether the manifest is that of the live object. It may leave out the namespace, or have one without need. */
@@ -38,7 +38,7 @@ public final class AppliedManifest {
                 : new StoredObject(live, manifest.root()).over(null);
         String replicas = manifest.kind().equals("StatefulSet") ? Nodes.text(manifest.root(), "spec", "replicas") : "";
         return (replicas.isEmpty() || replicas.equals(Nodes.text(live.root(), "spec", "replicas")))
-                && areEqual(applied, new Document(TrackingMarks.without(manifest.root()), "", manifest.namespace()));
+                && areEqual(applied, new Document(TrackingMarks.without(RolloutHold.removed(manifest.root())), "", manifest.namespace()));
     }
 
     /** Whether two manifests of one object differ at most in spelling, defaults, or a namespace that is left out. */
@@ -64,24 +64,15 @@ public final class AppliedManifest {
 
     /** Returns a live object as it would be if its last manifest had had another value in a field of its spec. */
     public static Document withSpec(Document live, String field, Node value) {
-        MapNode root = with(live.root(), value, "spec", field);
+        MapNode root = live.root().withAt( value, "spec", field);
         if (StoredObject.hasLastApplied(live)) {
-            String applied = YamlWriter.write(List.of(with(of(live), value, "spec", field)));
-            root = with(root, ScalarNode.string(applied), "metadata", "annotations", StoredObject.LAST_APPLIED);
+            String applied = YamlWriter.write(List.of(of(live).withAt( value, "spec", field)));
+            root = root.withAt( ScalarNode.string(applied), "metadata", "annotations", StoredObject.LAST_APPLIED);
         }
         return new Document(root, "", live.namespace());
     }
 
-    private static MapNode with(MapNode map, Node value, String... path) {
-        return map.with(
-                path[0],
-                path.length == 1
-                        ? value
-                        : with(
-                                (MapNode) Objects.requireNonNull(map.get(path[0])),
-                                value,
-                                Arrays.copyOfRange(path, 1, path.length)));
-    }
+    
 
     /** Whether only server-side apply knows the object's last manifest, so that a client-side one would remove no field. */
     public static boolean isServerSide(Document live) {

@@ -106,6 +106,7 @@ class ApplyClusterTest {
 
     private void nothingIsLeft(String namespace) {
         assertThat(get(namespace, "configmaps,secrets,leases -o name")).doesNotContain("statefulstack-");
+assertThat(get(namespace, "statefulsets -o yaml")).doesNotContain("OnDelete", "held-rollout");
     }
 
     @Test
@@ -228,10 +229,10 @@ class ApplyClusterTest {
         running("apply-upgrade", kafka.image("apache/kafka:4.3.1").yaml());
         write(kafka.yaml());
 
-        interrupt("TERM", "rollout status", "--yes m.yaml");
+        interrupt("TERM", "kafka-2/eviction", "--yes m.yaml");
         assertThat(get("apply-upgrade", "leases")).isEmpty();
         assertThat(expect(3, apply("--yes --delete-data m.yaml"))).contains("paused before step 2", "--end-rollback");
-        assertThat(calls()).noneMatch(call -> call.contains(" exec "));
+        assertThat(calls()).noneMatch(call -> call.contains("kafka-features") || call.contains("kafka-2/eviction"));
         assertThat(get("apply-upgrade", "configmaps -l statefulstack.dev/operation -o yaml"))
                 .contains("apply.arguments: --end-rollback")
                 .doesNotContain("kafka-features");
@@ -270,15 +271,15 @@ class ApplyClusterTest {
         ZooKeeperStack stack = StatefulStack.zookeeper("zk").namespace("apply-revert");
         running("apply-revert", stack.yaml());
         write(stack.podAnnotation(NEVER_READY, "never").yaml());
-        assertThat(expect(1, apply("--yes --timeout 1s m.yaml"))).contains("stopped at step 1: no progress");
-        // On a busy machine, the controller replaces the pod only after that timeout.
+        interrupt("TERM", "zk-2/eviction", "--yes m.yaml");
         expect(0, run("""
                 until kubectl -n apply-revert get pod zk-2 -o yaml >pod.yaml \\
                   && grep -q 'ready-after: never' pod.yaml && grep -q 'phase: Running' pod.yaml; do sleep 1; done
                 kubectl -n apply-revert wait statefulset/zk --for='jsonpath={.status.readyReplicas}=2' --timeout=10m
                 """));
         assertThat(expect(1, apply("--yes --timeout 1s m.yaml")))
-                .contains("$ statefulstack doctor", "zk-2", "stopped at step 1: no progress");
+                .contains("$ statefulstack doctor", "zk-2", "stopped at step 1: no progress", "the rollout is held", "rollback: ");
+assertThat(run("statefulstack plan --live m.yaml").out()).doesNotContain("updateStrategy");
 
         write(stack.yaml());
         assertThat(expect(0, apply("--yes m.yaml"))).contains("continuing, because");

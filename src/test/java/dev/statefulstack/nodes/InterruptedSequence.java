@@ -85,7 +85,7 @@ record InterruptedSequence(SequenceStack stack, List<Operation> operations) {
                         replace kafka-2 --delete-data
                         """),
             new Operation("a slow restart, then replace", Budget.PLANNED, """
-                        restart kafka ! SLOW_FROM 2 delete pod
+                        restart kafka ! SLOW_FROM 2 create eviction
                         incident TIME_PASSES
                         replace kafka-2 --delete-data
                         """),

@@ -12,7 +12,10 @@ import java.util.stream.Collectors;
  * @param values the settings that differ from their defaults
  */
 public record Declaration(String name, Map<String, String> values) {
-    private static final Map<Declaration, String> MANIFESTS = new ConcurrentHashMap<>();
+    /** A simulated server with this environment variable is OOM-killed at each start. */
+public static final String BAD_VARIABLE = "NEEDS_MORE_MEMORY";
+
+private static final Map<Declaration, String> MANIFESTS = new ConcurrentHashMap<>();
 
     public static Declaration parse(String text) {
         List<String> words = List.of(text.strip().split(" +"));
@@ -47,7 +50,9 @@ public record Declaration(String name, Map<String, String> values) {
         return Integer.parseInt(get(setting));
     }
 
-    public boolean isStopped() {
+    boolean hasBadTemplate() { return get(Subject.TEMPLATE.name()).equals("bad"); }
+
+public boolean isStopped() {
         return get("stopped").equals("yes");
     }
 

@@ -63,7 +63,9 @@ public sealed interface Event {
         public enum Kind {
             /** The pod is not ready until time passes. */
             MEMBER_GOES_DOWN,
-            /** The pod is not ready until it has a new volume. */
+            /** A drain evicts the pod if its PodDisruptionBudget allows that. In a held rollout, it returns with the new template. */
+POD_IS_EVICTED,
+/** The pod is not ready until it has a new volume. */
             DISK_IS_LOST,
             /** The pod stays ready, but needs a new volume. */
             DATA_IS_CORRUPT,

@@ -23,13 +23,16 @@ record Subject(String name, List<Setting> settings, List<String> commands, Funct
      */
     record Setting(String name, int writes, List<String> values) {}
 
-    private static final Setting MEMORY = setting("memory", 5, "4Gi", "6Gi");
+    private static final Setting MEMORY = setting("memory", 11, "4Gi", "6Gi");
     private static final Setting SIZE = setting("size", 20, "50Gi", "90Gi");
     private static final Setting CLASS = setting("class", 45, "standard", "fast");
     private static final Setting STOPPED = setting("stopped", 8, "no", "yes");
     private static final Setting BUCKET = setting("bucket", 12, "first", "second");
 
-    /** A new procedure needs a setting or a command here. */
+    /** It is among no subject's settings, because its change cannot succeed. */
+static final Setting TEMPLATE = setting("template", 6, "good", "bad");
+
+/** A new procedure needs a setting or a command here. */
     static final List<Subject> ALL = List.of(
             of(
                     "db",
@@ -92,7 +95,7 @@ record Subject(String name, List<Setting> settings, List<String> commands, Funct
     }
 
     Setting setting(String option) {
-        return settings.stream()
+        return Stream.concat(settings.stream(), Stream.of(TEMPLATE))
                 .filter(each -> each.name().equals(option))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(name + " has no setting " + option));
@@ -186,7 +189,7 @@ record Subject(String name, List<Setting> settings, List<String> commands, Funct
     }
 
     private static <S extends StackBase<S>> AnyStack common(Declaration declared, S stack) {
-        S running = stack.namespace("shop")
+        S running = (declared.hasBadTemplate() ? stack.env(Declaration.BAD_VARIABLE, "yes") : stack).namespace("shop")
                 .memory(declared.get("memory"))
                 .storage(declared.get("size"), declared.get("class"));
         return declared.isStopped() ? running.stopped() : running;

@@ -18,7 +18,7 @@ record Controllers(Store store, Servers servers, RolloutBehavior rollouts) {
         new Volumes(store).collect();
         servers.brokers.tick();
         store.all("pod").forEach(pod -> setReady(pod, servers.runs(name(pod))));
-        servers.leaders.failOver(store.all("pod").stream()
+        store.all("pod").stream().filter(Servers::hasBadTemplate).forEach(Controllers::killForMemory); servers.leaders.failOver(store.all("pod").stream()
                 .filter(pod -> isReady(pod) && !servers.disks.of(name(pod)).isEmpty())
                 .map(Store::name)
                 .toList());
@@ -43,7 +43,12 @@ record Controllers(Store store, Servers servers, RolloutBehavior rollouts) {
                 .withObject(isReady ? "/state/running" : "/state/waiting");
     }
 
-    static boolean isReady(JsonNode pod) {
+    private static void killForMemory(ObjectNode pod) {
+pod.withObject("/status/containerStatuses/0/state/waiting").put("reason", "CrashLoopBackOff");
+pod.withObject("/status/containerStatuses/0/lastState/terminated").put("reason", "OOMKilled");
+}
+
+static boolean isReady(JsonNode pod) {
         return pod != null && text(pod, "/status/conditions/0/status").equals("True");
     }
 
@@ -53,12 +58,12 @@ record Controllers(Store store, Servers servers, RolloutBehavior rollouts) {
                 .toList();
     }
 
-    private static String revision(JsonNode workload) {
+    static String revision(JsonNode workload) {
         return name(workload) + "-"
                 + Integer.toHexString(workload.at("/spec/template").hashCode());
     }
 
-    private static boolean hasRevision(JsonNode pod, String revision) {
+    static boolean hasRevision(JsonNode pod, String revision) {
         return pod.at("/metadata/labels").path(REVISION).asString("").equals(revision);
     }
 

@@ -84,7 +84,7 @@ class OldJournalsTest {
             kafka-upgrade      | continues at step 1              | kafka-features.sh
             larger-volumes     | continues at step 2              | rollout status statefulset/zk
             rotation           | continues at step 2              | rotated
-            restart            | delete zk-0, zk-1, one at a time | delete pod zk-1
+            restart            | delete zk-0, zk-1, one at a time | replacing zk-1
             replace            | continues it                     | pv-data-zk-2 is released
             """)
     void aRecordOfFormat1ContinuesWhenItsLockHasExpired(String name, String position, String rest) throws IOException {

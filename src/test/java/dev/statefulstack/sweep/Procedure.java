@@ -1,5 +1,6 @@
 package dev.statefulstack.sweep;
 
+import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.ops.engine.User;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,7 +47,9 @@ record Procedure(String name, String before, Command command) {
     static final Options YES = new Options(
             Duration.ofSeconds(90), true, true, List.of(), List.of(), false, false, false, Console.DEFAULT_THROTTLE);
 
-    /** Returns whether it has succeeded, or throws as the real command does. */
+    static final List<SystemComparison> SYSTEMS = Actions.concat(List.of(new StackSystems(Leaders.SYSTEMS)), Systems.changes());
+
+/** Returns whether it has succeeded, or throws as the real command does. */
     interface Command {
         boolean run(Cluster cluster, User user, PrintStream out);
     }
@@ -63,9 +66,7 @@ record Procedure(String name, String before, Command command) {
         Options options = new Options(
                 YES.timeout(), true, true, List.of(), List.of(risks), false, false, false, Console.DEFAULT_THROTTLE);
         return new Procedure(name, before, (cluster, user, out) -> {
-            List<SystemComparison> systems = new ArrayList<>(Systems.changes());
-            systems.add(0, new StackSystems(Leaders.SYSTEMS));
-            new Apply(cluster, systems, Servers.DIAGNOSTICS, options, user, out).run(manifests);
+            new Apply(cluster, SYSTEMS, Servers.DIAGNOSTICS, options, user, out).run(manifests);
             return true;
         });
     }
@@ -76,7 +77,7 @@ record Procedure(String name, String before, Command command) {
 
     static Procedure rotate(String name, String yaml, Snapshot manifests, String secret) {
         return new Procedure(name, yaml, (cluster, user, out) -> {
-            new Rotate(manifests, Systems.changes(), secret).run(cluster, Servers.DIAGNOSTICS, YES, false, user, out);
+            new Rotate(manifests, SYSTEMS, secret).run(cluster, Servers.DIAGNOSTICS, YES, false, user, out);
             return true;
         });
     }

@@ -1,5 +1,7 @@
 package dev.statefulstack.sweep;
 
+import dev.statefulstack.sequence.Declaration;
+import dev.statefulstack.internal.model.health.Fact;
 import static dev.statefulstack.sweep.Store.name;
 import static dev.statefulstack.sweep.Store.text;
 
@@ -26,11 +28,8 @@ final class Servers {
     /** One health check for all systems. The real ones have their own tests. */
     static final List<Diagnostics> DIAGNOSTICS = List.of(new Diagnostics(
             Workload::isStatefulSet,
-            (set, pod) -> List.of(new HealthCheck(
-                    "server",
-                    List.of("health", String.valueOf(set.replicas())),
-                    "^(fine|degraded)",
-                    answer -> answer.startsWith("fine") ? "" : answer)),
+            (set, pod) -> List.of(HealthCheck.of("server", List.of("health", String.valueOf(set.replicas())), "^(fine|degraded)",
+answer -> answer.startsWith("fine") ? List.of() : List.of(Fact.degraded(answer).behind(Long.parseLong("0" + answer.replaceAll("\\D", "")))))),
             List.of(),
             List.of(),
             set -> true,
@@ -96,8 +95,11 @@ final class Servers {
 
     /** Whether the server in a pod can run. */
     boolean runs(String pod) {
-        return !down.contains(pod) && disks.isUsableBy(pod);
-    }
+        return !down.contains(pod) && disks.isUsableBy(pod) && !hasBadTemplate(store.objects.get("pod/" + pod)); }
+
+static boolean hasBadTemplate(JsonNode pod) {
+return pod != null && text(pod, "/metadata/ownerReferences/0/kind").equals("StatefulSet") && pod.at("/spec/containers/0/env").valueStream().anyMatch(variable -> text(variable, "/name").equals(Declaration.BAD_VARIABLE));
+}
 
     /** Returns the current values of the Secrets that a pod names, by Secret and key. */
     Map<String, String> secretsOf(ObjectNode pod) {

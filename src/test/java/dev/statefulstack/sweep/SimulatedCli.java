@@ -42,13 +42,9 @@ record SimulatedCli(Cluster cluster, Instant now, PrintStream out) implements Us
                 false,
                 Console.DEFAULT_THROTTLE);
         switch (command.verb()) {
-            case "apply" -> {
-                List<SystemComparison> systems = new ArrayList<>(Systems.changes());
-                systems.add(0, new StackSystems(Leaders.SYSTEMS));
-                new Apply(cluster, systems, Servers.DIAGNOSTICS, options, this, out).run(ParsedManifests.of(script));
-            }
+            case "apply" -> new Apply(cluster, Procedure.SYSTEMS, Servers.DIAGNOSTICS, options, this, out).run(ParsedManifests.of(script));
             case "secrets" ->
-                new Rotate(ParsedManifests.of(script), Systems.changes(), command.target())
+                new Rotate(ParsedManifests.of(script), Procedure.SYSTEMS, command.target())
                         .run(cluster, Servers.DIAGNOSTICS, options, false, this, out);
             case "restart" -> RollingRestart.run(cluster, stack(command), Servers.DIAGNOSTICS, options, this, out);
             case "switchover" -> Switchover.run(cluster, stack(command), "", Servers.DIAGNOSTICS, options, this, out);

@@ -41,16 +41,9 @@ class SwitchoverAndRestartTest {
 
     /** Runs it, and returns the pods that it has deleted, in order. */
     private static String deletions(Procedure procedure, SimulatedCluster cluster) {
-        List<String> deleted = new ArrayList<>();
-        Kube watched = (timeout, input, words) -> {
-            if (words.containsAll(List.of("delete", "pod"))) {
-                deleted.add(words.get(words.indexOf("pod") + 1));
-            }
-            return cluster.run(timeout, input, words);
-        };
-        Procedure.Outcome outcome = procedure.run(watched, cluster);
+        cluster.witness.stopped.clear(); Procedure.Outcome outcome = procedure.run(cluster, cluster);
         assertThat(outcome.isSuccess()).as(outcome.output()).isTrue();
-        return String.join(" ", deleted);
+        return String.join(" ", cluster.witness.stopped);
     }
 
     @ParameterizedTest
@@ -81,7 +74,7 @@ class SwitchoverAndRestartTest {
     void anInterruptedRestartSkipsTheNewPods() {
         SimulatedCluster cluster = RESTART.start();
         Kube breaksTheSecondPod = (timeout, input, words) -> {
-            if (words.containsAll(List.of("delete", "db-0"))) {
+            if (cluster.witness.stopped.contains("db-0")) {
                 cluster.servers.down.add("db-0");
             }
             return cluster.run(timeout, input, words);

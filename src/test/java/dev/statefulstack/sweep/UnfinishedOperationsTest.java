@@ -142,7 +142,7 @@ class UnfinishedOperationsTest {
     @Test
     void theCommandThatEndsAnOperationHasItsContextInJson() {
         SimulatedCluster cluster = Operator.with(ZK)
-                .interrupts(Procedure.restart("", ""), "delete pod zk-2")
+                .interrupts(Procedure.restart("", ""), "zk-2/eviction")
                 .cluster();
 
         assertThat(Store.text(Store.JSON.readTree(status(cluster).json("a\"b")), "/stacks/0/problems/0"))

@@ -25,7 +25,10 @@ final class Witness {
     /** The keys of the objects that commands have deleted, apart from their own. */
     final Set<String> deleted = new TreeSet<>();
 
-    /** Each disruption of a ready member while another was unavailable. */
+    /** The pods that commands have deleted or evicted, in order. */
+final List<String> stopped = new ArrayList<>();
+
+/** Each disruption of a ready member while another was unavailable. */
     final List<String> unsafe = new ArrayList<>();
 
     /** For each step that cannot be undone, the commands and backups that preceded it. */
@@ -70,7 +73,7 @@ final class Witness {
         List<String> leaving = new ArrayList<>(Controllers.pods(old));
         leaving.removeAll(Controllers.pods(now));
         joining.removeIf(pod -> store.objects.containsKey("pod/" + pod));
-        boolean rolls = !old.at("/spec/template").equals(now.at("/spec/template"));
+        boolean rolls = !old.at("/spec/template").equals(now.at("/spec/template")) || (text(old, "/spec/updateStrategy/type").equals("OnDelete") && Controllers.pods(now).stream().map(pod -> store.objects.get("pod/" + pod)).anyMatch(pod -> pod != null && !Controllers.hasRevision(pod, Controllers.revision(now))));
         if (!leaving.isEmpty()
                 || !text(old, "/spec/template/spec/containers/0/image")
                         .equals(text(now, "/spec/template/spec/containers/0/image"))) {
@@ -104,8 +107,7 @@ final class Witness {
         if (key.startsWith("statefulset/") && keepsPods) {
             orphaned.put(key, object);
         } else if (key.startsWith("pod/")) {
-            disrupts(object, List.of(name(object)), List.of(name(object)), "deleting " + key);
-            servers.leaders.deleted(name(object), Controllers.isReady(object));
+            stops(object);
         } else if (key.startsWith("persistentvolumeclaim/")) {
             preparations.putIfAbsent("before the deletion of " + key, servers.done.toString());
             String owner = Volumes.pod(name(object));
@@ -118,7 +120,13 @@ final class Witness {
         }
     }
 
-    void runs(ObjectNode pod, String command) {
+    void stops(ObjectNode pod) {
+stopped.add(name(pod));
+disrupts(pod, List.of(name(pod)), List.of(name(pod)), "deleting " + Store.key(pod));
+servers.leaders.deleted(name(pod), Controllers.isReady(pod));
+}
+
+void runs(ObjectNode pod, String command) {
         String leaving = Servers.disrupted(name(pod), command);
         if (leaving != null && !servers.leaders.staysIn(command)) {
             disrupts(
@@ -207,7 +215,7 @@ final class Witness {
                 text(object, "/status/capacity/storage") + object.path("spec") + object.at("/metadata/finalizers");
             case "PersistentVolume" -> Volumes.policy(object);
             default ->
-                "replicas " + text(object, "/spec/replicas") + ", manifest "
+                "replicas " + text(object, "/spec/replicas") + " " + text(object, "/spec/updateStrategy/type") + ", manifest "
                         + manifest(object).hashCode();
         };
     }

@@ -26,7 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Pays what the operation record of one stack owes, before {@code apply} changes that stack. Each part is safe to run twice. */
-record Cleanup(Session session, StackName stack, List<Document> manifests, List<SystemComparison> systems) {
+record Cleanup(Session session, StackName stack,  List<SystemComparison> systems) {
     /** Whether a record has notes that any {@code apply} of its stack must settle. */
     static boolean isOwed(OperationRecord record) {
         return record.has(Section.REPLACE) || record.has(Section.REBALANCE);
@@ -94,12 +94,7 @@ record Cleanup(Session session, StackName stack, List<Document> manifests, List<
     }
 
     private Optional<RunningStack> running() {
-        Map<String, Administration> known = new HashMap<>();
-        for (Workload set : Workload.statefulSetsIn(manifests)) {
-            Optional.ofNullable(StackSystems.of(set, systems))
-                    .ifPresent(system -> known.put(set.document().system(), system));
-        }
-        return LiveStacks.read(session.kube, stack.namespace(), known).stream()
+        return LiveStacks.read(session.kube, stack.namespace(), StackSystems.among(systems)).stream()
                 .filter(each -> each.name().equals(stack.name()) && !each.sets().isEmpty())
                 .findFirst()
                 .map(found -> new RunningStack(session.kube, found));

@@ -68,7 +68,10 @@ final class Disruptions {
         }
     }
 
-    /** Returns the systems that must be healthy before the step. */
+    /** Whether the turn restarts the pods of this StatefulSet. */
+boolean rolls(Document manifest) { return rolling.contains(manifest.toString()); }
+
+/** Returns the systems that must be healthy before the step. */
     List<Guard> before(int step) {
         return guards.get(step);
     }

@@ -47,7 +47,7 @@ final class Execution {
     private final Owners owners;
     private final ActionRunner runner;
     private final Disruptions disruptions;
-    private final TurnProgress progress;
+    private final TurnProgress progress; private final Rollouts rollouts;
 
     Execution(Proposal proposal, Schedule schedule, Session session, List<SystemComparison> systems) {
         this.proposal = proposal;
@@ -61,7 +61,7 @@ final class Execution {
         Redactor ofCluster = Document.redactor(proposal.baseline());
         runner = session.runner(text -> Redactor.text(ofCluster.message(ofManifests.message(text))));
         disruptions = new Disruptions(proposal, schedule);
-        progress = new TurnProgress(proposal, schedule, session);
+        progress = new TurnProgress(proposal, schedule, session); rollouts = new Rollouts(proposal, schedule, session, systems, disruptions, progress.unapplied());
     }
 
     /** @param awaitsAll whether the last turn also awaits unchanged workloads */
@@ -92,7 +92,7 @@ final class Execution {
                     if (schedule.firstApply() == last) {
                         runner.apply(unplanned());
                     }
-                    session.waiter.untilAll(options.timeout(), awaited, servers(awaited), WorkloadStatus::isComplete);
+                    rollouts.finishAll(); session.waiter.untilAll(options.timeout(), awaited, servers(awaited), WorkloadStatus::isComplete);
                 });
         StoppedException.within("stopped in the cleanup: ", "\nRun the same command to continue.", () -> {
             for (StackName stack : progress.stacks()) {
@@ -117,7 +117,8 @@ final class Execution {
                 cleanup(stack).settleReplacement();
             }
         }
-        // A Job that was deleted since has not succeeded. A correction may have new objects, which later steps need.
+        rollouts.finishEarlier();
+// A Job that was deleted since has not succeeded. A correction may have new objects, which later steps need.
         List<Document> live = proposal.survey().objects().documents();
         runner.apply(progress.appliedEarlier().stream()
                 .filter(each -> !WorkloadStatus.hasTtl(each) && !each.kind().equals("StatefulSet"))
@@ -149,7 +150,7 @@ final class Execution {
         return new Cleanup(
                 session,
                 stack,
-                Objects.requireNonNull(proposal.goals().get(stack)).manifests(),
+                
                 systems);
     }
 
@@ -245,8 +246,7 @@ final class Execution {
                     runner.apply(unplanned());
                 }
                 if (!prunesWanted(step, action) && !deletesRecoveredPods(action)) {
-                    deleteStuckPods(action);
-                    perform(step, action);
+                    deleteStuckPods(action); perform(step, rollouts.prepare(action, index >= schedule.firstApply()));
                 }
             }
         });
@@ -268,7 +268,7 @@ final class Execution {
     }
 
     private void passGates(int index) {
-        for (Guard guard : disruptions.before(index)) {
+        for (Guard guard : disruptions.before(index)) { if (guard.isIrreversible()) { rollouts.finishApplied(); }
             Document set = guard.sets().stream().findFirst().orElse(null);
             Position start = progress.start(set);
             if (start.step() == index && start.action() >= 0) {

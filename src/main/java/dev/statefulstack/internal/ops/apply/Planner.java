@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.change.RolloutHold;
 import dev.statefulstack.internal.ops.engine.Owners;
 import dev.statefulstack.internal.ops.engine.Target;
 import dev.statefulstack.internal.model.action.Actions;
@@ -176,7 +177,8 @@ final class Planner {
             Change change, Survey survey, Set<StackName> stacks, Map<StackName, Resolution> resolutions) {
         List<Schedule> schedules = new ArrayList<>();
         Set<StackName> idle = new TreeSet<>(stacks);
-        idle.removeIf(stack -> !resolutions.containsKey(stack)
+        Set<StackName> held = owners.of(survey.managedObjects().stream().filter(RolloutHold::isMarked).toList());
+idle.removeIf(stack -> !resolutions.containsKey(stack) && !held.contains(stack)
                 && !survey.records().of(stack).has(Section.APPLY)
                 && !Cleanup.isOwed(survey.records().of(stack)));
         int offset = 0;

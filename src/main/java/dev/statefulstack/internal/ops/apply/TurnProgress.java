@@ -87,7 +87,10 @@ final class TurnProgress {
                 .toList());
     }
 
-    /** Confirms the locks, and writes the records that the position changes. */
+    /** Returns the manifests of the other actions. */
+List<Document> unapplied() { return Actions.applied(pending.stream().map(schedule::action).toList()); }
+
+/** Confirms the locks, and writes the records that the position changes. */
     void save(Position position) {
         List<Journal.Entry> created = new ArrayList<>();
         List<Journal.Entry> changed = new ArrayList<>();

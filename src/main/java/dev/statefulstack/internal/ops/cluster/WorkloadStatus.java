@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.ops.cluster;
 
+import dev.statefulstack.change.RolloutHold;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -70,12 +71,13 @@ public record WorkloadStatus(Document live) {
         return updated() < status("replicas") ? Math.max(0, desired() - updated()) : 0;
     }
 
-    int surplus() {
+    /** The pods that a scale-down has yet to remove. */
+public int surplus() {
         return Math.max(0, status("replicas") - desired());
     }
 
-    /** The pods that the controller does not update. */
-    public int heldBack() {
+    /** The pods that the user keeps the controller from updating. */
+public int heldBack() { if (RolloutHold.isOn(live)) { return 0; }
         boolean isManual =
                 Nodes.text(live.root(), "spec", "updateStrategy", "type").equals("OnDelete")
                         || Nodes.text(live.root(), "spec", "paused").equals("true");

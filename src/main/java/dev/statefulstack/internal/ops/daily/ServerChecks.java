@@ -40,8 +40,7 @@ final class ServerChecks {
             }
             for (Diagnostics system : systems) {
                 if (runs.test(member) && system.owns().test(member.set())) {
-                    system.healthChecks()
-                            .apply(member.set(), member.name())
+                    system.healthChecks().apply(member.asStarted(), member.name())
                             .forEach(check -> health.add(new Answers.Query(member, check)));
                 }
             }

@@ -1,5 +1,10 @@
 package dev.statefulstack.internal.ops.doctor;
 
+import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.plan.CatchUp;
+import java.util.List;
+import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.ops.doctor.Problem.Kind;
@@ -70,7 +75,15 @@ record ProbeProblems(LiveObjects live, Pod pod) {
         return said.isEmpty() || isOver ? "" : ": " + said.replaceFirst(":$", "");
     }
 
-    static String time(long seconds) {
+    /** Explains a member whose {@link CatchUp} probe fails; empty for any other. */
+String catchUp(Workload set) {
+if (!failure().contains(CatchUp.PREFIX)) { return ""; }
+Action override = Actions.exec(set, pod.name(), Nodes.text(set.mainContainer(), "name"), "touch", CatchUp.MARKER);
+return "a restarted member becomes ready when it has caught up, and rollouts and drains wait for that. If its lag does not shrink,"
++ " look for a replication throttle, a full disk, or more writes than it can copy. To let them take the next member anyway, which can stop writes: " + Actions.printed(List.of(override));
+}
+
+static String time(long seconds) {
         return seconds < 120 ? Counts.of(seconds, "second") : seconds / 60 + " minutes";
     }
 }

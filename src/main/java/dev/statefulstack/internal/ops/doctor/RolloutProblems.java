@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.ops.doctor;
 
+import dev.statefulstack.change.RolloutHold;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -141,7 +142,9 @@ final class RolloutProblems {
                 members.pods().stream().filter(pod -> !pod.isReady()).toList();
         String outdated = old.size() + " of " + Counts.of(members.set().replicas(), "pod")
                 + (old.size() == 1 ? " runs" : " run") + " an old revision";
-        if (members.field("spec", "updateStrategy", "type").equals("OnDelete")) {
+        if (RolloutHold.isOn(members.set().document())) {
+reasons.add(members.problem(Kind.CONSEQUENCE, "the rollout is held: " + outdated, "a pod that is deleted meanwhile gets the new template; " + RolloutHold.FIX, "get", "pods", members.set().selectorOption(), "--label-columns=controller-revision-hash"));
+} else if (members.field("spec", "updateStrategy", "type").equals("OnDelete")) {
             reasons.add(members.problem(
                     Kind.UNRELATED,
                     outdated,

@@ -206,7 +206,8 @@ public final class ActionRunner {
         // Of two timeouts, kubectl takes the last.
         Kube.Result result =
                 kube.run(Kube.QUICK, "", Kube.in(action.namespace(), Actions.concat(wait.arguments(), List.of(SLICE))));
-        if (result.isSuccess() && wait.isMet(read(action, wait), live -> new WorkloadStatus(live).isComplete())) {
+        // kubectl refuses to wait for a held StatefulSet, all of whose pods may have started since.
+if ((result.isSuccess() || result.err().contains("only available for RollingUpdate")) && wait.isMet(read(action, wait), live -> new WorkloadStatus(live).isComplete())) {
             return Poll.DONE;
         }
         if (HOPELESS.matcher(result.err()).find()) {

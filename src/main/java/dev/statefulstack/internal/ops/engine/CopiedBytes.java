@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.ops.engine;
 
+import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.action.Actions;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 
 /**
  * Measures the volumes of members that copy their data, for a wait. Only a size above all earlier ones counts, so a
- * member that starts its copy over and over makes no progress.
+ * member that starts its copy over and over makes no progress. It adds their {@link CatchUpReports}.
  */
 @Internal
 public final class CopiedBytes implements Supplier<String> {
@@ -33,17 +34,17 @@ public final class CopiedBytes implements Supplier<String> {
 
     private final Kube kube;
     private final List<Workload> sets;
-    private final Predicate<Document> copies;
+    private final Predicate<Document> copies; private final CatchUpReports reports;
     private final Map<String, Long> largest = new HashMap<>();
 
     private CopiedBytes(Kube kube, List<Workload> sets, Predicate<Document> copies) {
         this.kube = kube;
         this.sets = sets;
-        this.copies = copies;
+        this.copies = copies; reports = new CatchUpReports(kube);
     }
 
     /** Measures the pods of these workloads that are not ready. */
-    static CopiedBytes ofUnready(Kube kube, List<Document> workloads) {
+    public static CopiedBytes ofUnready(Kube kube, List<Document> workloads) {
         return new CopiedBytes(
                 kube, Workload.statefulSetsIn(workloads), pod -> !WorkloadStatus.hasCondition(pod, "Ready"));
     }
@@ -59,7 +60,8 @@ public final class CopiedBytes implements Supplier<String> {
         for (Workload set : sets) {
             Read pods = kube.read(set.namespace(), "pods", set.selectorOption());
             for (Document pod : pods.isFound() ? pods.documents() : List.<Document>of()) {
-                long bytes = copies.test(pod) && set.pods().contains(pod.name()) ? used(set, pod) : 0;
+                if (copies.test(pod)) { reports.advance(new LiveStack.Member(set, pod.name(), pod)).ifPresent(grown::add); }
+long bytes = copies.test(pod) && set.pods().contains(pod.name()) ? used(set, pod) : 0;
                 if (bytes > 0 && bytes >= largest.computeIfAbsent(pod.toString(), key -> bytes) + LEAST_GROWTH) {
                     largest.put(pod.toString(), bytes);
                     grown.add(pod.name() + " has " + Counts.bytes(bytes) + " so far");

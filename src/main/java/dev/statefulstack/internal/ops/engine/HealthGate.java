@@ -1,5 +1,7 @@
 package dev.statefulstack.internal.ops.engine;
 
+import java.util.HashSet;
+import java.util.Set;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.health.Diagnostics;
@@ -34,7 +36,7 @@ public final class HealthGate {
     private final Waiter waiter;
     private final ProgressLog log;
     private final Options options;
-    private final ServerHealth servers;
+    private final ServerHealth servers; private final Set<String> starved = new HashSet<>();
 
     public HealthGate(Cluster cluster, Waiter waiter, ProgressLog log, Options options, List<Diagnostics> systems) {
         kube = cluster.kube();
@@ -67,7 +69,7 @@ public final class HealthGate {
         }
     }
 
-    public boolean isUnavailable(Guard guard, String pod) {
+    private boolean isUnavailable(Guard guard, String pod) {
         return Members.read(kube, guard).stream()
                 .anyMatch(members -> members.unavailable().contains(pod));
     }
@@ -79,17 +81,14 @@ public final class HealthGate {
         }
         List<String> namespaces =
                 guard.sets().stream().map(Document::namespace).distinct().toList();
-        waiter.until(options.timeout(), namespaces, () -> {
+        LagProgress lag = new LagProgress(); waiter.until(options.timeout(), namespaces, () -> {
             List<Members> all = Members.read(kube, guard);
             if (!unhealthy(all).isEmpty()) {
                 return Waiter.Poll.pending(text(unhealthy(all)));
             }
-            // The status omits the problem: a lag differs in each answer, and would count as progress.
-            return options.skipsHealthChecks()
-                            || isSingle(all)
-                            || servers.ask(all, guard.scope()).isHealthy()
-                    ? Waiter.Poll.DONE
-                    : Waiter.Poll.pending("the health checks do not pass yet");
+            if (options.skipsHealthChecks() || isSingle(all)) { return Waiter.Poll.DONE; }
+ServerHealth.Report report = servers.ask(all, guard.scope());
+return new Waiter.Poll(report.isHealthy(), lag.status(report));
         });
     }
 
@@ -110,7 +109,7 @@ public final class HealthGate {
         if (unhealthy.isEmpty()) {
             return true;
         }
-        if (continues(text(unhealthy), excuse(guard, all, unhealthy))) {
+        if (continues(text(unhealthy), excuse(guard, all, unhealthy))) { noteShortage(guard, all);
             return false;
         }
         try {
@@ -121,7 +120,7 @@ public final class HealthGate {
             return true;
         } catch (StoppedException e) {
             // The PVCs have grown in an earlier step, so the wait was the pods' chance to recover before they restart.
-            if (continues(text(unhealthy), forEach(guard, unhealthy, repair -> fullVolume(repair, all)))) {
+            if (continues(text(unhealthy), forEach(guard, unhealthy, repair -> fullVolume(repair, all)))) { noteShortage(guard, all);
                 return false;
             }
             throw blocked(all, text(unhealthy), "make the pods ready first. " + REPAIR);
@@ -177,12 +176,11 @@ public final class HealthGate {
             log.line("warning: " + Counts.of(report.unchecked(), "health check")
                     + " cannot run, so ready pods count instead");
         }
-        if (report.isHealthy() || continues(report.problem(), excuse(guard, all, report))) {
-            return;
-        }
-        // A lag differs in each answer, so a new status is no progress here.
+        if (report.isHealthy()) { return; }
+if (continues(report.problem(), excuse(guard, all, report))) { noteShortage(guard, all); return; }
+        LagProgress lag = new LagProgress();
         for (int round = 1; !report.isHealthy(); round++) {
-            log.status(report.problem());
+            log.status(lag.status(report)); if (lag.hasShrunk()) { start = timer.now(); }
             if (report.isForbidden() || (round >= FEWEST_ROUNDS && timer.hasPassed(patience(guard), start))) {
                 throw report.isAnswered()
                         ? blocked(all, report.problem(), "restore the members' replication first. " + REPAIR)
@@ -209,7 +207,16 @@ public final class HealthGate {
                 .orElse("");
     }
 
-    private boolean continues(String symptom, String excuse) {
+    private void noteShortage(Guard guard, List<Members> all) {
+for (Members members : all) {
+if (!forEach(guard, List.of(members), repair -> repair.evidenceOfMemory() + fullVolume(repair, all)).isEmpty()) { starved.add(members.set().document().stackId()); }
+}
+}
+
+/** Whether the gate has let a change pass because it adds the memory or space that a stack lacks. Its servers may recover only when all have it. */
+public boolean isRelieving(Document set) { return starved.contains(set.stackId()); }
+
+private boolean continues(String symptom, String excuse) {
         if (!excuse.isEmpty()) {
             log.line(symptom + "; continuing, because " + excuse);
         }
@@ -224,7 +231,8 @@ public final class HealthGate {
                         + "\n  fix: " + fix);
     }
 
-    private static StoppedException unanswered(List<Members> all, ServerHealth.Report report) {
+    /** Returns the failure for servers that do not answer. */
+public static StoppedException unanswered(List<Members> all, ServerHealth.Report report) {
         return StoppedException.failedIn(
                 report.isForbidden() ? List.of() : namespaces(all),
                 "it would disrupt a system whose health is unknown: " + report.problem()

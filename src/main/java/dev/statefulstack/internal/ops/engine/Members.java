@@ -1,5 +1,8 @@
 package dev.statefulstack.internal.ops.engine;
 
+import dev.statefulstack.internal.ops.live.LiveStack;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.internal.model.manifest.Document;
@@ -23,7 +26,12 @@ import java.util.function.Predicate;
  */
 @Internal
 public record Members(Workload set, List<String> names, List<Document> pods) {
-    /** Reads all StatefulSets of the guard's system. */
+    /** Returns the members of a stack that was just read. */
+public static List<Members> of(LiveStack stack) {
+return stack.sets().stream().map(set -> new Members(set, set.pods(), stack.members().stream().filter(member -> member.set().equals(set)).flatMap(member -> Stream.ofNullable(member.pod())).toList())).toList();
+}
+
+/** Reads all StatefulSets of the guard's system. */
     public static List<Members> read(Kube kube, Guard guard) {
         List<Members> all = new ArrayList<>();
         for (Document manifest : guard.sets()) {
@@ -59,8 +67,15 @@ public record Members(Workload set, List<String> names, List<Document> pods) {
         return unavailable;
     }
 
-    /** Returns the StatefulSet as the health checks should expect it: without the members that leave. */
-    Workload expected() {
+    /** Returns the StatefulSet as the health checks in a pod should expect it: with that pod's template, and without the members that leave. */
+Workload expectedBy(String name) {
+return pods.stream().filter(pod -> pod.name().equals(name)).findFirst().map(staying()::asStartedIn).orElseGet(this::staying);
+}
+
+/** Whether the pod is one that a scale-down has removed. */
+boolean hasLost(String pod) { return !set.pods().contains(pod) && pod.matches(Pattern.quote(set.name()) + "-[0-9]+"); }
+
+private Workload staying() {
         MapNode root = set.document().root();
         return names.size() == set.replicas() || !(root.get("spec") instanceof MapNode spec)
                 ? set

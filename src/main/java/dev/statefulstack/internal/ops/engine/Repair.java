@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.ops.engine;
 
+import dev.statefulstack.change.RolloutHold;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -32,16 +33,18 @@ final class Repair {
         String update = status("updateRevision");
         if (!update.equals(status("currentRevision"))
                 && members.explainsAll(pod -> revision(pod).equals(update))
-                && !hasPassedReadyPod(update)) {
+                && (RolloutHold.isOn(live.document()) || !hasPassedReadyPod(update))) {
             return "it replaces the template of an unfinished rollout";
         }
-        if (raisesMemory() && hasEnded(OUT_OF_MEMORY)) {
+        return evidenceOfMemory(); }
+
+String evidenceOfMemory() { if (raisesMemory() && hasEnded(OUT_OF_MEMORY)) {
             return "it raises the memory limit of a container that ran out of memory";
         }
         return "";
     }
 
-    /** Whether a ready pod above an unready one has the revision. A new template would restart it first, while the other is down. */
+    /** Whether a ready pod above an unready one has the revision. Kubernetes would restart it first, while the other is down. */
     private boolean hasPassedReadyPod(String update) {
         List<String> unavailable = members.unavailable();
         return !unavailable.isEmpty()

@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.ops.engine;
 
+import dev.statefulstack.change.RolloutHold;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.ShellLine;
@@ -120,20 +121,15 @@ public record RunningStack(Kube kube, LiveStack found) {
             if (awaitsRollout(member)) {
                 throw refusal(
                         "the rollout of " + member.set().document() + " has not reached " + member.name(),
-                        "wait until it has finished, or revert it with statefulstack apply");
+                        RolloutHold.isOn(member.set().document()) ? RolloutHold.FIX : "wait until it has finished, or revert it with statefulstack apply");
             }
         }
     }
 
-    /** With OnDelete, deleting the pods is the rollout. */
+    /** With the user's own OnDelete, deleting the pods is the rollout. */
     private static boolean awaitsRollout(LiveStack.Member member) {
         Document set = member.set().document();
-        Document pod = member.pod();
-        return pod != null
-                && !member.set().isOnDelete()
-                && (!new WorkloadStatus(set).isObserved()
-                        || !Nodes.text(pod.root(), "metadata", "labels", "controller-revision-hash")
-                                .equals(Nodes.text(set.root(), "status", "updateRevision")));
+        return member.pod() != null && (!member.set().isOnDelete() || RolloutHold.isOn(set)) && (!new WorkloadStatus(set).isObserved() || member.isOutdated());
     }
 
     public static StoppedException refusal(String reason, String fix) {
@@ -142,9 +138,10 @@ public record RunningStack(Kube kube, LiveStack found) {
 
     /** Honors {@code minReadySeconds} as a rolling update does: the other members may need that long to find a new pod. */
     public void awaitAvailable(Session session) {
-        session.waiter.until(session.options.timeout(), List.of(found.namespace()), () -> {
-            LiveStack stack = now();
-            for (Workload set : stack.sets()) {
+        session.waiter.until(session.options.timeout(), List.of(found.namespace()), () -> availability(now())); }
+
+/** Returns whether each ready pod has been ready for {@code minReadySeconds}. */
+public static Poll availability(LiveStack stack) { for (Workload set : stack.sets()) {
                 long ready = stack.members().stream()
                         .filter(member -> member.set().equals(set) && member.isReady())
                         .count();
@@ -152,9 +149,7 @@ public record RunningStack(Kube kube, LiveStack found) {
                     return Poll.pending("waiting for minReadySeconds of " + WorkloadStatus.resource(set.document()));
                 }
             }
-            return Poll.DONE;
-        });
-    }
+            return Poll.DONE; }
 
     public static String line(String context, Action action) {
         return new ShellLine(context, Redactor::text).of(action);

@@ -25,9 +25,11 @@ public final class ServerHealth {
      * @param problem the first sign of a degraded system, or else the first missing answer; empty for a healthy system
      * @param isAnswered false if the problem is a missing answer
      * @param unchecked how many optional checks cannot work
+     * @param lag how much is left to replicate; 0 if that is unknown
+     * @param suspects the pods that are degraded or do not answer, and {@link Fact#CLUSTER}
      */
-    public record Report(String problem, boolean isAnswered, boolean isForbidden, boolean hasFullVolume, int unchecked) {
-        boolean isHealthy() {
+    public record Report(String problem, boolean isAnswered, boolean isForbidden, boolean hasFullVolume, int unchecked, long lag, Set<String> suspects) {
+        public boolean isHealthy() {
             return problem.isEmpty();
         }
     }
@@ -49,7 +51,7 @@ public final class ServerHealth {
         Set<String> clusters = new TreeSet<>();
         List<String> degraded = new ArrayList<>();
         List<String> unanswered = new ArrayList<>();
-        int unchecked = 0;
+        Set<String> suspects = new TreeSet<>(); long lag = 0; int unchecked = 0;
         boolean isForbidden = false;
         boolean hasFullVolume = false;
         for (int i = 0; i < queries.size(); i++) {
@@ -65,7 +67,7 @@ public final class ServerHealth {
             if (result.isUnfinished()
                     || result.isForbidden()
                     || !(isOptional ? query.check().answer().matcher(answer).find() : isAnswered)) {
-                isForbidden |= result.isForbidden();
+                isForbidden |= result.isForbidden(); suspects.add(query.pod());
                 unanswered.add("pod/" + query.pod() + " does not answer its health check: "
                         + shortened(answer.isBlank() ? result.problem() : answer));
                 continue;
@@ -75,7 +77,7 @@ public final class ServerHealth {
                 hasFullVolume |= fact.kind() == Fact.Kind.VOLUME_FULL;
                 if (fact.kind() == Fact.Kind.DEGRADED
                         && !(scope == Guard.Scope.MEMBERS && fact.pod().equals(Fact.CLUSTER))
-                        && sets.stream().noneMatch(members -> members.loses(fact.pod()))) {
+                        && sets.stream().noneMatch(members -> members.loses(fact.pod()) || (scope == Guard.Scope.STAYING && members.hasLost(fact.pod())))) { lag += fact.position(); suspects.add(fact.pod().isEmpty() ? query.pod() : fact.pod());
                     degraded.add(text(query, fact));
                 } else if (fact.kind() == Fact.Kind.MEMBER_OF) {
                     clusters.add(fact.what());
@@ -87,15 +89,15 @@ public final class ServerHealth {
         }
         String problem = (degraded.isEmpty() ? unanswered : degraded)
                 .stream().findFirst().orElse("");
-        return new Report(problem, !degraded.isEmpty() || unanswered.isEmpty(), isForbidden, hasFullVolume, unchecked);
+        return new Report(problem, !degraded.isEmpty() || unanswered.isEmpty(), isForbidden, hasFullVolume, unchecked, lag, suspects);
     }
 
     private List<Query> queries(List<Members> sets) {
         List<Query> queries = new ArrayList<>();
         for (Members members : sets) {
-            Workload set = members.expected();
+            
             for (Diagnostics system : systems) {
-                for (String pod : system.owns().test(set) ? members.names() : List.<String>of()) {
+                for (String pod : system.owns().test(members.set()) ? members.names() : List.<String>of()) { Workload set = members.expectedBy(pod);
                     system.healthChecks().apply(set, pod).forEach(check -> queries.add(new Query(set, pod, check)));
                 }
             }

@@ -83,7 +83,7 @@ public final class Roles {
         for (LiveStack.Member member : stack.members()) {
             RoleCheck check = system == null || !runs.test(member)
                     ? null
-                    : system.roles(member.set(), member.name(), stack.sets());
+                    : system.roles(member.asStarted(), member.name(), stack.sets());
             if (check != null) {
                 questions.add(0, new Question(new Answers.Query(member, check.command()), check));
             }

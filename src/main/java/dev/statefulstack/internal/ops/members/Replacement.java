@@ -273,7 +273,7 @@ public final class Replacement {
         String successor = switchover
                 .successor(now, roles, "")
                 .orElseThrow(() -> console.failure(
-                        "no other member is ready and following " + pod,
+                        "no other member is ready and following " + pod + Switchover.obstacles(now, roles),
                         "run " + KubectlText.statefulstack(now.namespace(), "status", now.name())));
         switchover.move(session, pod, successor);
         session.gate.awaitRecovery(stack.guard());

@@ -79,7 +79,7 @@ public final class Switchover {
         String successor = switchover
                 .successor(found, roles, to)
                 .orElseThrow(() -> RunningStack.refusal(
-                        (to.isEmpty() ? "no other member is" : to + " is not") + " ready and following " + primary,
+                        (to.isEmpty() ? "no other member is" : to + " is not") + " ready and following " + primary + obstacles(found, roles),
                         "statefulstack status " + found.name() + " -n " + found.namespace() + " shows each member"));
         switchover.print(primary, successor, cluster.context(), out);
         if (!user.approves()) {
@@ -123,13 +123,19 @@ public final class Switchover {
                 .map(LiveStack.Member::name)
                 .filter(pod -> wanted.isEmpty() || wanted.equals(pod))
                 .filter(pod -> roles.role(pod)
-                        .filter(role -> role.kind() == Role.Kind.FOLLOWER)
+                        .filter(role -> role.kind() == Role.Kind.FOLLOWER && role.obstacle().isEmpty())
                         .isPresent())
                 .min(Comparator.comparing(pod -> roles.lag(pod).orElse(Long.MAX_VALUE)));
     }
 
-    private List<Action> actions(String primary, String successor) {
-        Workload set = stack.found().member(primary).orElseThrow().set();
+    /** Returns why followers must not lead, to append to a sentence; empty if all may. */
+public static String obstacles(LiveStack now, Roles roles) {
+return now.members().stream().flatMap(member -> roles.role(member.name()).stream()).filter(role -> !role.obstacle().isEmpty())
+.map(role -> "; " + role.pod() + " cannot take over: " + role.obstacle()).collect(Collectors.joining());
+}
+
+private List<Action> actions(String primary, String successor) {
+        Workload set = stack.found().member(primary).orElseThrow().asStarted();
         return handover.isOnStop()
                 ? List.of(Actions.deletePod(set, primary))
                 : handover.commands(set, primary, successor);

@@ -34,7 +34,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Restarts a stack's members by deleting one pod at a time behind the health gate, the leader last. {@code kubectl rollout restart}
+ * Restarts a stack's members with a {@link Roller}. {@code kubectl rollout restart}
  * would wait only for ready pods, could move the leader at each pod, and changes a field that Flux reverts with a second restart.
  */
 @Internal
@@ -48,8 +48,8 @@ public final class RollingRestart {
     /** The UIDs of the pods to replace. */
     private final Set<String> old;
 
-    /** Whether this or an earlier run has disrupted the stack, so that it may take long to recover. */
-    private boolean hasBegun;
+    /** Whether an earlier run has disrupted the stack, so that it may take long to recover. */
+private final boolean hasBegun;
 
     private RollingRestart(RunningStack stack, Session session, Set<String> old, boolean hasBegun) {
         this.stack = stack;
@@ -104,14 +104,7 @@ public final class RollingRestart {
         return members.stream().map(Member::uid).filter(uid -> !uid.isEmpty()).collect(Collectors.toSet());
     }
 
-    /** Returns the members that have one of these pods: those that are not ready first, then the highest ordinal. */
-    private static List<Member> among(LiveStack stack, Set<String> uids) {
-        List<Member> members = new ArrayList<>(stack.members());
-        members.removeIf(member -> !uids.contains(member.uid()));
-        Collections.reverse(members);
-        members.sort(Comparator.comparing(Member::isReady));
-        return members;
-    }
+    private static List<Member> among(LiveStack stack, Set<String> uids) { return stack.members().stream().filter(member -> uids.contains(member.uid())).toList(); }
 
     private static void print(RunningStack stack, List<Member> pods, boolean isResumed, PrintStream out) {
         List<String> lines = new ArrayList<>();
@@ -148,77 +141,11 @@ public final class RollingRestart {
                         .flatMap(member -> Actions.replace(member.set(), List.of(member.name())).stream())
                         .toList(),
                 stack.found());
-        boolean isSaved = false;
-        for (List<Member> left = among(stack.now(), old); !left.isEmpty(); left = among(stack.now(), old)) {
-            Member next = next(left);
-            // A run that the gate has stopped at once leaves nothing to continue.
-            if (!isSaved) {
-                notes.put(PODS, String.join("\n", new TreeSet<>(old)));
-                isSaved = true;
-            }
-            replace(next, left);
-        }
-        session.gate.awaitRecovery(stack.guard());
-        notes.delete();
-        session.log.heading("restarted");
-    }
-
-    /** Returns the member to replace, as soon as the stack can do without it. */
-    private Member next(List<Member> left) {
-        Member first = left.get(0);
-        if (!first.isReady() && session.gate.isUnavailable(stack.guard(), first.name())) {
-            return first;
-        }
-        passGate();
-        if (stack.leaderTerm().isEmpty() || stack.found().members().size() == 1) {
-            return first;
-        }
-        LiveStack now = stack.now();
-        Roles roles = awaitLeader(now);
-        String leader = roles.leader().orElse("");
-        Optional<Member> follower =
-                left.stream().filter(member -> !member.name().equals(leader)).findFirst();
-        Optional<Switchover> switchover = Switchover.of(stack).filter(each -> !each.isOnStop());
-        if (follower.isEmpty() && switchover.isPresent()) {
-            switchover.get().successor(now, roles, "").ifPresent(successor -> {
-                session.log.heading("switching over from " + leader + " to " + successor);
-                switchover.get().move(session, leader, successor);
-                hasBegun = true;
-                passGate();
-            });
-        }
-        return follower.orElse(first);
-    }
-
-    private void passGate() {
-        stack.awaitAvailable(session);
-        session.gate.pass(hasBegun ? stack.guard().midway(Guard.Scope.ALL) : stack.guard());
-    }
-
-    /** A user who skips the health checks, or repairs the stack, accepts that the leader may be unknown. */
-    private Roles awaitLeader(LiveStack now) {
-        boolean isOptional = session.options.skipsHealthChecks() || session.options.isRepair();
-        List<Roles> answers = new ArrayList<>();
-        session.waiter.until(session.options.timeout(), List.of(now.namespace()), () -> {
-            Roles roles = stack.roles(answers.isEmpty() ? now : stack.now());
-            answers.add(0, roles);
-            return roles.leader().isPresent()
-                    ? Poll.DONE
-                    : new Poll(isOptional, "the " + stack.leaderTerm() + " is unknown");
-        });
-        return answers.get(0);
-    }
-
-    private void replace(Member member, List<Member> left) {
-        int total = stack.found().members().size();
-        session.log.heading("pod " + (total - left.size() + 1) + "/" + total + ": " + member.name());
-        hasBegun = true;
-        // Members that are down together may need each other to become ready.
-        boolean needsOthers =
-                !member.isReady() && left.size() > 1 && !left.get(1).isReady();
-        List<Action> actions = needsOthers
-                ? List.of(Actions.deletePod(member.set(), member.name()))
-                : Actions.replace(member.set(), List.of(member.name()));
-        actions.forEach(session::run);
-    }
+        // A run that the gate stops at once leaves nothing to continue.
+if (!hasBegun && among(stack.now(), old).stream().allMatch(Member::isReady)) { session.gate.pass(stack.guard()); }
+notes.put(PODS, String.join("\n", new TreeSet<>(old)));
+session.log.heading("restarting " + stack.found());
+Roller.run(session, List.of(new Roller(session, new Evictions(session), stack, Guard.Scope.ALL, member -> old.contains(member.uid()))));
+notes.delete();
+session.log.heading("restarted"); }
 }

@@ -1,5 +1,9 @@
 package dev.statefulstack.internal.ops.rotate;
 
+import java.util.function.Function;
+import java.util.Set;
+import dev.statefulstack.change.SystemComparison;
+import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
@@ -13,8 +17,9 @@ interface Delivery {
      * What a delivery works with.
      *
      * @param time when the stage began; the same if an interrupted one is repeated
+     * @param oldPods returns the UIDs of the pods of a StatefulSet that may have started with the former value
      */
-    record Context(Session session, Instant time, boolean isRepeated) {
+    record Context(Session session, Instant time, boolean isRepeated, List<SystemComparison> systems, Function<Workload, Set<String>> oldPods) {
         void run(Action action) {
             session.lock.check();
             session.runner(Redactor::text).run(action, Actions.printed(List.of(action)));

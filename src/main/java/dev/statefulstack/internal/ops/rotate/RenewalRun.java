@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.ops.rotate;
 
+import java.util.stream.Collectors;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.plan.Sha256;
 import dev.statefulstack.internal.ops.engine.Guard;
@@ -198,7 +199,7 @@ public final class RenewalRun {
 
     private void deliver(Session session, List<Delivery> deliveries) {
         Delivery.Context context =
-                new Delivery.Context(session, Objects.requireNonNull(renewal).time(), true);
+                new Delivery.Context(session, Objects.requireNonNull(renewal).time(), true, systems, reader -> oldPods(session, reader).stream().map(Document::uid).collect(Collectors.toSet()));
         boolean hasUpdatedFiles = false;
         for (Delivery delivery : deliveries) {
             Workload reader = reader(delivery);
@@ -226,7 +227,7 @@ public final class RenewalRun {
         if (session.waiter.statuses(List.of(reader.document())).stream().allMatch(status -> status.heldBack() == 0)) {
             restart.run(context);
         }
-        List<String> left = oldPods(session, reader);
+        List<String> left = oldPods(session, reader).stream().map(Document::name).toList();
         if (!left.isEmpty()) {
             throw StoppedException.paused(
                     reader.document() + " has not replaced the pods with the former certificate of " + secret
@@ -250,11 +251,10 @@ public final class RenewalRun {
         return all;
     }
 
-    private List<String> oldPods(Session session, Workload reader) {
+    private List<Document> oldPods(Session session, Workload reader) {
         Set<String> old = Objects.requireNonNull(Objects.requireNonNull(renewal).oldPods());
         return pods(session, reader).stream()
                 .filter(pod -> old.contains(id(pod)))
-                .map(Document::name)
                 .toList();
     }
 

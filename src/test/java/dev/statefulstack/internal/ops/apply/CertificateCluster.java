@@ -59,7 +59,7 @@ final class CertificateCluster implements Kube {
         boolean hasNamespace = arguments.get(0).startsWith("--namespace=");
         String namespace = hasNamespace ? arguments.get(0).substring("--namespace=".length()) : "";
         String out = answer(namespace, input, arguments.subList(hasNamespace ? 1 : 0, arguments.size()));
-        if (!arguments.contains("get") && !arguments.contains("cat") && --writesUntilKill == 0) {
+        if (!arguments.contains("get") && !arguments.contains("cat") && !arguments.contains("auth") && --writesUntilKill == 0) {
             throw new Killed();
         }
         return FakeCluster.ok(out);
@@ -88,7 +88,9 @@ final class CertificateCluster implements Kube {
                         .forEach(secret -> secrets.put(
                                 secret.namespace() + "/" + secret.name(), Nodes.strings(secret.root(), "data")));
             }
-            case "annotate" -> nudge = last.substring(last.indexOf('=') + 1);
+            case "auth" -> {
+// RolloutTest has the evictions.
+return "no"; } case "annotate" -> nudge = last.substring(last.indexOf('=') + 1);
             case "delete" -> hasJob = false;
             case "apply" ->
                 documents(input).forEach(document -> {
