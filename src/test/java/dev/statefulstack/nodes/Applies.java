@@ -66,6 +66,7 @@ final class Applies {
     /** As {@link #run()}, but sends SIGKILL as soon as the waiting shell command ends. */
     void killAfter(String wait) {
         run(command -> """
+                : >killed.log
                 %s >killed.log 2>&1 &
                 %s &
                 status=0

@@ -303,7 +303,7 @@ class KafkaNodesTest {
         try (Scenario scenario = new Scenario("kafka")) {
             start(scenario, Golden.read("kafka", "combined-apache-3.9-plaintext"));
             scenario.updateWithKills(
-                    "an upgrade from 3.9 to 4.4", Golden.read("kafka", "combined-apache-4.4-plaintext"), "1/3 updated");
+                    "an upgrade from 3.9 to 4.4", Golden.read("kafka", "combined-apache-4.4-plaintext"), "2 old pods");
             assertThat(scenario.type(
                             IN_FIRST + "/opt/kafka/bin/kafka-features.sh --bootstrap-server localhost:9091 describe"))
                     .containsPattern("metadata.version.*FinalizedVersionLevel: 4.4");

@@ -80,18 +80,16 @@ final class UpgradeRun {
         scenario.kubectl("wait job/db-pg-upgrade --for=condition=Complete --timeout=5m");
     }
 
-    /** Holds the rollout with a partition, as the manual advises, and lets both versions serve writes together. */
+    /** Kills {@code apply}, which leaves the rollout held, and lets both versions serve writes together. */
     private void stopAfterOneMember() {
         String older = built(path.older());
         String newer = built(path.newer());
         new Applies(scenario, path.flags())
-                .killAfter("kubectl -n production wait statefulset/db --timeout=14m"
-                        + " --for='jsonpath={.spec.template.spec.containers[0].image}=" + newer + "'");
-        scenario.type(Pages.block("day-2-operations", "\"partition\":2").replace(" shop ", " db "));
-        scenario.eventually("one member is new", () -> assertThat(images()).containsExactly(older, older, newer));
-        scenario.kubectl("wait pod/db-2 --for=condition=Ready --timeout=10m");
+                .killAfter("until grep -qs 'replacing db-[0-9]' killed.log; do sleep 0.2; done");
+        scenario.eventually("one member is new", () -> assertThat(images()).containsExactlyInAnyOrder(older, older, newer));
+        scenario.kubectl("wait pod/db-{0,1,2} --for=condition=Ready --timeout=10m");
         scenario.awaitWrites();
-        assertThat(images()).containsExactly(older, older, newer);
+        assertThat(images()).containsExactlyInAnyOrder(older, older, newer);
     }
 
     void upgrade() {
