@@ -4,7 +4,7 @@
 [ @{marker} -nt /dev ] && exit
 lag=$(@{check} 2>&1)
 case $? in
-  0) touch @{marker} ;;
+  0) echo "$lag" >@{marker} ;;
   @{alone}) ;;
   *) echo "@{prefix}$lag" | tee @{report} && exit 1 ;;
 esac

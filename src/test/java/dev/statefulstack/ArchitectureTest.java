@@ -1,6 +1,5 @@
 package dev.statefulstack;
 
-import java.util.stream.Stream;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -18,6 +17,7 @@ import dev.statefulstack.plan.SecureState;
 import dev.statefulstack.plan.Security;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Which package may use which. A package is named by the last part of its name, whatever its layer is.
@@ -54,7 +54,13 @@ class ArchitectureTest {
             "daily",
             "doctor",
             "secrets",
-            "record", "engine", "preflight", "members", "rollout", "rotate", "apply",
+            "record",
+            "engine",
+            "preflight",
+            "members",
+            "rollout",
+            "rotate",
+            "apply",
             "backups",
             "stack",
             "script",
@@ -185,23 +191,36 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule recordsKnowNoCommand = operates("record");
 
-@ArchTest
-static final ArchRule theEngineKnowsNoCommand = operates("engine", "record", "drift", "gitops");
+    @ArchTest
+    static final ArchRule theEngineKnowsNoCommand = operates("engine", "record", "drift", "gitops");
 
-@ArchTest
-static final ArchRule thePreflightKnowsNoCommand = operates("preflight", "record", "engine");
+    @ArchTest
+    static final ArchRule thePreflightKnowsNoCommand = operates("preflight", "record", "engine");
 
-@ArchTest
-static final ArchRule membersKnowNoSystem = operates("members", "record", "engine", "preflight");
+    @ArchTest
+    static final ArchRule membersKnowNoSystem = operates("members", "record", "engine", "preflight");
 
-@ArchTest
-static final ArchRule rolloutsKnowNoSystem = operates("rollout", "record", "engine", "preflight", "members", "gitops");
+    @ArchTest
+    static final ArchRule rolloutsKnowNoSystem =
+            operates("rollout", "record", "engine", "preflight", "members", "gitops");
 
-@ArchTest
-static final ArchRule rotationsKnowNoSystem = operates("rotate", "record", "engine", "preflight", "rollout", "credential", "secrets");
+    @ArchTest
+    static final ArchRule rotationsKnowNoSystem =
+            operates("rotate", "record", "engine", "preflight", "rollout", "credential", "secrets");
 
-@ArchTest
-static final ArchRule applyKnowsNoSystem = operates("apply", "record", "engine", "preflight", "members", "rollout", "rotate", "backups", "gitops", "credential", "secrets");
+    @ArchTest
+    static final ArchRule applyKnowsNoSystem = operates(
+            "apply",
+            "record",
+            "engine",
+            "preflight",
+            "members",
+            "rollout",
+            "rotate",
+            "backups",
+            "gitops",
+            "credential",
+            "secrets");
 
     @ArchTest
     static final ArchRule backupsKnowNoSystem =
@@ -265,7 +284,11 @@ static final ArchRule applyKnowsNoSystem = operates("apply", "record", "engine",
             "change",
             "doctor",
             "secrets",
-            "engine", "members", "rollout", "rotate", "apply",
+            "engine",
+            "members",
+            "rollout",
+            "rotate",
+            "apply",
             "backups",
             "manifest",
             "check",
@@ -556,11 +579,26 @@ static final ArchRule applyKnowsNoSystem = operates("apply", "record", "engine",
             .haveModifier(com.tngtech.archunit.core.domain.JavaModifier.FINAL);
 
     /** For a package that changes a cluster, and so may use all that reads one. */
-private static ArchRule operates(String name, String... others) {
-return onlyUses(name, Stream.concat(Stream.of(others), Stream.of("live", "cluster", "action", "health", "change", "manifest", "check", "tree", "yaml", "plan")).toArray(String[]::new));
-}
+    private static ArchRule operates(String name, String... others) {
+        return onlyUses(
+                name,
+                Stream.concat(
+                                Stream.of(others),
+                                Stream.of(
+                                        "live",
+                                        "cluster",
+                                        "action",
+                                        "health",
+                                        "change",
+                                        "manifest",
+                                        "check",
+                                        "tree",
+                                        "yaml",
+                                        "plan"))
+                        .toArray(String[]::new));
+    }
 
-private static ArchRule onlyUses(String name, String... mayUse) {
+    private static ArchRule onlyUses(String name, String... mayUse) {
         return noClasses()
                 .that()
                 .resideInAPackage(ROOT + ".." + name)

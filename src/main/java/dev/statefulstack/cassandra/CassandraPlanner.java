@@ -208,7 +208,8 @@ final class CassandraPlanner {
      * liveness probe checks the internode port, which is open throughout.
      */
     private Lifecycle lifecycle(Layout.Center center) {
-        Probe internode = Probe.exec("bash", "-c", isOpen(INTRA, BootstrapGate.orderedMarker(CassandraImage.DATA, false)));
+        Probe internode =
+                Probe.exec("bash", "-c", isOpen(INTRA, BootstrapGate.orderedMarker(CassandraImage.DATA, false)));
         return new Lifecycle(
                 Lifecycle.Start.ORDERED,
                 new Lifecycle.Probes(
@@ -226,8 +227,15 @@ final class CassandraPlanner {
     private Probe readiness(Layout.Center center) {
         String waiting = BootstrapGate.orderedMarker(CassandraImage.DATA, true);
         String check = Template.load("cassandra/catch-up.sh")
-                .fill("waiting", waiting, "alone", Integer.toString(CatchUp.ALONE),
-                        "members", settings.dns().service(Identity.headless(center.objectName())), "port", Integer.toString(CQL.number()));
+                .fill(
+                        "waiting",
+                        waiting,
+                        "alone",
+                        Integer.toString(CatchUp.ALONE),
+                        "members",
+                        settings.dns().service(Identity.headless(center.objectName())),
+                        "port",
+                        Integer.toString(CQL.number()));
         return new CatchUp(isOpen(CQL, waiting), "{\n" + check + "}").probe("bash");
     }
 

@@ -8,7 +8,6 @@ import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import dev.statefulstack.tree.ScalarNode;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 
@@ -38,7 +37,10 @@ public final class AppliedManifest {
                 : new StoredObject(live, manifest.root()).over(null);
         String replicas = manifest.kind().equals("StatefulSet") ? Nodes.text(manifest.root(), "spec", "replicas") : "";
         return (replicas.isEmpty() || replicas.equals(Nodes.text(live.root(), "spec", "replicas")))
-                && areEqual(applied, new Document(TrackingMarks.without(RolloutHold.removed(manifest.root())), "", manifest.namespace()));
+                && areEqual(
+                        applied,
+                        new Document(
+                                TrackingMarks.without(RolloutHold.removed(manifest.root())), "", manifest.namespace()));
     }
 
     /** Whether two manifests of one object differ at most in spelling, defaults, or a namespace that is left out. */
@@ -64,15 +66,13 @@ public final class AppliedManifest {
 
     /** Returns a live object as it would be if its last manifest had had another value in a field of its spec. */
     public static Document withSpec(Document live, String field, Node value) {
-        MapNode root = live.root().withAt( value, "spec", field);
+        MapNode root = live.root().withAt(value, "spec", field);
         if (StoredObject.hasLastApplied(live)) {
-            String applied = YamlWriter.write(List.of(of(live).withAt( value, "spec", field)));
-            root = root.withAt( ScalarNode.string(applied), "metadata", "annotations", StoredObject.LAST_APPLIED);
+            String applied = YamlWriter.write(List.of(of(live).withAt(value, "spec", field)));
+            root = root.withAt(ScalarNode.string(applied), "metadata", "annotations", StoredObject.LAST_APPLIED);
         }
         return new Document(root, "", live.namespace());
     }
-
-    
 
     /** Whether only server-side apply knows the object's last manifest, so that a client-side one would remove no field. */
     public static boolean isServerSide(Document live) {

@@ -419,7 +419,8 @@ public final class Remedy {
         return justBefore;
     }
 
-    String downtime() {
+    /** Returns why the change has downtime; empty if it has none. */
+    public String downtime() {
         return downtime;
     }
 

@@ -317,7 +317,9 @@ public final class Snapshot {
     public static Snapshot ofCluster(List<String> printed) {
         Map<String, Document> documents = new LinkedHashMap<>();
         for (String yaml : printed) {
-            KubectlOutput.documents(yaml).forEach(each -> documents.putIfAbsent(each.key(), RolloutHold.hidden(each))); } return new Snapshot("the cluster", VersionFiles.of("", List.copyOf(documents.values())), false, true);
+            KubectlOutput.documents(yaml).forEach(each -> documents.putIfAbsent(each.key(), RolloutHold.hidden(each)));
+        }
+        return new Snapshot("the cluster", VersionFiles.of("", List.copyOf(documents.values())), false, true);
     }
 
     private static Snapshot required(Snapshot snapshot) {

@@ -1,9 +1,9 @@
 package dev.statefulstack.change;
 
-import java.util.Collections;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.manifest.Workload;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -18,14 +18,20 @@ import org.jspecify.annotations.Nullable;
 public record StackSystems(Map<String, Administration> byLabel) implements SystemComparison {
     /** Returns the system of a stack's members; null for any other StatefulSet. */
     public static @Nullable Administration of(Workload set, List<SystemComparison> systems) {
-        Administration system = set.document().isGenerated() ? among(systems).get(set.document().system()) : null;
-return system != null && system.isMember(set) ? system : null; }
+        Administration system =
+                set.document().isGenerated() ? among(systems).get(set.document().system()) : null;
+        return system != null && system.isMember(set) ? system : null;
+    }
 
-/** Returns the systems by their name in the labels; empty if the list has none. */
-public static Map<String, Administration> among(List<SystemComparison> systems) {
-for (SystemComparison each : systems) { if (each instanceof StackSystems stacks) { return stacks.byLabel; } }
-return Collections.emptyMap();
-}
+    /** Returns the systems by their name in the labels; empty if the list has none. */
+    public static Map<String, Administration> among(List<SystemComparison> systems) {
+        for (SystemComparison each : systems) {
+            if (each instanceof StackSystems stacks) {
+                return stacks.byLabel;
+            }
+        }
+        return Collections.emptyMap();
+    }
 
     /** Returns whether the pods are known to store data. */
     static boolean storesData(Workload set, List<SystemComparison> systems) {

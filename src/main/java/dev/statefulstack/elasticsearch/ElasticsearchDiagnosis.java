@@ -101,7 +101,11 @@ final class ElasticsearchDiagnosis {
         String script = Template.load("elasticsearch/health.sh").fill("url", url(server));
         List<String> program = new ArrayList<>(List.of("sh", "-c", script, "sh"));
         program.addAll(request);
-        return check(server, program, "\"cluster_name\"|" + NO_MASTER + "|" + NO_SECURITY_INDEX, ElasticsearchDiagnosis::health)
+        return check(
+                        server,
+                        program,
+                        "\"cluster_name\"|" + NO_MASTER + "|" + NO_SECURITY_INDEX,
+                        ElasticsearchDiagnosis::health)
                 .typedAs(request.toArray(String[]::new));
     }
 
@@ -119,7 +123,8 @@ final class ElasticsearchDiagnosis {
         return (server.isHttps() ? "https" : "http") + "://localhost:9200";
     }
 
-    private static HealthCheck check(Server server, List<String> program, String answer, Function<String, List<Fact>> facts) {
+    private static HealthCheck check(
+            Server server, List<String> program, String answer, Function<String, List<Fact>> facts) {
         HealthCheck check = HealthCheck.of(Nodes.text(server.container(), "name"), program, answer, facts)
                 .unless(REJECTED);
         // OpenSearch has no stack, so its protocol is a guess.
@@ -172,7 +177,11 @@ final class ElasticsearchDiagnosis {
 
     /** Returns whether no shard copy is recovering, or about to. */
     private static boolean isIdle(String health) {
-        return Stream.of("initializing_shards", "relocating_shards", "delayed_unassigned_shards", "number_of_in_flight_fetch")
+        return Stream.of(
+                        "initializing_shards",
+                        "relocating_shards",
+                        "delayed_unassigned_shards",
+                        "number_of_in_flight_fetch")
                 .allMatch(name -> field(health, name).equals("0"));
     }
 

@@ -180,8 +180,7 @@ final class ElasticsearchPlanner {
         if (set.isData()) {
             files.add(scripts.mount());
         }
-        Storage storage = new Storage(
-                List.of(set.claim()), ElasticsearchImage.SCRATCH, files, List.of(), keystore());
+        Storage storage = new Storage(List.of(set.claim()), ElasticsearchImage.SCRATCH, files, List.of(), keystore());
         return Group.stateful(set.identity(), ports, container, storage, backup.addTo(lifecycle(set)));
     }
 

@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
  */
 final class MixedVersions {
     /** The letters are those of the data role and the data tiers. The first row follows the health's JSON on its line. */
-    private static final Pattern DATA_NODE =
-            Pattern.compile("(?m)(?:^|\\})([\\w.-]+) +(\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})\\S* +[a-z]*[cdfhsw][a-z]* *$");
+    private static final Pattern DATA_NODE = Pattern.compile(
+            "(?m)(?:^|\\})([\\w.-]+) +(\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})\\S* +[a-z]*[cdfhsw][a-z]* *$");
 
     private static final Pattern COPY = Pattern.compile("(?m)^(\\S+) +(\\d+) +([pr]) +(STARTED|UNASSIGNED) *(\\S*)");
 
@@ -33,7 +33,10 @@ final class MixedVersions {
         for (Matcher node = DATA_NODE.matcher(answer); node.find(); ) {
             versions.put(
                     node.group(1),
-                    Version.of(Integer.parseInt(node.group(2)), Integer.parseInt(node.group(3)), Integer.parseInt(node.group(4))));
+                    Version.of(
+                            Integer.parseInt(node.group(2)),
+                            Integer.parseInt(node.group(3)),
+                            Integer.parseInt(node.group(4))));
         }
         for (Matcher copy = COPY.matcher(answer); copy.find(); ) {
             String shard = copy.group(1) + "/" + copy.group(2);
@@ -68,7 +71,7 @@ final class MixedVersions {
                 .sorted()
                 .forEach(shard -> examples.putIfAbsent(primaries.getOrDefault(shard, ""), shard));
         return examples.entrySet().stream()
-                .map(node -> Fact.problem("it has the only started copy of the shard " + node.getValue())
+                .map(node -> Fact.soleCopy("it has the only started copy of the shard " + node.getValue())
                         .about(node.getKey())
                         .why("older nodes cannot hold its replicas. Upgrade another data node before this one stops"))
                 .toList();

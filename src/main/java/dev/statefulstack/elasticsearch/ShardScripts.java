@@ -42,13 +42,16 @@ record ShardScripts(Settings settings) {
 
     /** Returns a probe that also needs this port to be open. */
     Probe readiness(int port) {
-        return new CatchUp("timeout 5 bash -c \": <>/dev/tcp/$POD_IP/" + port + "\"", "bash " + DIRECTORY + "/" + CAUGHT_UP)
+        return new CatchUp(
+                        "timeout 5 bash -c \": <>/dev/tcp/$POD_IP/" + port + "\"",
+                        "bash " + DIRECTORY + "/" + CAUGHT_UP)
                 .probe("bash")
                 .timeout(PROBE_TIMEOUT);
     }
 
     Lifecycle.Stop stop() {
-        return new Lifecycle.Stop(GRACE, new Lifecycle.Run(List.of("bash", DIRECTORY + "/" + BEFORE_STOP)), SHUTDOWN_SECONDS);
+        return new Lifecycle.Stop(
+                GRACE, new Lifecycle.Run(List.of("bash", DIRECTORY + "/" + BEFORE_STOP)), SHUTDOWN_SECONDS);
     }
 
     private static Template template(String file) {

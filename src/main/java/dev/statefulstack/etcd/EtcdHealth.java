@@ -55,7 +55,10 @@ final class EtcdHealth {
                         server.text("name"),
                         List.of("etcdctl", "endpoint", "health"),
                         lacksCertificates ? "is healthy" : "is healthy|is unhealthy(?!.*" + REJECTED + ")",
-                        answer -> answer.contains("is unhealthy") && !ONLY_NO_SPACE.matcher(answer).find() ? answer : "")
+                        answer -> answer.contains("is unhealthy")
+                                        && !ONLY_NO_SPACE.matcher(answer).find()
+                                ? answer
+                                : "")
                 .unless(REJECTED);
         return lacksCertificates ? check.unlessToolFails() : check;
     }
@@ -149,7 +152,8 @@ final class EtcdHealth {
         long applied = number(answer, "raftAppliedIndex");
         long unapplied = number(answer, "raftIndex") - applied;
         if (applied > 0 && unapplied > MAX_UNAPPLIED) {
-            facts.add(Fact.degraded("it has more than " + MAX_UNAPPLIED + " committed entries left to apply").behind(unapplied));
+            facts.add(Fact.degraded("it has more than " + MAX_UNAPPLIED + " committed entries left to apply")
+                    .behind(unapplied));
         }
         if (number(answer, "revision") > 1) {
             facts.add(Fact.hasData(number(answer, "raftIndex"), ""));
@@ -167,7 +171,8 @@ final class EtcdHealth {
             }
             String other = firstByIndex.putIfAbsent(index, member);
             if (other != null && number(other, "revision") != number(member, "revision")) {
-                return List.of(diverged(host(other) + " and " + host(member) + " have different revisions at Raft index " + index));
+                return List.of(diverged(
+                        host(other) + " and " + host(member) + " have different revisions at Raft index " + index));
             }
         }
         return List.of();

@@ -313,11 +313,7 @@ final class KafkaPlanner {
                 nodes.resources(),
                 new Container.Security(settings.user(image.contract().user()), true));
         return Group.stateful(
-                nodes.identity(),
-                nodes.ports(),
-                container,
-                nodes.storage(image, files.mount()),
-                lifecycle(nodes));
+                nodes.identity(), nodes.ports(), container, nodes.storage(image, files.mount()), lifecycle(nodes));
     }
 
     /**

@@ -64,7 +64,9 @@ record NodeFiles(Settings settings, KafkaImage image) {
         files.put(BEFORE_STOP, preStopScript(serving));
         files.put(BROKER_CHECK, brokerCheck(serving));
         if (serving.kind() == NodeGroup.Kind.BROKER) {
-            files.put(CONTROLLER_CHECK, Template.load("kafka/" + CONTROLLER_CHECK).fill("alone", Integer.toString(CatchUp.ALONE)));
+            files.put(
+                    CONTROLLER_CHECK,
+                    Template.load("kafka/" + CONTROLLER_CHECK).fill("alone", Integer.toString(CatchUp.ALONE)));
         }
         for (String name : files.keySet()) {
             rolling.putIfAbsent(name, "");
@@ -77,7 +79,8 @@ record NodeFiles(Settings settings, KafkaImage image) {
         boolean isBroker = nodes.kind().isBroker();
         Listener listener = Listener.at(isBroker ? KafkaPlanner.CLIENT : KafkaPlanner.CONTROLLER, nodes.listeners());
         return new CatchUp(
-                        "timeout 5 bash -c ': <>/dev/tcp/127.0.0.1/" + listener.port().number() + "'",
+                        "timeout 5 bash -c ': <>/dev/tcp/127.0.0.1/"
+                                + listener.port().number() + "'",
                         "bash " + directory() + "/" + (isBroker ? BROKER_CHECK : CONTROLLER_CHECK))
                 .probe("bash")
                 .timeout(TOOL_SECONDS + 20);

@@ -1,6 +1,7 @@
 package dev.statefulstack.plan;
 
 import dev.statefulstack.annotation.Internal;
+
 /**
  * Readiness that waits until a member has caught up once since its container started. Rolling updates and PodDisruptionBudgets follow
  * readiness, so kubectl, GitOps tools and drains wait for the data too.
@@ -16,7 +17,7 @@ public record CatchUp(String serves, String check) {
     /** The exit code that makes a member ready for now, as a cold start needs it. The check runs again in the next probe. */
     public static final int ALONE = 75;
 
-    /** The file that ends the wait. A person may create it. Every pod can write this directory, whatever its volumes are. */
+    /** The file that ends the wait, with the check's last output. A person may create it. Every pod can write this directory, whatever its volumes are. */
     public static final String MARKER = "/dev/shm/caught-up";
 
     /** The file with the output of the last failed probe. */
@@ -31,7 +32,20 @@ public record CatchUp(String serves, String check) {
      * @param shell {@code sh} or {@code bash}
      */
     public Probe probe(String shell) {
-        String script = Template.load("gate/catch-up.sh").fill("serves", serves, "check", check, "marker", MARKER, "report", REPORT, "prefix", PREFIX, "alone", Integer.toString(ALONE));
+        String script = Template.load("gate/catch-up.sh")
+                .fill(
+                        "serves",
+                        serves,
+                        "check",
+                        check,
+                        "marker",
+                        MARKER,
+                        "report",
+                        REPORT,
+                        "prefix",
+                        PREFIX,
+                        "alone",
+                        Integer.toString(ALONE));
         // The first line is for ShellCheck.
         return Probe.exec(shell, "-c", script.substring(script.indexOf('\n') + 1));
     }

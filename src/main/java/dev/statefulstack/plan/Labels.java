@@ -63,8 +63,8 @@ public record Labels(
     /** The finalizer on the old PVC of a member that {@code replace} holds back. */
     public static final String HOLD = PREFIX + "hold";
 
-/** The annotation of a StatefulSet whose pods {@code apply} replaces itself. No manifest has it. */
-public static final String HELD_ROLLOUT = PREFIX + "held-rollout";
+    /** The annotation of a StatefulSet whose pods {@code apply} replaces itself. No manifest has it. */
+    public static final String HELD_ROLLOUT = PREFIX + "held-rollout";
 
     /** Annotates the objects of a development environment, so that {@code plan} recognizes them. */
     public static final String DEVELOPMENT = PREFIX + "development";

@@ -1,10 +1,10 @@
 package dev.statefulstack.plan;
 
 import dev.statefulstack.annotation.Internal;
-import java.util.HexFormat;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 
 /** Computes the SHA-256 of strings. */
 @Internal
@@ -20,6 +20,8 @@ public final class Sha256 {
         }
     }
 
-/** Returns the first bytes of the digest, in hexadecimal digits. */
-public static String hex(String text, int bytes) { return HexFormat.of().formatHex(of(text), 0, bytes); }
+    /** Returns the first bytes of the digest, in hexadecimal digits. */
+    public static String hex(String text, int bytes) {
+        return HexFormat.of().formatHex(of(text), 0, bytes);
+    }
 }

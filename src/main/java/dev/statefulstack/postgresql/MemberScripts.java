@@ -21,10 +21,14 @@ final class MemberScripts {
                         Patroni.FOLDER + "collations.sh",
                         Template.load("postgresql/collations.sh").fill())
                 .file(Patroni.FOLDER + "peers.py", peers(mode.membersUseTls()))
-                .file(BEFORE_STOP, Template.load("postgresql/before_stop.py").fill("api-ca", mode.membersUseTls() ? PostgreSqlConfig.MEMBERS_CA : ""))
+                .file(
+                        BEFORE_STOP,
+                        Template.load("postgresql/before_stop.py")
+                                .fill("api-ca", mode.membersUseTls() ? PostgreSqlConfig.MEMBERS_CA : ""))
                 .beforeStop("python3", BEFORE_STOP);
         if (hasSlots) {
-            member = member.file(FailoverSlots.SCRIPT, Template.load("postgresql/slots.py").fill());
+            member = member.file(
+                    FailoverSlots.SCRIPT, Template.load("postgresql/slots.py").fill());
         }
         return mode.hasMembersCertificate()
                 ? member.file(
@@ -64,7 +68,13 @@ final class MemberScripts {
 
     private static String peers(boolean verifies) {
         return Template.load("postgresql/peers.py")
-                .fill(Timeouts.PLACEHOLDER, Timeouts.PRINT_OPTIONS, "members", MembersFile.FILE, "verification", verification(verifies));
+                .fill(
+                        Timeouts.PLACEHOLDER,
+                        Timeouts.PRINT_OPTIONS,
+                        "members",
+                        MembersFile.FILE,
+                        "verification",
+                        verification(verifies));
     }
 
     private static String primary(boolean verifies) {

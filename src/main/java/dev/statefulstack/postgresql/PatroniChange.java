@@ -505,8 +505,8 @@ final class PatroniChange {
                         server.text("name"),
                         "sh",
                         "-c",
-                        "stays() { " + stays
-                                + "; }; stays || { " + hasSlots + "patronictl switchover --force --candidate $POD_NAME && stays; }")
+                        "stays() { " + stays + "; }; stays || { " + hasSlots
+                                + "patronictl switchover --force --candidate $POD_NAME && stays; }")
                 .disrupting();
     }
 }

@@ -50,7 +50,8 @@ final class PatroniHealth {
             program.add(PostgreSqlConfig.MEMBERS_CA);
             // When a phase is reverted, an old pod's probe shows what its StatefulSet no longer does.
             boolean isProbedByHttp = Nodes.find(server.container(), "livenessProbe", "httpGet") != null
-                    && !Nodes.text(server.container(), "livenessProbe", "httpGet", "scheme").equals("HTTPS");
+                    && !Nodes.text(server.container(), "livenessProbe", "httpGet", "scheme")
+                            .equals("HTTPS");
             if (isProbedByHttp || PostgreSqlSecurityMode.mayStillServeHttp(server.set())) {
                 program.add("or-http");
             }
@@ -93,7 +94,8 @@ final class PatroniHealth {
         for (MapNode member : members) {
             String name = Nodes.text(member, "name");
             String state = Nodes.text(member, "state");
-            long lag = Math.max(0, Math.max(number(Nodes.text(member, "lag")), number(Nodes.text(member, "replay_lag"))));
+            long lag =
+                    Math.max(0, Math.max(number(Nodes.text(member, "lag")), number(Nodes.text(member, "replay_lag"))));
             if (isLeader(member) && !state.matches("running|streaming|in archive recovery")) {
                 facts.add(Fact.degraded("it is the primary, but its state is " + state)
                         .about(name)
@@ -151,9 +153,11 @@ final class PatroniHealth {
         if (Nodes.text(member, "tags", "nofailover").equals("true")) {
             return List.of(standby.unfitToLead("it has Patroni's tag nofailover. Choose another member"));
         }
-        return List.of(isAsynchronousBeside("(quorum|sync)_standby", member, members)
-                ? standby.unfitToLead("it is not a synchronous standby. Wait until it is, or choose another member")
-                : standby);
+        return List.of(
+                isAsynchronousBeside("(quorum|sync)_standby", member, members)
+                        ? standby.unfitToLead(
+                                "it is not a synchronous standby. Wait until it is, or choose another member")
+                        : standby);
     }
 
     private static boolean isAsynchronousBeside(String roles, @Nullable MapNode member, List<MapNode> members) {

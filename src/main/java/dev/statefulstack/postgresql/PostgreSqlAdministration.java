@@ -32,7 +32,8 @@ final class PostgreSqlAdministration implements Administration {
 
     @Override
     public RoleCheck roles(Workload set, String pod, List<Workload> sets) {
-        RoleCheck check = RoleCheck.ofMember(PatroniHealth.of(Server.of(set)), answer -> PatroniHealth.role(answer, pod));
+        RoleCheck check =
+                RoleCheck.ofMember(PatroniHealth.of(Server.of(set)), answer -> PatroniHealth.role(answer, pod));
         return FailoverSlots.areIn(set) ? SlotCopies.addTo(check) : check;
     }
 
@@ -51,7 +52,16 @@ final class PostgreSqlAdministration implements Administration {
 
     /** Shortens Patroni's own checkpoint, so that few buffers are dirty again when the server stops. */
     private static Action checkpoint(Workload set, String primary) {
-        return Actions.exec(set, primary, Server.of(set).text("name"), "psql", "-Xq", "-c", "SET statement_timeout = 0", "-c", "CHECKPOINT")
+        return Actions.exec(
+                        set,
+                        primary,
+                        Server.of(set).text("name"),
+                        "psql",
+                        "-Xq",
+                        "-c",
+                        "SET statement_timeout = 0",
+                        "-c",
+                        "CHECKPOINT")
                 // The switchover works without it.
                 .doneIf("FATAL: ");
     }

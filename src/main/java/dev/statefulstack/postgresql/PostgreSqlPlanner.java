@@ -73,7 +73,9 @@ final class PostgreSqlPlanner {
                 // Patroni responds during recovery or a base backup, but not before it has reached its DCS.
                 .startup(alive.every(5).failures(180))
                 // A standby is ready while it streams. The threshold outlasts a failover, so reads continue during one.
-                .readiness(probe("/readiness?lag=" + ReadLag.of(settings.options())).every(5).failures(9))
+                .readiness(probe("/readiness?lag=" + ReadLag.of(settings.options()))
+                        .every(5)
+                        .failures(9))
                 .liveness(alive.failures(6))
                 // before_stop.py takes up to 200 s for the checkpoint and the switchover.
                 .grace(300);

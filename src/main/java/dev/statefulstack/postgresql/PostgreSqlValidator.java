@@ -97,7 +97,11 @@ final class PostgreSqlValidator extends ChecksBase {
     private void checkReadLag() {
         String size = options.find(ReadLag.OPTION);
         if (size != null && !ReadLag.isValid(size)) {
-            add(ILLEGAL, options.setting(ReadLag.OPTION), "the lag must be an amount of WAL of at least 1Mi", "write a size such as \"256Mi\"");
+            add(
+                    ILLEGAL,
+                    options.setting(ReadLag.OPTION),
+                    "the lag must be an amount of WAL of at least 1Mi",
+                    "write a size such as \"256Mi\"");
         }
     }
 

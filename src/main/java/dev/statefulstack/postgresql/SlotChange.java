@@ -1,8 +1,5 @@
 package dev.statefulstack.postgresql;
 
-import java.util.stream.Stream;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.Spot;
@@ -11,9 +8,11 @@ import dev.statefulstack.change.Verdicts;
 import dev.statefulstack.change.Versions;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
+import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.DesiredState;
 import dev.statefulstack.plan.Task;
 import dev.statefulstack.tree.MapNode;
@@ -22,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** How a change affects logical replication slots. */
@@ -125,13 +125,16 @@ record SlotChange(StatefulSetPair set, Versions versions, Verdicts verdicts) {
         kept.retainAll(captures(versions.after()));
         for (StatefulSetPair other : versions.sets()) {
             Workload workers = other.after();
-            List<String> paused = kept.stream().filter(slot -> workers.replicas() == 0 && reads(workers, slot)).toList();
+            List<String> paused = kept.stream()
+                    .filter(slot -> workers.replicas() == 0 && reads(workers, slot))
+                    .toList();
             if (!paused.isEmpty()) {
                 verdicts.add(
                         Effect.AT_RISK,
                         PAUSED,
                         spot,
-                        "the primary moves while " + workers.name() + ", the consumer of the slot " + String.join(", ", paused) + ", is stopped",
+                        "the primary moves while " + workers.name() + ", the consumer of the slot "
+                                + String.join(", ", paused) + ", is stopped",
                         "let " + workers.name() + " run during this change");
             }
         }

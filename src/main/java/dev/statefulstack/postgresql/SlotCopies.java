@@ -19,7 +19,9 @@ final class SlotCopies {
 
     /** Returns a shell command that fails in such a standby, and prints why. */
     static String test() {
-        return Template.load("postgresql/missing-slots.sh").fill().lines()
+        return Template.load("postgresql/missing-slots.sh")
+                .fill()
+                .lines()
                 .filter(line -> !line.startsWith("#"))
                 .collect(Collectors.joining("; ", "(", ")"));
     }

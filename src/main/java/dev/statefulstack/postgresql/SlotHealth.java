@@ -57,8 +57,7 @@ final class SlotHealth {
                 + (follows ? " || CASE WHEN failover THEN '" + IDLE + "' ELSE '' END" : "")
                 + ", '' ORDER BY slot_name)) FROM pg_replication_slots WHERE slot_type = 'logical' AND NOT temporary"
                 + (follows ? " AND NOT (failover AND active)" : "");
-        String fix = (follows ? "create" : "call .failoverSlots(), and create")
-                + " the slot with the option failover";
+        String fix = (follows ? "create" : "call .failoverSlots(), and create") + " the slot with the option failover";
         return HealthCheck.of(
                 Server.of(set).text("name"),
                 List.of("psql", "-XAt", "-c", query),
@@ -66,14 +65,18 @@ final class SlotHealth {
                 answer -> answer.lines()
                         .filter(line -> line.startsWith("slots: "))
                         .flatMap(line -> Stream.of(line.split(" ", -1)).skip(1))
-                        .map(slot -> slot.endsWith(IDLE) ? idle(slot.replace(IDLE, "")) : Fact.problem("the logical slot " + slot
-                                        + " does not follow the primary, so its consumer fails or misses changes")
-                                .why(fix))
+                        .map(slot -> slot.endsWith(IDLE)
+                                ? idle(slot.replace(IDLE, ""))
+                                : Fact.problem(
+                                                "the logical slot " + slot
+                                                        + " does not follow the primary, so its consumer fails or misses changes")
+                                        .why(fix))
                         .toList());
     }
 
     private static Fact idle(String slot) {
-        return Fact.problem("the logical slot " + slot + " has no consumer, so a move of the primary can use up one of its copies")
+        return Fact.problem("the logical slot " + slot
+                        + " has no consumer, so a move of the primary can use up one of its copies")
                 .why("start the consumer first, or drop the slot");
     }
 }

@@ -30,15 +30,20 @@ final class QueueReplicas {
 
     /** Returns the script that lists the replicas of any node, running or not. */
     static String list(String node) {
-        return script("'" + node + "'", Template.load("rabbitmq/replica-list.erl").fill());
+        return script(
+                "'" + node + "'", Template.load("rabbitmq/replica-list.erl").fill());
     }
 
     /** Adds the readiness probe. It starts an Erlang VM only until the node has caught up. */
     static CustomStack awaitedBy(CustomStack node, int port) {
         String serves = "(: <>/dev/tcp/127.0.0.1/" + port + " || : <>\"/dev/tcp/$HOSTNAME/" + port + "\")";
-        String verdict = Template.load("rabbitmq/catch-up.erl").fill("marker", CatchUp.MARKER, "report", CatchUp.REPORT);
+        String verdict =
+                Template.load("rabbitmq/catch-up.erl").fill("marker", CatchUp.MARKER, "report", CatchUp.REPORT);
         return node.file(SCRIPT, lag(verdict))
-                .file(CHECK, Template.load("rabbitmq/catch-up.sh").fill("script", SCRIPT, "alone", Integer.toString(CatchUp.ALONE)))
+                .file(
+                        CHECK,
+                        Template.load("rabbitmq/catch-up.sh")
+                                .fill("script", SCRIPT, "alone", Integer.toString(CatchUp.ALONE)))
                 .readiness(new CatchUp(serves, "bash " + CHECK).probe("bash").timeout(60));
     }
 
@@ -49,7 +54,11 @@ final class QueueReplicas {
         }
         return RabbitMq.SPEC.servers(set).stream()
                 .limit(1)
-                .map(server -> HealthCheck.of(server.text("name"), List.of("rabbitmqctl", "eval", lag("listed")), "(?m)^listed$", QueueReplicas::facts)
+                .map(server -> HealthCheck.of(
+                                server.text("name"),
+                                List.of("rabbitmqctl", "eval", lag("listed")),
+                                "(?m)^listed$",
+                                QueueReplicas::facts)
                         .typedAs("rabbitmqctl", "list_queues", "name", "members", "online")
                         .slow())
                 .toList();
@@ -60,8 +69,9 @@ final class QueueReplicas {
         return lag.find()
                 ? List.of(Fact.degraded("it has " + lag.group())
                         .behind(Long.parseLong(lag.group(1)))
-                        .why("if another node stops now, these queues cannot confirm messages. rabbitmq-queues quorum_status and"
-                                + " rabbitmq-streams stream_status show a queue's replicas"))
+                        .why(
+                                "if another node stops now, these queues cannot confirm messages. rabbitmq-queues quorum_status and"
+                                        + " rabbitmq-streams stream_status show a queue's replicas"))
                 : List.of();
     }
 

@@ -39,7 +39,12 @@ final class RabbitMqRebuild implements Rebuild {
     @Override
     public void awaitData(Scene scene) {
         scene.console()
-                .await(() -> eval(scene, Template.load("rabbitmq/coordinator.erl").fill("node", node(scene)), "joined|waiting").contains("joined")
+                .await(() -> eval(
+                                        scene,
+                                        Template.load("rabbitmq/coordinator.erl")
+                                                .fill("node", node(scene)),
+                                        "joined|waiting")
+                                .contains("joined")
                         ? ""
                         : "joining the stream coordinator");
         scene.console().await(() -> {

@@ -1,8 +1,8 @@
 package dev.statefulstack.tree;
 
-import java.util.Arrays;
 import dev.statefulstack.annotation.Internal;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -48,13 +48,15 @@ public record MapNode(List<Entry> entries, Position position) implements Node {
     }
 
     /** Like {@link #withEntry}, for a key in nested maps. It creates those that are missing. */
-public MapNode withAt(@Nullable Node value, String... path) {
-if (path.length == 1) { return withEntry(path[0], value); }
-MapNode inner = get(path[0]) instanceof MapNode map ? map : new MapNode(List.of());
-return withEntry(path[0], inner.withAt(value, Arrays.copyOfRange(path, 1, path.length)));
-}
+    public MapNode withAt(@Nullable Node value, String... path) {
+        if (path.length == 1) {
+            return withEntry(path[0], value);
+        }
+        MapNode inner = get(path[0]) instanceof MapNode map ? map : new MapNode(List.of());
+        return withEntry(path[0], inner.withAt(value, Arrays.copyOfRange(path, 1, path.length)));
+    }
 
-/** The map without keys whose value is null, as the API server reads it. */
+    /** The map without keys whose value is null, as the API server reads it. */
     public MapNode withoutNulls() {
         return hasNulls(this) ? (MapNode) withoutNulls(this) : this;
     }

@@ -1,8 +1,8 @@
 package dev.statefulstack.valkey;
 
-import dev.statefulstack.plan.CatchUp;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.plan.CatchUp;
 import dev.statefulstack.plan.Dns;
 import dev.statefulstack.plan.Identity;
 import dev.statefulstack.plan.ImageReference;
@@ -230,7 +230,8 @@ final class ValkeyFiles {
 
     /** Any reply counts as serving, also LOADING in a later resync: Sentinels and proxies route the clients, not readiness. */
     CatchUp catchUp() {
-        return new CatchUp("timeout 2 " + program + "-cli" + cliOptions() + " ping | grep -q .", "sh " + path("ready.sh"));
+        return new CatchUp(
+                "timeout 2 " + program + "-cli" + cliOptions() + " ping | grep -q .", "sh " + path("ready.sh"));
     }
 
     String beforeStop() {

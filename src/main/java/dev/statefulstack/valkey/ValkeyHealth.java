@@ -49,7 +49,8 @@ final class ValkeyHealth {
                     .why("it refuses writes until its volume is writable again"));
         }
         if ("1".equals(info.get("master_sync_in_progress"))) {
-            facts.add(Fact.degraded("it is still syncing from the primary (master_sync_in_progress:1)").behind(bytesToLoad(info)));
+            facts.add(Fact.degraded("it is still syncing from the primary (master_sync_in_progress:1)")
+                    .behind(bytesToLoad(info)));
         } else if ("1".equals(info.get("loading"))) {
             facts.add(Fact.degraded("it is still loading its data (loading:1)").behind(bytesToLoad(info)));
         } else if ("down".equals(info.get("master_link_status"))) {

@@ -151,7 +151,8 @@ public final class Fabric8Baseline {
 
     /** With a hash of what Kafka reads at its start. */
     private static String filesName() {
-        String content = String.join("\0", "before-stop.sh", "", "broker-caught-up.sh", "", "log4j2.yaml", text("log4j2.yaml"), "");
+        String content = String.join(
+                "\0", "before-stop.sh", "", "broker-caught-up.sh", "", "log4j2.yaml", text("log4j2.yaml"), "");
         return NAME + "-files-" + HexFormat.of().formatHex(Sha256.of(content), 0, 5);
     }
 

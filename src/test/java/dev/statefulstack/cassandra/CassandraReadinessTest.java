@@ -36,16 +36,30 @@ class CassandraReadinessTest {
             """)
     void probe(String name, String pods, String ring, String expected, @TempDir Path folder) throws Exception {
         StatefulSet set = (StatefulSet) StatefulStack.cassandra("db").namespace("shop").resources().stream()
-                .filter(StatefulSet.class::isInstance).findFirst().orElseThrow();
-        String script = set.getSpec().getTemplate().getSpec().getContainers().get(0).getReadinessProbe().getExec().getCommand().get(2)
-                .replace("/dev/tcp/$POD_IP/", "").replace("/dev/shm/", "").replace("/proc/1/fd/1", "log")
+                .filter(StatefulSet.class::isInstance)
+                .findFirst()
+                .orElseThrow();
+        String script = set.getSpec()
+                .getTemplate()
+                .getSpec()
+                .getContainers()
+                .get(0)
+                .getReadinessProbe()
+                .getExec()
+                .getCommand()
+                .get(2)
+                .replace("/dev/tcp/$POD_IP/", "")
+                .replace("/dev/shm/", "")
+                .replace("/proc/1/fd/1", "log")
                 .replaceAll("/var/lib/cassandra/\\S*/ready", "gated");
         if (name.contains("gate")) {
             Files.createFile(folder.resolve("gated"));
         }
 
-        Processes.Result result = Processes.run(folder,
-                Map.of("POD_IP", "10.0.0.1", "PODS", pods, "RING", ring.replace("~", "Status=Up/Down\n")), List.of("bash", "-c", TOOLS + script));
+        Processes.Result result = Processes.run(
+                folder,
+                Map.of("POD_IP", "10.0.0.1", "PODS", pods, "RING", ring.replace("~", "Status=Up/Down\n")),
+                List.of("bash", "-c", TOOLS + script));
 
         String ready = Files.exists(folder.resolve("caught-up")) ? "latched" : "ready for now";
         assertThat(result.exitCode() == 0 ? ready : result.out() + result.err()).startsWith(expected);

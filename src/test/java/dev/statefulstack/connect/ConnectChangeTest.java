@@ -49,8 +49,15 @@ class ConnectChangeTest {
                 arguments(shop(CAPTURE.image("apache/kafka:4.3.2")), shop(CAPTURE), ""),
                 arguments(shop(CAPTURE), shop(CAPTURE.stopped()), "sts-stopped"),
                 arguments(shop(CAPTURE.stopped()), shop(CAPTURE), ""),
-                arguments(shop(CAPTURE), Environment.only(KAFKA, OLD, DB.memory("3Gi"), CAPTURE).secure(), ""),
-                arguments(shop(CAPTURE.stopped()), Environment.only(KAFKA, OLD, DB.memory("3Gi"), CAPTURE.stopped()).secure(), "postgres-slot-consumer-stopped"),
+                arguments(
+                        shop(CAPTURE),
+                        Environment.only(KAFKA, OLD, DB.memory("3Gi"), CAPTURE).secure(),
+                        ""),
+                arguments(
+                        shop(CAPTURE.stopped()),
+                        Environment.only(KAFKA, OLD, DB.memory("3Gi"), CAPTURE.stopped())
+                                .secure(),
+                        "postgres-slot-consumer-stopped"),
                 arguments(shop(CONNECT.mirrors(OLD)), shop(CONNECT), ""),
                 arguments(shop(CONNECT.mirrors(OLD).replicas(1)), shop(CONNECT.replicas(1)), ""),
                 arguments(shop(CAPTURE), shop(CONNECT), "postgres-capture-slot-left"),

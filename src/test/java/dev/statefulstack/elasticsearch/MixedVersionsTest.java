@@ -3,11 +3,11 @@ package dev.statefulstack.elasticsearch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Golden;
-import dev.statefulstack.script.Processes;
+import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.model.health.Fact;
 import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.script.Processes;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,9 +65,13 @@ class MixedVersionsTest {
     }
 
     private List<Fact> facts(String curl) throws Exception {
-        assertThat(Files.writeString(folder.resolve("curl"), curl).toFile().setExecutable(true)).isTrue();
-        Workload set = Workload.statefulSetsIn(Snapshot.ofText("manifests", Golden.read("elasticsearch", "three")).documents()).get(0);
-        HealthCheck check = new ElasticsearchDiagnosis(Product.ELASTICSEARCH).questions(set).get(0);
+        assertThat(Files.writeString(folder.resolve("curl"), curl).toFile().setExecutable(true))
+                .isTrue();
+        Workload set = Workload.statefulSetsIn(Snapshot.ofText("manifests", Golden.read("elasticsearch", "three"))
+                        .documents())
+                .get(0);
+        HealthCheck check =
+                new ElasticsearchDiagnosis(Product.ELASTICSEARCH).questions(set).get(0);
         Map<String, String> path = Map.of("PATH", folder + File.pathSeparator + System.getenv("PATH"));
         return check.facts().apply(Processes.run(folder, path, check.program()).out());
     }

@@ -2,9 +2,9 @@ package dev.statefulstack.elasticsearch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.script.Processes;
 import dev.statefulstack.Resources;
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.script.Processes;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,22 +98,29 @@ class ShardScriptsTest {
         };
     }
 
-    private static String health(String name, int relocating, int initializing, int unassigned, int delayed, int fetches) {
+    private static String health(
+            String name, int relocating, int initializing, int unassigned, int delayed, int fetches) {
         return """
                 0 {"cluster_name":"%s","relocating_shards":%s,"initializing_shards":%s,"unassigned_shards":%s,\
                 "delayed_unassigned_shards":%s,"number_of_in_flight_fetch":%s} 200""".formatted(name, relocating, initializing, unassigned, delayed, fetches);
     }
 
     private Processes.Result run(String script, String names) throws Exception {
-        ElasticsearchStack stack = StatefulStack.elasticsearch("search").namespace("production").replicas(3).insecure().bootstrapped();
+        ElasticsearchStack stack = StatefulStack.elasticsearch("search")
+                .namespace("production")
+                .replicas(3)
+                .insecure()
+                .bootstrapped();
         for (ConfigMap config : Resources.all(stack, ConfigMap.class)) {
             for (Map.Entry<String, String> file : config.getData().entrySet()) {
                 Files.writeString(folder.resolve(file.getKey()), file.getValue().replace("/proc/1/fd/1", "log"));
             }
         }
-        List<String> responses = Stream.of(names.split(" ", -1)).map(ShardScriptsTest::response).toList();
+        List<String> responses =
+                Stream.of(names.split(" ", -1)).map(ShardScriptsTest::response).toList();
         Files.write(folder.resolve("responses"), responses);
-        Processes.Result result = Processes.run(folder, Map.of("ELASTIC_PASSWORD", "secret"), List.of("bash", "-c", SIMULATION, script));
+        Processes.Result result =
+                Processes.run(folder, Map.of("ELASTIC_PASSWORD", "secret"), List.of("bash", "-c", SIMULATION, script));
         assertThat(Files.readAllLines(folder.resolve("requests")))
                 .noneMatch(request -> request.contains("secret") || request.contains("Basic"))
                 .filteredOn(request -> request.contains("/health"))

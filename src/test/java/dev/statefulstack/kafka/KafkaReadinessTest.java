@@ -2,9 +2,9 @@ package dev.statefulstack.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.script.Processes;
 import dev.statefulstack.Resources;
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.script.Processes;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Service;
 import java.nio.file.Files;
@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the readiness checks of node 2, with shell functions in place of the tool, the network and the clock. */
 class KafkaReadinessTest {
-    private static final KafkaStack STACK = StatefulStack.kafka("kafka").namespace("production").replicas(3);
+    private static final KafkaStack STACK =
+            StatefulStack.kafka("kafka").namespace("production").replicas(3);
     private static final String BEHIND = "Leader: 0;Replicas: 0,1,2;Isr: 0,1";
 
     @TempDir
@@ -40,7 +41,9 @@ class KafkaReadinessTest {
         """)
     void broker(String answer, int toolCode, int code, String report) throws Exception {
         Files.createDirectory(folder.resolve("orders-0"));
-        assertThat(checkBroker(answer, toolCode, 0)).startsWith(code + " " + report).doesNotContain("secret");
+        assertThat(checkBroker(answer, toolCode, 0))
+                .startsWith(code + " " + report)
+                .doesNotContain("secret");
     }
 
     @Test
@@ -69,7 +72,14 @@ class KafkaReadinessTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"288, 500, 0, true, 0", "900000, 500, 0, true, 1", "0, 500, 0, true, 1", "0, 500, -1, false, 75", "0, 0, 0, true, 0", "0, 0, -1, true, 1"})
+    @CsvSource({
+        "288, 500, 0, true, 0",
+        "900000, 500, 0, true, 1",
+        "0, 500, 0, true, 1",
+        "0, 500, -1, false, 75",
+        "0, 0, 0, true, 0",
+        "0, 0, -1, true, 1"
+    })
     void controller(int growth, int idleMillis, int leader, boolean peersAnswer, int code) throws Exception {
         Path log = Files.createDirectory(folder.resolve("__cluster_metadata-0"));
         Files.writeString(log.resolve("quorum-state"), "{\"leaderId\":" + leader + "}");
@@ -86,13 +96,16 @@ class KafkaReadinessTest {
         assertThat(Resources.all(STACK.external(ExternalAccess.nodePorts("kafka.example.com", 31100)), Service.class))
                 .filteredOn(service -> Boolean.TRUE.equals(service.getSpec().getPublishNotReadyAddresses()))
                 .extracting(service -> service.getMetadata().getName())
-                .containsExactlyInAnyOrder("kafka-headless", "kafka-external-0", "kafka-external-1", "kafka-external-2");
+                .containsExactlyInAnyOrder(
+                        "kafka-headless", "kafka-external-0", "kafka-external-1", "kafka-external-2");
     }
 
     private String checkBroker(String answer, int toolCode, int second) throws Exception {
         Files.writeString(
                 folder.resolve("answer"),
-                answer.replace("Leader", ";Topic: orders;Partition: 0;Leader").replace(';', '\t').replace('~', '\n'));
+                answer.replace("Leader", ";Topic: orders;Partition: 0;Leader")
+                        .replace(';', '\t')
+                        .replace('~', '\n'));
         return run("broker-caught-up.sh", """
                 date() { echo %s; }
                 timeout() { date >>starts; cat answer; return %s; }

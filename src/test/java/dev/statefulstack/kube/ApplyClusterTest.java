@@ -106,7 +106,7 @@ class ApplyClusterTest {
 
     private void nothingIsLeft(String namespace) {
         assertThat(get(namespace, "configmaps,secrets,leases -o name")).doesNotContain("statefulstack-");
-assertThat(get(namespace, "statefulsets -o yaml")).doesNotContain("OnDelete", "held-rollout");
+        assertThat(get(namespace, "statefulsets -o yaml")).doesNotContain("OnDelete", "held-rollout");
     }
 
     @Test
@@ -278,8 +278,13 @@ assertThat(get(namespace, "statefulsets -o yaml")).doesNotContain("OnDelete", "h
                 kubectl -n apply-revert wait statefulset/zk --for='jsonpath={.status.readyReplicas}=2' --timeout=10m
                 """));
         assertThat(expect(1, apply("--yes --timeout 1s m.yaml")))
-                .contains("$ statefulstack doctor", "zk-2", "stopped at step 1: no progress", "the rollout is held", "rollback: ");
-assertThat(run("statefulstack plan --live m.yaml").out()).doesNotContain("updateStrategy");
+                .contains(
+                        "$ statefulstack doctor",
+                        "zk-2",
+                        "stopped at step 1: no progress",
+                        "the rollout is held",
+                        "rollback: ");
+        assertThat(run("statefulstack plan --live m.yaml").out()).doesNotContain("updateStrategy");
 
         write(stack.yaml());
         assertThat(expect(0, apply("--yes m.yaml"))).contains("continuing, because");

@@ -240,7 +240,8 @@ final class CaptureRun {
             // No command waits for a former primary's copy, and the next stage may kill the primary.
             scenario.eventually(
                     "each standby has a copy of the slot",
-                    () -> assertThat(members.in(members.primary(), "python3 /etc/patroni/slots.py")).doesNotContain("uncopied"));
+                    () -> assertThat(members.in(members.primary(), "python3 /etc/patroni/slots.py"))
+                            .doesNotContain("uncopied"));
         });
         compare(what);
     }

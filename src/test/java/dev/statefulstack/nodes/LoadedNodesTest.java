@@ -83,7 +83,14 @@ class LoadedNodesTest {
                     () -> scenario.killContainer(run.leader(), serverContainer(scenario)));
             run.stage(
                     "replace",
-                    run::reviseOnce,
+                    () -> {
+                        run.reviseOnce();
+                        if (profile.equals(LoadProfile.CASSANDRA)) {
+                            // The new node learns the dead one's address in its first start, and replaces it in the
+                            // second.
+                            scenario.restarting(run.leader() + "/cassandra");
+                        }
+                    },
                     () -> run.statefulstack("replace " + run.leader() + " --delete-data --yes -n production"));
             run.stage("status", () -> run.statefulstack("status db -n production"));
             run.stage("metrics and data", () -> {

@@ -86,7 +86,8 @@ final class UpgradeRun {
         String newer = built(path.newer());
         new Applies(scenario, path.flags())
                 .killAfter("until grep -qs 'replacing db-[0-9]' killed.log; do sleep 0.2; done");
-        scenario.eventually("one member is new", () -> assertThat(images()).containsExactlyInAnyOrder(older, older, newer));
+        scenario.eventually(
+                "one member is new", () -> assertThat(images()).containsExactlyInAnyOrder(older, older, newer));
         scenario.kubectl("wait pod/db-{0,1,2} --for=condition=Ready --timeout=10m");
         scenario.awaitWrites();
         assertThat(images()).containsExactlyInAnyOrder(older, older, newer);

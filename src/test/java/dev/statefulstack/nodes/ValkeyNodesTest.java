@@ -143,6 +143,8 @@ class ValkeyNodesTest {
                             scenario.type("kubectl -n production delete pod " + lost + " --grace-period=1");
                         });
                     });
+            // The container that it kills may be the primary, which then yields to a replica.
+            scenario.mayLoseWrites();
             failures.badChangeAndRevert(
                     stack.config("loadmodule", "/missing.so").yaml(), stack.yaml());
         }

@@ -95,7 +95,13 @@ class CatchUpTest {
     }
 
     private Processes.Result probe(String serves, String check) throws Exception {
-        List<String> command = ((Probe.Exec) new CatchUp(serves, check).probe(shell).action()).command();
-        return Processes.run(root, Map.of(), command.stream().map(word -> word.replaceAll("/dev(?!/null)", "./dev")).toList());
+        List<String> command =
+                ((Probe.Exec) new CatchUp(serves, check).probe(shell).action()).command();
+        return Processes.run(
+                root,
+                Map.of(),
+                command.stream()
+                        .map(word -> word.replaceAll("/dev(?!/null)", "./dev"))
+                        .toList());
     }
 }

@@ -21,8 +21,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** How the preStop hook and the commands choose the next primary. */
 class HandoverTest {
-    private static final PostgreSqlStack DB = StatefulStack.postgresql("db").namespace("shop").synchronousReplication().failoverSlots();
-    private static final Workload SET = Workload.statefulSetsIn(Snapshot.ofText("db", DB.yaml()).documents()).get(0);
+    private static final PostgreSqlStack DB = StatefulStack.postgresql("db")
+            .namespace("shop")
+            .synchronousReplication()
+            .failoverSlots();
+    private static final Workload SET = Workload.statefulSetsIn(
+                    Snapshot.ofText("db", DB.yaml()).documents())
+            .get(0);
     private static final String ANSWER = """
             {"members": [{"name": "db-0", "role": "leader", "state": "running"}, \
             {"name": "db-1", "role": "%s", "state": "streaming", "lag": 99}, \
@@ -46,7 +51,8 @@ class HandoverTest {
     })
     void theHookSwitchesOverToAStandbyThatStaysAndHasTheSlots(String members, String steps) throws IOException {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/python3")), "python3 is not installed");
-        assertThat(shell("python3 -B src/test/resources/postgresql/simulate_stop.py " + members)).isEqualToNormalizingWhitespace(steps);
+        assertThat(shell("python3 -B src/test/resources/postgresql/simulate_stop.py " + members))
+                .isEqualToNormalizingWhitespace(steps);
     }
 
     @ParameterizedTest
@@ -57,20 +63,27 @@ class HandoverTest {
         "false, echo a, it cannot compare.*"
     })
     void aStandbyWithoutEachSlotIsUnfitToLead(String primary, String standby, String obstacle) throws IOException {
-        String psql = "psql() { case $* in *replication=*) " + primary + ";; *synced) " + standby + ";; *) echo t;; esac; }; ";
-        assertThat(role(shell(psql + SlotCopies.test()) + ANSWER.formatted("quorum_standby")).obstacle()).matches(obstacle);
+        String psql = "psql() { case $* in *replication=*) " + primary + ";; *synced) " + standby
+                + ";; *) echo t;; esac; }; ";
+        assertThat(role(shell(psql + SlotCopies.test()) + ANSWER.formatted("quorum_standby"))
+                        .obstacle())
+                .matches(obstacle);
     }
 
     @Test
     void aRolloutWaitsUntilAStandbyIsSynchronous() {
         assertThat(role(ANSWER.formatted("replica")).obstacle()).contains("not a synchronous standby");
-        assertThat(PatroniHealth.facts(ANSWER.formatted("replica"), 3)).extracting(Fact::kind).containsExactly(Fact.Kind.DEGRADED);
+        assertThat(PatroniHealth.facts(ANSWER.formatted("replica"), 3))
+                .extracting(Fact::kind)
+                .containsExactly(Fact.Kind.DEGRADED);
         assertThat(PatroniHealth.facts(ANSWER.formatted("quorum_standby"), 3)).isEmpty();
     }
 
     @Test
     void aLagHasItsAmount() {
-        assertThat(PatroniHealth.facts(ANSWER.formatted("quorum_standby") + "replica 200 503 60", 3)).extracting(Fact::position).containsExactly(99L);
+        assertThat(PatroniHealth.facts(ANSWER.formatted("quorum_standby") + "replica 200 503 60", 3))
+                .extracting(Fact::position)
+                .containsExactly(99L);
     }
 
     @Test
@@ -86,11 +99,16 @@ class HandoverTest {
     }
 
     private static Role role(String answer) {
-        return new PostgreSqlAdministration().roles(SET, "db-1", List.of(SET)).roles().apply(answer).get(0);
+        return new PostgreSqlAdministration()
+                .roles(SET, "db-1", List.of(SET))
+                .roles()
+                .apply(answer)
+                .get(0);
     }
 
     private static String shell(String script) throws IOException {
-        Process shell = new ProcessBuilder("sh", "-c", script).redirectErrorStream(true).start();
+        Process shell =
+                new ProcessBuilder("sh", "-c", script).redirectErrorStream(true).start();
         return new String(shell.getInputStream().readAllBytes(), UTF_8);
     }
 }

@@ -27,7 +27,8 @@ class QueueReplicasTest {
             """)
     void onlyAVerdictMakesANodeReady(String answer, int exitCode, String line, @TempDir Path folder) throws Exception {
         Files.writeString(folder.resolve("answer"), answer.replace('~', '\n'));
-        String script = "timeout() { cat answer; }\n" + Template.load("rabbitmq/catch-up.sh").fill("script", "answer", "alone", "75");
+        String script = "timeout() { cat answer; }\n"
+                + Template.load("rabbitmq/catch-up.sh").fill("script", "answer", "alone", "75");
 
         Processes.Result result = Processes.run(folder, Map.of(), List.of("bash", "-c", script));
 

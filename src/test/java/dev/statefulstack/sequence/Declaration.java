@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
  */
 public record Declaration(String name, Map<String, String> values) {
     /** A simulated server with this environment variable is OOM-killed at each start. */
-public static final String BAD_VARIABLE = "NEEDS_MORE_MEMORY";
+    public static final String BAD_VARIABLE = "NEEDS_MORE_MEMORY";
 
-private static final Map<Declaration, String> MANIFESTS = new ConcurrentHashMap<>();
+    private static final Map<Declaration, String> MANIFESTS = new ConcurrentHashMap<>();
 
     public static Declaration parse(String text) {
         List<String> words = List.of(text.strip().split(" +"));
@@ -50,9 +50,11 @@ private static final Map<Declaration, String> MANIFESTS = new ConcurrentHashMap<
         return Integer.parseInt(get(setting));
     }
 
-    boolean hasBadTemplate() { return get(Subject.TEMPLATE.name()).equals("bad"); }
+    boolean hasBadTemplate() {
+        return get(Subject.TEMPLATE.name()).equals("bad");
+    }
 
-public boolean isStopped() {
+    public boolean isStopped() {
         return get("stopped").equals("yes");
     }
 

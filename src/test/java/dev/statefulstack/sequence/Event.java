@@ -64,8 +64,8 @@ public sealed interface Event {
             /** The pod is not ready until time passes. */
             MEMBER_GOES_DOWN,
             /** A drain evicts the pod if its PodDisruptionBudget allows that. In a held rollout, it returns with the new template. */
-POD_IS_EVICTED,
-/** The pod is not ready until it has a new volume. */
+            POD_IS_EVICTED,
+            /** The pod is not ready until it has a new volume. */
             DISK_IS_LOST,
             /** The pod stays ready, but needs a new volume. */
             DATA_IS_CORRUPT,

@@ -77,7 +77,9 @@ public final class Generator {
         install(first);
         install(pick(Subject.ALL.stream().filter(other -> !other.equals(first)).toList()));
         List<Declaration> installed = List.copyOf(script);
-        if (chance(10) && !script.get(0).isStopped()) { rollBackBadTemplate(); } else if (chance(75)) {
+        if (chance(10) && !script.get(0).isStopped()) {
+            rollBackBadTemplate();
+        } else if (chance(75)) {
             edit(0);
             if (chance(35)) {
                 edit(random.nextInt(2));
@@ -100,20 +102,24 @@ public final class Generator {
     }
 
     /** The user finds the rollout held, may try something else, and then takes the template back. */
-private void rollBackBadTemplate() {
-edit(0, Subject.TEMPLATE, "bad");
-apply("", 40);
-incident();
-if (chance(30)) { apply("", 25); }
-edit(0, Subject.TEMPLATE, "good");
-apply("", 40);
-}
+    private void rollBackBadTemplate() {
+        edit(0, Subject.TEMPLATE, "bad");
+        apply("", 40);
+        incident();
+        if (chance(30)) {
+            apply("", 25);
+        }
+        edit(0, Subject.TEMPLATE, "good");
+        apply("", 40);
+    }
 
-private void react() {
+    private void react() {
         switch (random.nextInt(10)) {
             case 0, 1, 2 -> {
-// Nobody goes back to a bad template.
-if (events.stream().noneMatch(event -> event.toString().endsWith("=bad"))) { events.add(new Event.Revert()); }
+                // Nobody goes back to a bad template.
+                if (events.stream().noneMatch(event -> event.toString().endsWith("=bad"))) {
+                    events.add(new Event.Revert());
+                }
                 apply("", 25);
             }
             case 3, 4 -> {
@@ -204,8 +210,10 @@ if (events.stream().noneMatch(event -> event.toString().endsWith("=bad"))) { eve
         if (stack.name().equals("kafka") && chance(50)) {
             events.add(new Incident(Incident.Kind.PARTITION_IS_CREATED, stack.name()));
         }
-        if (chance(15)) { events.add(new Incident(Incident.Kind.POD_IS_EVICTED, pod(stack))); }
-if (chance(20)) {
+        if (chance(15)) {
+            events.add(new Incident(Incident.Kind.POD_IS_EVICTED, pod(stack)));
+        }
+        if (chance(20)) {
             events.add(new Incident(
                     pick(List.of(
                             Incident.Kind.MEMBER_GOES_DOWN, Incident.Kind.DISK_IS_LOST, Incident.Kind.DATA_IS_CORRUPT)),

@@ -76,7 +76,10 @@ final class Referee {
             script.forEach(stack -> checkSuccess(command, stack));
             return result;
         }
-        if (wasCalm && !interruption.strikes(result.writes()) && !(script.stream().anyMatch(Declaration::hasBadTemplate) && result.message().contains("was OOM-killed"))) {
+        if (wasCalm
+                && !interruption.strikes(result.writes())
+                && !(script.stream().anyMatch(Declaration::hasBadTemplate)
+                        && result.message().contains("was OOM-killed"))) {
 
             checkStop(command, result, script);
         }

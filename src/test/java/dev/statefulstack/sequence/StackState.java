@@ -113,7 +113,10 @@ record StackState(Installation installation, String name) {
                         || object.path("metadata").has("deletionTimestamp")
                         || object.at("/metadata/finalizers").toString().contains("statefulstack"))
                 .forEach(object -> left.add(id(object)));
-objects("statefulset").stream().filter(set -> text(set, "/spec/updateStrategy/type").equals("OnDelete") || set.path("metadata").toString().contains("held-rollout")).forEach(set -> left.add("the hold of " + id(set)));
+        objects("statefulset").stream()
+                .filter(set -> text(set, "/spec/updateStrategy/type").equals("OnDelete")
+                        || set.path("metadata").toString().contains("held-rollout"))
+                .forEach(set -> left.add("the hold of " + id(set)));
         installation.objects("persistentvolume").stream()
                 .filter(volume -> isOurs(text(volume, "/spec/claimRef/name"))
                         && text(volume, "/spec/persistentVolumeReclaimPolicy").equals("Retain"))

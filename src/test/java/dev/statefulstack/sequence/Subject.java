@@ -30,9 +30,9 @@ record Subject(String name, List<Setting> settings, List<String> commands, Funct
     private static final Setting BUCKET = setting("bucket", 12, "first", "second");
 
     /** It is among no subject's settings, because its change cannot succeed. */
-static final Setting TEMPLATE = setting("template", 6, "good", "bad");
+    static final Setting TEMPLATE = setting("template", 6, "good", "bad");
 
-/** A new procedure needs a setting or a command here. */
+    /** A new procedure needs a setting or a command here. */
     static final List<Subject> ALL = List.of(
             of(
                     "db",
@@ -189,7 +189,8 @@ static final Setting TEMPLATE = setting("template", 6, "good", "bad");
     }
 
     private static <S extends StackBase<S>> AnyStack common(Declaration declared, S stack) {
-        S running = (declared.hasBadTemplate() ? stack.env(Declaration.BAD_VARIABLE, "yes") : stack).namespace("shop")
+        S running = (declared.hasBadTemplate() ? stack.env(Declaration.BAD_VARIABLE, "yes") : stack)
+                .namespace("shop")
                 .memory(declared.get("memory"))
                 .storage(declared.get("size"), declared.get("class"));
         return declared.isStopped() ? running.stopped() : running;

@@ -25,9 +25,11 @@ final class Admission {
     /** Returns null unless the call is one of the preflight check. */
     Kube.Result answer(Store store, Arguments call, String input) {
         if (call.verb.equals("auth")) {
-String asked = (call.words.get(1) + " " + call.words.get(2) + "/" + call.option("--subresource")).replaceFirst("/$", "");
-return denied.contains(asked) ? new Kube.Result(1, "no", "") : SimulatedCluster.ok("yes");
-} if (call.verb.equals("create") && input.contains("SelfSubject")) {
+            String asked = (call.words.get(1) + " " + call.words.get(2) + "/" + call.option("--subresource"))
+                    .replaceFirst("/$", "");
+            return denied.contains(asked) ? new Kube.Result(1, "no", "") : SimulatedCluster.ok("yes");
+        }
+        if (call.verb.equals("create") && input.contains("SelfSubject")) {
             return SimulatedCluster.ok(Store.parse(input).stream()
                     .map(review -> "---\n" + answered(review) + "\n")
                     .collect(Collectors.joining()));

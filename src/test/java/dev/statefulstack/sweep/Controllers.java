@@ -18,7 +18,8 @@ record Controllers(Store store, Servers servers, RolloutBehavior rollouts) {
         new Volumes(store).collect();
         servers.brokers.tick();
         store.all("pod").forEach(pod -> setReady(pod, servers.runs(name(pod))));
-        store.all("pod").stream().filter(Servers::hasBadTemplate).forEach(Controllers::killForMemory); servers.leaders.failOver(store.all("pod").stream()
+        store.all("pod").stream().filter(Servers::hasBadTemplate).forEach(Controllers::killForMemory);
+        servers.leaders.failOver(store.all("pod").stream()
                 .filter(pod -> isReady(pod) && !servers.disks.of(name(pod)).isEmpty())
                 .map(Store::name)
                 .toList());
@@ -44,11 +45,11 @@ record Controllers(Store store, Servers servers, RolloutBehavior rollouts) {
     }
 
     private static void killForMemory(ObjectNode pod) {
-pod.withObject("/status/containerStatuses/0/state/waiting").put("reason", "CrashLoopBackOff");
-pod.withObject("/status/containerStatuses/0/lastState/terminated").put("reason", "OOMKilled");
-}
+        pod.withObject("/status/containerStatuses/0/state/waiting").put("reason", "CrashLoopBackOff");
+        pod.withObject("/status/containerStatuses/0/lastState/terminated").put("reason", "OOMKilled");
+    }
 
-static boolean isReady(JsonNode pod) {
+    static boolean isReady(JsonNode pod) {
         return pod != null && text(pod, "/status/conditions/0/status").equals("True");
     }
 

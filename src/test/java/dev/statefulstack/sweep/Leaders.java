@@ -113,7 +113,10 @@ final class Leaders {
                     answer -> List.of(
                             answer.equals("leader")
                                     ? Role.leader(answer)
-                                    : answer.startsWith("follower") ? Role.follower("follower").unfitToLead(answer.replaceFirst("follower ?", "")) : Role.other(answer)));
+                                    : answer.startsWith("follower")
+                                            ? Role.follower("follower")
+                                                    .unfitToLead(answer.replaceFirst("follower ?", ""))
+                                            : Role.other(answer)));
         }
 
         @Override

@@ -61,9 +61,12 @@ final class Membership {
     /** Returns null unless the command asks about members. */
     String answer(String pod, String command) {
         if (command.contains("member list") && !isEtcd(pod)) {
-// Only the stack with the name etcd changes its members.
-return store.all("pod").stream().map(Store::name).map(name -> "id" + name.replaceFirst(".*-", "") + ", started, " + name + ", , , false\n").collect(Collectors.joining());
-} else if (command.contains("member list")) {
+            // Only the stack with the name etcd changes its members.
+            return store.all("pod").stream()
+                    .map(Store::name)
+                    .map(name -> "id" + name.replaceFirst(".*-", "") + ", started, " + name + ", , , false\n")
+                    .collect(Collectors.joining());
+        } else if (command.contains("member list")) {
             return voters.keySet().stream()
                     .map(voter -> "id%s, %s, http://%s.etcd-headless.shop.svc.cluster.local:2380, , false\n"
                             .formatted(

@@ -1,38 +1,37 @@
 package dev.statefulstack.sweep;
 
-import dev.statefulstack.internal.model.action.Actions;
-import dev.statefulstack.internal.ops.engine.User;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.StackSystems;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.ops.apply.Apply;
-import dev.statefulstack.internal.ops.engine.Options;
-import dev.statefulstack.internal.ops.members.Replace;
-import dev.statefulstack.internal.ops.rollout.RollingRestart;
-import dev.statefulstack.internal.ops.rotate.Rotate;
-import dev.statefulstack.internal.ops.members.Switchover;
 import dev.statefulstack.internal.ops.backups.Backups;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Timer;
 import dev.statefulstack.internal.ops.cluster.Waiter;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.User;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.ops.live.OperationRecords;
 import dev.statefulstack.internal.ops.live.Roles;
 import dev.statefulstack.internal.ops.live.StackName;
+import dev.statefulstack.internal.ops.members.Replace;
+import dev.statefulstack.internal.ops.members.Switchover;
+import dev.statefulstack.internal.ops.rollout.RollingRestart;
+import dev.statefulstack.internal.ops.rotate.Rotate;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -47,9 +46,10 @@ record Procedure(String name, String before, Command command) {
     static final Options YES = new Options(
             Duration.ofSeconds(90), true, true, List.of(), List.of(), false, false, false, Console.DEFAULT_THROTTLE);
 
-    static final List<SystemComparison> SYSTEMS = Actions.concat(List.of(new StackSystems(Leaders.SYSTEMS)), Systems.changes());
+    static final List<SystemComparison> SYSTEMS =
+            Actions.concat(List.of(new StackSystems(Leaders.SYSTEMS)), Systems.changes());
 
-/** Returns whether it has succeeded, or throws as the real command does. */
+    /** Returns whether it has succeeded, or throws as the real command does. */
     interface Command {
         boolean run(Cluster cluster, User user, PrintStream out);
     }

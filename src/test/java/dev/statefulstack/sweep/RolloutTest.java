@@ -1,186 +1,262 @@
 package dev.statefulstack.sweep;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.statefulstack.StatefulStack;
+import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.internal.model.action.Console;
+import dev.statefulstack.internal.model.manifest.TrackingMarks;
 import dev.statefulstack.internal.ops.apply.Apply;
+import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.ops.daily.Status;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.systems.catalog.Systems;
+import dev.statefulstack.plan.Labels;
+import dev.statefulstack.postgresql.PostgreSqlStack;
+import dev.statefulstack.sequence.Declaration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import dev.statefulstack.internal.model.action.Console;
-import dev.statefulstack.sequence.Declaration;
 import java.util.function.Function;
-import java.time.Instant;
-import dev.statefulstack.internal.ops.cluster.Kube;
-import dev.statefulstack.plan.Labels;
-import java.util.List;
-import tools.jackson.databind.node.ObjectNode;
-import java.util.Objects;
-import dev.statefulstack.internal.ops.engine.Options;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.statefulstack.postgresql.PostgreSqlStack;
-import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.StatefulStack;
-import dev.statefulstack.internal.ops.daily.Status;
-import dev.statefulstack.internal.systems.catalog.Systems;
 import org.junit.jupiter.api.Test;
-import dev.statefulstack.internal.model.manifest.TrackingMarks;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
+import tools.jackson.databind.node.ObjectNode;
+
 /** How {@code apply} and rotations replace pods. At first, the member with the ordinal 1 leads. */
 class RolloutTest {
-private static final PostgreSqlStack DB = StatefulStack.postgresql("db").namespace("shop");
-private static final Procedure UPDATE = Procedure.apply("", DB.yaml(), DB.cpu("3").yaml());
-private static final Procedure BAD = Procedure.apply("", "", DB.env(Declaration.BAD_VARIABLE, "yes").yaml());
-private static final Procedure REVERT = Procedure.apply("", "", DB.yaml());
-private static final SimulatedCluster START = UPDATE.start();
+    private static final PostgreSqlStack DB = StatefulStack.postgresql("db").namespace("shop");
+    private static final Procedure UPDATE =
+            Procedure.apply("", DB.yaml(), DB.cpu("3").yaml());
+    private static final Procedure BAD =
+            Procedure.apply("", "", DB.env(Declaration.BAD_VARIABLE, "yes").yaml());
+    private static final Procedure REVERT = Procedure.apply("", "", DB.yaml());
+    private static final SimulatedCluster START = UPDATE.start();
 
-private SimulatedCluster cluster = START.copy();
+    private SimulatedCluster cluster = START.copy();
 
-private String run(Procedure procedure, Kube kube, boolean succeeds) {
-Procedure.Outcome outcome = procedure.run(kube, cluster);
-assertThat(outcome.isSuccess()).as(outcome.output()).isEqualTo(succeeds);
-assertThat(cluster.witness.unsafe).as(outcome.output()).isEmpty();
-return outcome.output();
-}
+    private String run(Procedure procedure, Kube kube, boolean succeeds) {
+        Procedure.Outcome outcome = procedure.run(kube, cluster);
+        assertThat(outcome.isSuccess()).as(outcome.output()).isEqualTo(succeeds);
+        assertThat(cluster.witness.unsafe).as(outcome.output()).isEmpty();
+        return outcome.output();
+    }
 
-/** Returns a kubectl that first gives each command line to the function, which returns null to let it run. */
-private Kube intercepting(Function<String, Kube.Result> answer) {
-return (timeout, input, words) -> Objects.requireNonNullElseGet(answer.apply(String.join(" ", words)), () -> cluster.run(timeout, input, words));
-}
+    /** Returns a kubectl that first gives each command line to the function, which returns null to let it run. */
+    private Kube intercepting(Function<String, Kube.Result> answer) {
+        return (timeout, input, words) -> Objects.requireNonNullElseGet(
+                answer.apply(String.join(" ", words)), () -> cluster.run(timeout, input, words));
+    }
 
-private Kube once(String call, Runnable before) {
-AtomicBoolean isFirst = new AtomicBoolean(true);
-return intercepting(line -> { if (line.contains(call) && isFirst.getAndSet(false)) { before.run(); } return null; });
-}
+    private Kube once(String call, Runnable before) {
+        AtomicBoolean isFirst = new AtomicBoolean(true);
+        return intercepting(line -> {
+            if (line.contains(call) && isFirst.getAndSet(false)) {
+                before.run();
+            }
+            return null;
+        });
+    }
 
-private ObjectNode set() { return cluster.store.objects.get("statefulset/db"); }
+    private ObjectNode set() {
+        return cluster.store.objects.get("statefulset/db");
+    }
 
-private void assertReleased() { assertThat(set().toString()).doesNotContain("OnDelete", Labels.HELD_ROLLOUT); }
+    private void assertReleased() {
+        assertThat(set().toString()).doesNotContain("OnDelete", Labels.HELD_ROLLOUT);
+    }
 
-private String status() {
-return Status.read(cluster, Status.stacks(cluster, "shop", Leaders.SYSTEMS), List.of(), new Status.Knowledge(Servers.DIAGNOSTICS, Systems.changes()), Kube.QUICK, Instant.EPOCH).text(false, "");
-}
+    private String status() {
+        return Status.read(
+                        cluster,
+                        Status.stacks(cluster, "shop", Leaders.SYSTEMS),
+                        List.of(),
+                        new Status.Knowledge(Servers.DIAGNOSTICS, Systems.changes()),
+                        Kube.QUICK,
+                        Instant.EPOCH)
+                .text(false, "");
+    }
 
-@Test
-void thePrimaryGoesLastAndMovesOnce() {
-run(UPDATE, cluster, true);
+    @Test
+    void thePrimaryGoesLastAndMovesOnce() {
+        run(UPDATE, cluster, true);
 
-assertThat(cluster.witness.stopped).containsExactly("db-2", "db-0", "db-1");
-assertThat(cluster.servers.leaders.moves).containsExactly("by command");
-assertReleased();
-}
+        assertThat(cluster.witness.stopped).containsExactly("db-2", "db-0", "db-1");
+        assertThat(cluster.servers.leaders.moves).containsExactly("by command");
+        assertReleased();
+    }
 
-@Test
-void aBadTemplateReachesOnePodUntilItIsReverted() {
-assertThat(run(BAD, cluster, false)).contains("the container db of db-2 was OOM-killed", "rollback: revert");
-assertThat(status()).contains("the rollout of statefulset/db is held before db-0");
+    @Test
+    void aBadTemplateReachesOnePodUntilItIsReverted() {
+        assertThat(run(BAD, cluster, false)).contains("the container db of db-2 was OOM-killed", "rollback: revert");
+        assertThat(status()).contains("the rollout of statefulset/db is held before db-0");
 
-cluster.servers.down.add("db-0");
-cluster.controllers.tick();
-run(BAD, cluster, false);
-assertThat(cluster.witness.stopped).containsExactly("db-2");
+        cluster.servers.down.add("db-0");
+        cluster.controllers.tick();
+        run(BAD, cluster, false);
+        assertThat(cluster.witness.stopped).containsExactly("db-2");
 
-cluster.servers.down.clear();
-cluster.controllers.tick();
-run(REVERT, cluster, true);
-assertThat(cluster.witness.stopped).containsExactly("db-2", "db-2");
-assertReleased();
-}
+        cluster.servers.down.clear();
+        cluster.controllers.tick();
+        run(REVERT, cluster, true);
+        assertThat(cluster.witness.stopped).containsExactly("db-2", "db-2");
+        assertReleased();
+    }
 
-@Test
-void aRevertReplacesAReadyPodThatDoesNotReplicate() {
-run(UPDATE, once("db-2/eviction", () -> cluster.servers.cutOff.add("db-2")), false);
-run(REVERT, once("db-2/eviction", cluster.servers.cutOff::clear), true);
+    @Test
+    void aRevertReplacesAReadyPodThatDoesNotReplicate() {
+        run(UPDATE, once("db-2/eviction", () -> cluster.servers.cutOff.add("db-2")), false);
+        run(REVERT, once("db-2/eviction", cluster.servers.cutOff::clear), true);
 
-assertThat(cluster.witness.stopped).containsExactly("db-2", "db-2");
-}
+        assertThat(cluster.witness.stopped).containsExactly("db-2", "db-2");
+    }
 
-@ParameterizedTest
-@ValueSource(booleans = {true, false})
-void onlyAShrinkingLagOutlastsTheTimeout(boolean shrinks) {
-AtomicInteger rounds = new AtomicInteger(60);
-Kube lagging = intercepting(line -> line.matches(".*exec db-2 .*health.*") && cluster.witness.stopped.size() == 1 && rounds.decrementAndGet() > 0
- ? SimulatedCluster.ok("degraded by " + (shrinks ? rounds.get() : 100 - rounds.get())) : null);
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyAShrinkingLagOutlastsTheTimeout(boolean shrinks) {
+        AtomicInteger rounds = new AtomicInteger(60);
+        Kube lagging = intercepting(line -> line.matches(".*exec db-2 .*health.*")
+                        && cluster.witness.stopped.size() == 1
+                        && rounds.decrementAndGet() > 0
+                ? SimulatedCluster.ok("degraded by " + (shrinks ? rounds.get() : 100 - rounds.get()))
+                : null);
 
-assertThat(run(UPDATE, lagging, shrinks)).contains(shrinks ? "the lag has shrunk from 2 to 1" : "no progress for 90 s");
-assertThat(cluster.witness.stopped).hasSize(shrinks ? 3 : 1);
-}
+        assertThat(run(UPDATE, lagging, shrinks))
+                .contains(shrinks ? "the lag has shrunk from 2 to 1" : "no progress for 90 s");
+        assertThat(cluster.witness.stopped).hasSize(shrinks ? 3 : 1);
+    }
 
-@Test
-void aDrainBetweenTheCheckAndTheEvictionTakesNoSecondMember() {
-assertThat(run(UPDATE, once("db-2/eviction", () -> cluster.drain("db-0")), true)).contains("allows no eviction now");
-assertThat(cluster.witness.stopped).containsExactly("db-2", "db-1");
-}
+    @ParameterizedTest
+    @CsvSource({"db-2, db-2 db-0 db-1", "db-0, db-2 db-1 db-0"})
+    void aSoleCopyHoldsBackOnlyItsOwnPod(String pod, String order) {
+        run(
+                UPDATE,
+                intercepting(
+                        line -> line.matches(".*exec " + pod + " .*health.*") && cluster.witness.stopped.size() == 1
+                                ? SimulatedCluster.ok("sole copy")
+                                : null),
+                true);
 
-@Test
-void aBudgetThatNeverAllowsAnEvictionBlocksNothing() {
-cluster.store.objects.get("poddisruptionbudget/db").putObject("status").put("observedGeneration", 1).put("expectedPods", 3).put("desiredHealthy", 3);
+        assertThat(String.join(" ", cluster.witness.stopped)).isEqualTo(order);
+    }
 
-assertThat(run(UPDATE, intercepting(line -> line.contains("/eviction") ? SimulatedCluster.OVER_BUDGET : null), true)).contains("never allow an eviction");
-}
+    @Test
+    void aDrainBetweenTheCheckAndTheEvictionTakesNoSecondMember() {
+        assertThat(run(UPDATE, once("db-2/eviction", () -> cluster.drain("db-0")), true))
+                .contains("allows no eviction now");
+        assertThat(cluster.witness.stopped).containsExactly("db-2", "db-1");
+    }
 
-@Test
-void aSyncThatEndsTheHoldStopsTheRollout() {
-Kube synced = once("db-2/eviction", () -> set().withObject("/spec/updateStrategy").put("type", "RollingUpdate"));
+    @Test
+    void aBudgetThatNeverAllowsAnEvictionBlocksNothing() {
+        cluster.store
+                .objects
+                .get("poddisruptionbudget/db")
+                .putObject("status")
+                .put("observedGeneration", 1)
+                .put("expectedPods", 3)
+                .put("desiredHealthy", 3);
 
-assertThat(run(UPDATE, synced, false)).contains("somebody has changed the template or the update strategy");
-run(UPDATE, cluster, true);
-assertReleased();
-}
+        assertThat(run(
+                        UPDATE,
+                        intercepting(line -> line.contains("/eviction") ? SimulatedCluster.OVER_BUDGET : null),
+                        true))
+                .contains("never allow an eviction");
+    }
 
-@Test
-void aHoldWithoutItsRecordIsFinishedToo() {
-run(UPDATE, intercepting(line -> line.contains("db-0/eviction") ? SimulatedCluster.error("denied") : null), false);
-cluster.store.objects.keySet().removeIf(key -> key.contains("statefulstack-operation"));
-run(UPDATE, cluster, true);
+    @Test
+    void aSyncThatEndsTheHoldStopsTheRollout() {
+        Kube synced = once(
+                "db-2/eviction", () -> set().withObject("/spec/updateStrategy").put("type", "RollingUpdate"));
 
-assertThat(cluster.witness.stopped).containsExactly("db-2", "db-0", "db-1");
-assertReleased();
-}
+        assertThat(run(UPDATE, synced, false)).contains("somebody has changed the template or the update strategy");
+        run(UPDATE, cluster, true);
+        assertReleased();
+    }
 
-@Test
-void withoutThePermissionKubernetesRolls() {
-cluster.admission.denied.add("create pods/eviction");
+    @Test
+    void aHoldWithoutItsRecordIsFinishedToo() {
+        run(
+                UPDATE,
+                intercepting(line -> line.contains("db-0/eviction") ? SimulatedCluster.error("denied") : null),
+                false);
+        cluster.store.objects.keySet().removeIf(key -> key.contains("statefulstack-operation"));
+        run(UPDATE, cluster, true);
 
-assertThat(run(UPDATE, cluster, true)).contains("warning: Kubernetes replaces the pods of statefulset/db", "pods/eviction");
-assertThat(cluster.witness.stopped).isEmpty();
-}
+        assertThat(cluster.witness.stopped).containsExactly("db-2", "db-0", "db-1");
+        assertReleased();
+    }
 
-@Test
-void besideAnActiveGitOpsToolKubernetesRolls() {
-set().withObject("/metadata/labels").put(TrackingMarks.FLUX_NAME, "shop");
-Options options = new Options(Procedure.YES.timeout(), false, false, List.of(), List.of(), false, false, true, Console.DEFAULT_THROTTLE);
-Procedure ignoring = new Procedure("", "", (live, user, out) -> {
-new Apply(live, Procedure.SYSTEMS, Servers.DIAGNOSTICS, options, user, out).run(Snapshot.ofText("shop.yaml", DB.cpu("3").yaml()));
-return true; });
+    @Test
+    void withoutThePermissionKubernetesRolls() {
+        cluster.admission.denied.add("create pods/eviction");
 
-assertThat(run(ignoring, cluster, true)).contains("because a GitOps tool manages it");
-assertThat(cluster.witness.stopped).isEmpty();
-}
+        assertThat(run(UPDATE, cluster, true))
+                .contains("warning: Kubernetes replaces the pods of statefulset/db", "pods/eviction");
+        assertThat(cluster.witness.stopped).isEmpty();
+    }
 
-@Test
-void aUsersPartitionIsLeftAlone() {
-run(Procedure.apply("", "", DB.cpu("3").yaml().replace("partition: 0", "partition: 2")), cluster, true);
+    @Test
+    void besideAnActiveGitOpsToolKubernetesRolls() {
+        set().withObject("/metadata/labels").put(TrackingMarks.FLUX_NAME, "shop");
+        Options options = new Options(
+                Procedure.YES.timeout(),
+                false,
+                false,
+                List.of(),
+                List.of(),
+                false,
+                false,
+                true,
+                Console.DEFAULT_THROTTLE);
+        Procedure ignoring = new Procedure("", "", (live, user, out) -> {
+            new Apply(live, Procedure.SYSTEMS, Servers.DIAGNOSTICS, options, user, out)
+                    .run(Snapshot.ofText("shop.yaml", DB.cpu("3").yaml()));
+            return true;
+        });
 
-assertThat(cluster.witness.stopped).isEmpty();
-assertThat(Store.text(set(), "/spec/updateStrategy/rollingUpdate/partition")).isEqualTo("2");
-}
+        assertThat(run(ignoring, cluster, true)).contains("because a GitOps tool manages it");
+        assertThat(cluster.witness.stopped).isEmpty();
+    }
 
-@Test
-void thePrimaryMovesOnlyToAMemberThatIsFitToLead() {
-Function<String, Kube> unfit = pods -> intercepting(line -> line.matches(".*exec db-[" + pods + "] .*role") ? SimulatedCluster.ok("follower without a slot") : null);
+    @Test
+    void aUsersPartitionIsLeftAlone() {
+        run(Procedure.apply("", "", DB.cpu("3").yaml().replace("partition: 0", "partition: 2")), cluster, true);
 
-assertThat(run(UPDATE, unfit.apply("02"), false)).contains("db-1 has no successor; db-0 cannot take over: without a slot");
-assertThat(run(UPDATE, unfit.apply("0"), true)).contains("switching over from db-1 to db-2");
-}
+        assertThat(cluster.witness.stopped).isEmpty();
+        assertThat(Store.text(set(), "/spec/updateStrategy/rollingUpdate/partition"))
+                .isEqualTo("2");
+    }
 
-@Test
-void anInterruptedRotationRestartsNoPodTwiceAndChangesNoTemplate() {
-Procedure rotation = Procedure.rotate("", StatefulStack.etcd("etcd").namespace("shop").secure().yaml(), "etcd-admin");
-cluster = rotation.start();
-String before = cluster.store.objects.get("statefulset/etcd").path("spec").toString();
+    @Test
+    void thePrimaryMovesOnlyToAMemberThatIsFitToLead() {
+        Function<String, Kube> unfit = pods -> intercepting(line -> line.matches(".*exec db-[" + pods + "] .*role")
+                ? SimulatedCluster.ok("follower without a slot")
+                : null);
 
-run(rotation, intercepting(line -> line.contains("etcd-0/eviction") ? SimulatedCluster.error("denied") : null), false);
-run(rotation, cluster, true);
+        assertThat(run(UPDATE, unfit.apply("02"), false))
+                .contains("db-1 has no successor; db-0 cannot take over: without a slot");
+        assertThat(run(UPDATE, unfit.apply("0"), true)).contains("switching over from db-1 to db-2");
+    }
 
-assertThat(cluster.witness.stopped).containsExactly("etcd-2", "etcd-0", "etcd-1");
-assertThat(cluster.store.objects.get("statefulset/etcd").path("spec")).hasToString(before);
-}
+    @Test
+    void anInterruptedRotationRestartsNoPodTwiceAndChangesNoTemplate() {
+        Procedure rotation = Procedure.rotate(
+                "", StatefulStack.etcd("etcd").namespace("shop").secure().yaml(), "etcd-admin");
+        cluster = rotation.start();
+        String before =
+                cluster.store.objects.get("statefulset/etcd").path("spec").toString();
+
+        run(
+                rotation,
+                intercepting(line -> line.contains("etcd-0/eviction") ? SimulatedCluster.error("denied") : null),
+                false);
+        run(rotation, cluster, true);
+
+        assertThat(cluster.witness.stopped).containsExactly("etcd-2", "etcd-0", "etcd-1");
+        assertThat(cluster.store.objects.get("statefulset/etcd").path("spec")).hasToString(before);
+    }
 }

@@ -1,14 +1,14 @@
 package dev.statefulstack.sweep;
 
-import dev.statefulstack.sequence.Declaration;
-import dev.statefulstack.internal.model.health.Fact;
 import static dev.statefulstack.sweep.Store.name;
 import static dev.statefulstack.sweep.Store.text;
 
 import dev.statefulstack.internal.model.health.Diagnostics;
+import dev.statefulstack.internal.model.health.Fact;
 import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.sequence.Declaration;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -28,8 +28,11 @@ final class Servers {
     /** One health check for all systems. The real ones have their own tests. */
     static final List<Diagnostics> DIAGNOSTICS = List.of(new Diagnostics(
             Workload::isStatefulSet,
-            (set, pod) -> List.of(HealthCheck.of("server", List.of("health", String.valueOf(set.replicas())), "^(fine|degraded)",
-answer -> answer.startsWith("fine") ? List.of() : List.of(Fact.degraded(answer).behind(Long.parseLong("0" + answer.replaceAll("\\D", "")))))),
+            (set, pod) -> List.of(HealthCheck.of(
+                    "server",
+                    List.of("health", String.valueOf(set.replicas())),
+                    "^(fine|degraded|sole copy)",
+                    Servers::facts)),
             List.of(),
             List.of(),
             set -> true,
@@ -78,6 +81,13 @@ answer -> answer.startsWith("fine") ? List.of() : List.of(Fact.degraded(answer).
         membership = new Membership(store, disks);
     }
 
+    private static List<Fact> facts(String answer) {
+        if (answer.startsWith("degraded")) {
+            return List.of(Fact.degraded(answer).behind(Long.parseLong("0" + answer.replaceAll("\\D", ""))));
+        }
+        return answer.startsWith("fine") ? List.of() : List.of(Fact.soleCopy(answer));
+    }
+
     Servers copy(Store other) {
         Servers copy = new Servers(other);
         copy.loaded.putAll(loaded);
@@ -95,11 +105,16 @@ answer -> answer.startsWith("fine") ? List.of() : List.of(Fact.degraded(answer).
 
     /** Whether the server in a pod can run. */
     boolean runs(String pod) {
-        return !down.contains(pod) && disks.isUsableBy(pod) && !hasBadTemplate(store.objects.get("pod/" + pod)); }
+        return !down.contains(pod) && disks.isUsableBy(pod) && !hasBadTemplate(store.objects.get("pod/" + pod));
+    }
 
-static boolean hasBadTemplate(JsonNode pod) {
-return pod != null && text(pod, "/metadata/ownerReferences/0/kind").equals("StatefulSet") && pod.at("/spec/containers/0/env").valueStream().anyMatch(variable -> text(variable, "/name").equals(Declaration.BAD_VARIABLE));
-}
+    static boolean hasBadTemplate(JsonNode pod) {
+        return pod != null
+                && text(pod, "/metadata/ownerReferences/0/kind").equals("StatefulSet")
+                && pod.at("/spec/containers/0/env")
+                        .valueStream()
+                        .anyMatch(variable -> text(variable, "/name").equals(Declaration.BAD_VARIABLE));
+    }
 
     /** Returns the current values of the Secrets that a pod names, by Secret and key. */
     Map<String, String> secretsOf(ObjectNode pod) {

@@ -1,28 +1,25 @@
 package dev.statefulstack.sweep;
 
-import dev.statefulstack.internal.ops.engine.User;
-import dev.statefulstack.change.StackSystems;
-import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.ops.apply.Apply;
-import dev.statefulstack.internal.ops.engine.Options;
-import dev.statefulstack.internal.ops.members.Rebalance;
-import dev.statefulstack.internal.ops.members.Replace;
-import dev.statefulstack.internal.ops.rollout.RollingRestart;
-import dev.statefulstack.internal.ops.rotate.Rotate;
-import dev.statefulstack.internal.ops.members.Switchover;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.daily.Status;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.User;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
+import dev.statefulstack.internal.ops.members.Rebalance;
+import dev.statefulstack.internal.ops.members.Replace;
+import dev.statefulstack.internal.ops.members.Switchover;
+import dev.statefulstack.internal.ops.rollout.RollingRestart;
+import dev.statefulstack.internal.ops.rotate.Rotate;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.sequence.Command;
 import dev.statefulstack.sequence.Declaration;
 import java.io.PrintStream;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -42,7 +39,9 @@ record SimulatedCli(Cluster cluster, Instant now, PrintStream out) implements Us
                 false,
                 Console.DEFAULT_THROTTLE);
         switch (command.verb()) {
-            case "apply" -> new Apply(cluster, Procedure.SYSTEMS, Servers.DIAGNOSTICS, options, this, out).run(ParsedManifests.of(script));
+            case "apply" ->
+                new Apply(cluster, Procedure.SYSTEMS, Servers.DIAGNOSTICS, options, this, out)
+                        .run(ParsedManifests.of(script));
             case "secrets" ->
                 new Rotate(ParsedManifests.of(script), Procedure.SYSTEMS, command.target())
                         .run(cluster, Servers.DIAGNOSTICS, options, false, this, out);

@@ -17,9 +17,10 @@ import tools.jackson.databind.node.ObjectNode;
  * {@code ApplyClusterTest} checks the same commands against a real control plane.
  */
 final class SimulatedCluster implements Kube, Timer {
-    static final Result OVER_BUDGET = error("Error from server (TooManyRequests): Cannot evict pod as it would violate the pod's disruption budget.");
+    static final Result OVER_BUDGET = error(
+            "Error from server (TooManyRequests): Cannot evict pod as it would violate the pod's disruption budget.");
 
-final Store store;
+    final Store store;
     final Servers servers;
     final Controllers controllers;
     final Witness witness;
@@ -90,7 +91,10 @@ final Store store;
             case "logs" ->
                 store.objects.containsKey(call.words.get(0)) ? ok(servers.catalog()) : notFound(call.words.get(0));
             case "apply" -> apply(call, input);
-            case "create" -> call.option("--raw").isEmpty() ? create(call, input) : evict(Store.parse(input).get(0));
+            case "create" ->
+                call.option("--raw").isEmpty()
+                        ? create(call, input)
+                        : evict(Store.parse(input).get(0));
             case "replace" ->
                 Store.parse(input).stream()
                         .map(this::replace)
@@ -150,7 +154,11 @@ final Store store;
                 err.append("The ").append(Store.key(manifest)).append(" is invalid: field is immutable\n");
                 continue;
             }
-            if (call.words.contains("set-last-applied")) { ObjectNode now = old.deepCopy(); now.withObject("/metadata/annotations").put(Store.LAST_APPLIED, manifest.toString()); store.update(old, now); } else if (!call.onlyReads()) {
+            if (call.words.contains("set-last-applied")) {
+                ObjectNode now = old.deepCopy();
+                now.withObject("/metadata/annotations").put(Store.LAST_APPLIED, manifest.toString());
+                store.update(old, now);
+            } else if (!call.onlyReads()) {
                 write(old, Store.applied(old, manifest));
             }
             out.append(printed(manifest, "name")).append('\n');
@@ -192,27 +200,38 @@ final Store store;
     }
 
     /** Evicts a pod as a drain does, if all pods of its stack are ready. */
-void drain(String name) {
-ObjectNode pod = store.objects.get("pod/" + name);
-if (pod != null && store.all("pod").stream().filter(each -> Store.stack(each).equals(Store.stack(pod))).allMatch(Controllers::isReady)) {
-store.objects.remove(Store.key(pod));
-}
-}
+    void drain(String name) {
+        ObjectNode pod = store.objects.get("pod/" + name);
+        if (pod != null
+                && store.all("pod").stream()
+                        .filter(each -> Store.stack(each).equals(Store.stack(pod)))
+                        .allMatch(Controllers::isReady)) {
+            store.objects.remove(Store.key(pod));
+        }
+    }
 
-/** Each StatefulSet has a PodDisruptionBudget for one pod. */
-private Result evict(ObjectNode eviction) {
-String key = "pod/" + Store.name(eviction);
-ObjectNode pod = store.objects.get(key);
-if (pod == null) { return notFound(key); }
-if (!text(pod, "/metadata/uid").equals(text(eviction, "/deleteOptions/preconditions/uid"))) { return error("Error from server (Conflict): the UID in the precondition does not match"); }
-ObjectNode set = store.objects.get("statefulset/" + text(pod, "/metadata/ownerReferences/0/name"));
-if (Controllers.isReady(pod) && !Controllers.pods(set).stream().allMatch(each -> Controllers.isReady(store.objects.get("pod/" + each)))) { return OVER_BUDGET; }
-witness.stops(pod);
-store.objects.remove(key);
-return ok("{}");
-}
+    /** Each StatefulSet has a PodDisruptionBudget for one pod. */
+    private Result evict(ObjectNode eviction) {
+        String key = "pod/" + Store.name(eviction);
+        ObjectNode pod = store.objects.get(key);
+        if (pod == null) {
+            return notFound(key);
+        }
+        if (!text(pod, "/metadata/uid").equals(text(eviction, "/deleteOptions/preconditions/uid"))) {
+            return error("Error from server (Conflict): the UID in the precondition does not match");
+        }
+        ObjectNode set = store.objects.get("statefulset/" + text(pod, "/metadata/ownerReferences/0/name"));
+        if (Controllers.isReady(pod)
+                && !Controllers.pods(set).stream()
+                        .allMatch(each -> Controllers.isReady(store.objects.get("pod/" + each)))) {
+            return OVER_BUDGET;
+        }
+        witness.stops(pod);
+        store.objects.remove(key);
+        return ok("{}");
+    }
 
-private Result replace(ObjectNode now) {
+    private Result replace(ObjectNode now) {
         ObjectNode old = store.objects.get(Store.key(now));
         if (old == null) {
             return notFound(Store.key(now));
@@ -309,7 +328,9 @@ private Result replace(ObjectNode now) {
                 holds = object == null && call.option("--for").equals("delete");
             } else if (call.verb.equals("wait")) {
                 holds = text(object, "/status/conditions/0/status").equals("True");
-            } else if (text(object, "/spec/updateStrategy/type").equals("OnDelete")) { return error("error: rollout status is only available for RollingUpdate strategy type"); } else {
+            } else if (text(object, "/spec/updateStrategy/type").equals("OnDelete")) {
+                return error("error: rollout status is only available for RollingUpdate strategy type");
+            } else {
                 holds = Stream.of("readyReplicas", "updatedReplicas")
                         .allMatch(field -> text(object, "/status/" + field).equals(text(object, "/spec/replicas")));
             }

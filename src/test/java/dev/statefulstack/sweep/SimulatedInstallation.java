@@ -133,7 +133,8 @@ class SimulatedInstallation implements Installation {
     public void suffer(Event.Incident incident) {
         switch (incident.kind()) {
             case MEMBER_GOES_DOWN -> servers.down.add(incident.target());
-            case POD_IS_EVICTED -> cluster.drain(incident.target()); case DISK_IS_LOST -> servers.disks.lose(incident.target());
+            case POD_IS_EVICTED -> cluster.drain(incident.target());
+            case DISK_IS_LOST -> servers.disks.lose(incident.target());
             case DATA_IS_CORRUPT -> {
                 // Only the user notices it.
             }
@@ -169,9 +170,14 @@ class SimulatedInstallation implements Installation {
     public Map<Invariant, String> harm() {
         Map<Invariant, String> harm = new EnumMap<>(Invariant.class);
         cluster.witness.unsafe.forEach(what -> harm.putIfAbsent(Invariant.DISRUPTS_SAFELY, what));
-        List<String> bad = cluster.store.all("pod").stream().filter(Servers::hasBadTemplate).map(Store::name).toList();
-if (bad.size() > 1) { harm.putIfAbsent(Invariant.DISRUPTS_SAFELY, "a bad template has reached " + bad); }
-servers.disks.wrongStarts.forEach(what -> harm.putIfAbsent(Invariant.READABLE_DATA, what));
+        List<String> bad = cluster.store.all("pod").stream()
+                .filter(Servers::hasBadTemplate)
+                .map(Store::name)
+                .toList();
+        if (bad.size() > 1) {
+            harm.putIfAbsent(Invariant.DISRUPTS_SAFELY, "a bad template has reached " + bad);
+        }
+        servers.disks.wrongStarts.forEach(what -> harm.putIfAbsent(Invariant.READABLE_DATA, what));
         partitions.stranded().forEach(what -> harm.putIfAbsent(Invariant.KEEPS_DATA, what));
         return harm;
     }

@@ -7,8 +7,6 @@ import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.postgresql.PostgreSqlStack;
 import dev.statefulstack.stack.ServerBase;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -41,7 +39,8 @@ class SwitchoverAndRestartTest {
 
     /** Runs it, and returns the pods that it has deleted, in order. */
     private static String deletions(Procedure procedure, SimulatedCluster cluster) {
-        cluster.witness.stopped.clear(); Procedure.Outcome outcome = procedure.run(cluster, cluster);
+        cluster.witness.stopped.clear();
+        Procedure.Outcome outcome = procedure.run(cluster, cluster);
         assertThat(outcome.isSuccess()).as(outcome.output()).isTrue();
         return String.join(" ", cluster.witness.stopped);
     }

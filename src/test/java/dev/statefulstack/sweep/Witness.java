@@ -26,9 +26,9 @@ final class Witness {
     final Set<String> deleted = new TreeSet<>();
 
     /** The pods that commands have deleted or evicted, in order. */
-final List<String> stopped = new ArrayList<>();
+    final List<String> stopped = new ArrayList<>();
 
-/** Each disruption of a ready member while another was unavailable. */
+    /** Each disruption of a ready member while another was unavailable. */
     final List<String> unsafe = new ArrayList<>();
 
     /** For each step that cannot be undone, the commands and backups that preceded it. */
@@ -73,7 +73,12 @@ final List<String> stopped = new ArrayList<>();
         List<String> leaving = new ArrayList<>(Controllers.pods(old));
         leaving.removeAll(Controllers.pods(now));
         joining.removeIf(pod -> store.objects.containsKey("pod/" + pod));
-        boolean rolls = !old.at("/spec/template").equals(now.at("/spec/template")) || (text(old, "/spec/updateStrategy/type").equals("OnDelete") && Controllers.pods(now).stream().map(pod -> store.objects.get("pod/" + pod)).anyMatch(pod -> pod != null && !Controllers.hasRevision(pod, Controllers.revision(now))));
+        boolean rolls = !old.at("/spec/template").equals(now.at("/spec/template"))
+                || (text(old, "/spec/updateStrategy/type").equals("OnDelete")
+                        && Controllers.pods(now).stream()
+                                .map(pod -> store.objects.get("pod/" + pod))
+                                .anyMatch(pod ->
+                                        pod != null && !Controllers.hasRevision(pod, Controllers.revision(now))));
         if (!leaving.isEmpty()
                 || !text(old, "/spec/template/spec/containers/0/image")
                         .equals(text(now, "/spec/template/spec/containers/0/image"))) {
@@ -121,12 +126,12 @@ final List<String> stopped = new ArrayList<>();
     }
 
     void stops(ObjectNode pod) {
-stopped.add(name(pod));
-disrupts(pod, List.of(name(pod)), List.of(name(pod)), "deleting " + Store.key(pod));
-servers.leaders.deleted(name(pod), Controllers.isReady(pod));
-}
+        stopped.add(name(pod));
+        disrupts(pod, List.of(name(pod)), List.of(name(pod)), "deleting " + Store.key(pod));
+        servers.leaders.deleted(name(pod), Controllers.isReady(pod));
+    }
 
-void runs(ObjectNode pod, String command) {
+    void runs(ObjectNode pod, String command) {
         String leaving = Servers.disrupted(name(pod), command);
         if (leaving != null && !servers.leaders.staysIn(command)) {
             disrupts(
@@ -215,8 +220,8 @@ void runs(ObjectNode pod, String command) {
                 text(object, "/status/capacity/storage") + object.path("spec") + object.at("/metadata/finalizers");
             case "PersistentVolume" -> Volumes.policy(object);
             default ->
-                "replicas " + text(object, "/spec/replicas") + " " + text(object, "/spec/updateStrategy/type") + ", manifest "
-                        + manifest(object).hashCode();
+                "replicas " + text(object, "/spec/replicas") + " " + text(object, "/spec/updateStrategy/type")
+                        + ", manifest " + manifest(object).hashCode();
         };
     }
 

@@ -12,8 +12,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the scripts of the server "self" against simulated answers of itself and of "peer". */
 class ServerScriptsTest {
-    private static final String REPLICA = "role:slave master_host:peer master_port:6379 maxmemory:104857600 slave_repl_offset:5"
-            + " loading_total_bytes:10485760 loading_loaded_bytes:1 master_sync_read_bytes:5242881 ";
+    private static final String REPLICA =
+            "role:slave master_host:peer master_port:6379 maxmemory:104857600 slave_repl_offset:5"
+                    + " loading_total_bytes:10485760 loading_loaded_bytes:1 master_sync_read_bytes:5242881 ";
 
     @TempDir
     Path folder;
@@ -29,8 +30,10 @@ class ServerScriptsTest {
         0 | 0 | up   | ''                         | 1 its lag
         0 | 0 | down | ''                         | 1 it has no link
         """)
-    void aReplicaCatchesUpWithAShrinkingAmount(int loading, int syncing, String link, String primary, String result) throws Exception {
-        String own = REPLICA + "loading:" + loading + " master_sync_in_progress:" + syncing + " master_link_status:" + link;
+    void aReplicaCatchesUpWithAShrinkingAmount(int loading, int syncing, String link, String primary, String result)
+            throws Exception {
+        String own =
+                REPLICA + "loading:" + loading + " master_sync_in_progress:" + syncing + " master_link_status:" + link;
         assertThat(run(script("ready.sh"), own, primary)).startsWith(result);
     }
 
@@ -56,8 +59,10 @@ class ServerScriptsTest {
         "priority:100, priority:0, 1"
     })
     void aRestartedPrimaryYieldsOnlyToAReplicaInSync(String usual, String changed, String result) throws Exception {
-        String peer = "role:slave master_host:self loading:0 master_sync_in_progress:0 slave_priority:100 master_link_down_since_seconds:1";
-        assertThat(run(script("successor.sh"), "", peer.replace(usual, changed))).isEqualTo(result);
+        String peer =
+                "role:slave master_host:self loading:0 master_sync_in_progress:0 slave_priority:100 master_link_down_since_seconds:1";
+        assertThat(run(script("successor.sh"), "", peer.replace(usual, changed)))
+                .isEqualTo(result);
     }
 
     @ParameterizedTest
@@ -71,7 +76,8 @@ class ServerScriptsTest {
         """)
     void aStoppingReplicaWaitsForTheResyncOfAnother(String link, String replica, String result) throws Exception {
         String hook = Template.load("valkey/before-stop.sh").fill("folder", folder + "/", "name", "cache");
-        assertThat(run(hook, REPLICA + "master_link_status:" + link, "slave0:" + replica)).isEqualTo(result);
+        assertThat(run(hook, REPLICA + "master_link_status:" + link, "slave0:" + replica))
+                .isEqualTo(result);
     }
 
     private String script(String name) {
@@ -89,7 +95,10 @@ class ServerScriptsTest {
                 sleep() { echo waits; exit; }
                 """);
         Files.writeString(folder.resolve("aof"), "");
-        Process shell = new ProcessBuilder("sh", "-c", script, "sh", "aof").directory(folder.toFile()).redirectErrorStream(true).start();
+        Process shell = new ProcessBuilder("sh", "-c", script, "sh", "aof")
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
         String output = new String(shell.getInputStream().readAllBytes(), UTF_8);
         return (shell.waitFor() + " " + output).strip();
     }

@@ -40,8 +40,9 @@ class ValkeyHealthTest {
     @ParameterizedTest
     @CsvSource({"1, 0, 2400", "0, 1, 1700", "1, 1, 400"})
     void theAmountShrinksThroughThePhasesOfASync(int loading, int syncing, long left) {
-        String info = "maxmemory:1000\nloading_total_bytes:500\nloading_loaded_bytes:100\nmaster_sync_read_bytes:300\nloading:"
-                + loading + "\nmaster_sync_in_progress:" + syncing;
+        String info =
+                "maxmemory:1000\nloading_total_bytes:500\nloading_loaded_bytes:100\nmaster_sync_read_bytes:300\nloading:"
+                        + loading + "\nmaster_sync_in_progress:" + syncing;
         assertThat(ValkeyHealth.ofServer(info, PODS)).extracting(Fact::position).containsExactly(left);
     }
 

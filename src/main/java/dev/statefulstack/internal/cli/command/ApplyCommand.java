@@ -2,8 +2,8 @@ package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.ops.apply.Apply;
-import dev.statefulstack.internal.ops.engine.Options;
 import dev.statefulstack.internal.ops.cluster.Cluster;
+import dev.statefulstack.internal.ops.engine.Options;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import java.util.ArrayList;
 import java.util.List;

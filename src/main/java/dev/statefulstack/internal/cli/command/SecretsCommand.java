@@ -2,9 +2,9 @@ package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.engine.Options;
 import dev.statefulstack.internal.ops.rotate.Rotate;
-import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.secrets.SecretPlan;
 import dev.statefulstack.internal.ops.secrets.SecretStatus;
 import dev.statefulstack.internal.ops.secrets.SecretStatus.State;

@@ -2,8 +2,8 @@ package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.action.Console;
-import dev.statefulstack.internal.ops.engine.Options;
 import dev.statefulstack.internal.ops.cluster.Cluster;
+import dev.statefulstack.internal.ops.engine.Options;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

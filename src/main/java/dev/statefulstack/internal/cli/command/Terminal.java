@@ -1,12 +1,11 @@
 package dev.statefulstack.internal.cli.command;
 
-import dev.statefulstack.internal.ops.engine.User;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.action.KubectlText;
-import dev.statefulstack.internal.ops.apply.Apply;
 import dev.statefulstack.internal.ops.cluster.Interruption;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.engine.User;
 import dev.statefulstack.script.Problem;
 import java.io.Console;
 import java.io.UncheckedIOException;

@@ -157,8 +157,8 @@ public final class Actions {
                 new Action(new Wait.JobComplete(name, true), job).needingPrevious());
     }
 
-/** Returns the manifests that the actions apply. */
-public    static List<Document> applied(List<Action> actions) {
+    /** Returns the manifests that the actions apply. */
+    public static List<Document> applied(List<Action> actions) {
         List<Document> documents = new ArrayList<>();
         for (Action action : actions) {
             if (action.operation() instanceof Operation.Apply apply) {

@@ -27,6 +27,7 @@ public record Fact(Kind kind, String pod, String what, Advice advice, List<Strin
     public enum Kind {
         PROBLEM,
         DEGRADED,
+        SOLE_COPY,
         CAUSE,
         VOLUME_FULL,
         EMPTY,
@@ -47,6 +48,11 @@ public record Fact(Kind kind, String pod, String what, Advice advice, List<Strin
     /** A problem of membership or replication, in which {@code apply} takes down no further member. */
     public static Fact degraded(String what) {
         return of(Kind.DEGRADED, what, 0);
+    }
+
+    /** Like {@link #degraded}, but a rollout may replace the other members, which is what gives the data a second copy. */
+    public static Fact soleCopy(String what) {
+        return of(Kind.SOLE_COPY, what, 0);
     }
 
     /** A root cause, which ranks above crashes and failed probes. */
@@ -98,9 +104,11 @@ public record Fact(Kind kind, String pod, String what, Advice advice, List<Strin
     }
 
     /** Sets how much is left to replicate, in the system's own unit. A wait continues while the sum of these amounts shrinks. */
-public Fact behind(long amount) { return new Fact(kind, pod, what, advice, next, amount); }
+    public Fact behind(long amount) {
+        return new Fact(kind, pod, what, advice, next, amount);
+    }
 
-/** About no pod in particular, so that the one that answered is not blamed. */
+    /** About no pod in particular, so that the one that answered is not blamed. */
     public Fact aboutCluster() {
         return about(CLUSTER);
     }

@@ -44,7 +44,10 @@ public record Role(String pod, String name, Kind kind, long lag, long position, 
     }
 
     public Role at(long logPosition) {
-        return new Role(pod, name, kind, lag, logPosition, obstacle); }
+        return new Role(pod, name, kind, lag, logPosition, obstacle);
+    }
 
-public Role unfitToLead(String reason) { return new Role(pod, name, kind, lag, position, reason); }
+    public Role unfitToLead(String reason) {
+        return new Role(pod, name, kind, lag, position, reason);
+    }
 }

@@ -308,15 +308,18 @@ public record Workload(Document document, MapNode template) {
         return Nodes.text(document.root(), "spec", "updateStrategy", "type").equals("OnDelete");
     }
 
-/** Whether a pod has the revision that this field of the live StatefulSet's status names. */
-public boolean hasRevision(Document pod, String field) {
-return Nodes.text(pod.root(), "metadata", "labels", "controller-revision-hash").equals(Nodes.text(document.root(), "status", field));
-}
+    /** Whether a pod has the revision that this field of the live StatefulSet's status names. */
+    public boolean hasRevision(Document pod, String field) {
+        return Nodes.text(pod.root(), "metadata", "labels", "controller-revision-hash")
+                .equals(Nodes.text(document.root(), "status", field));
+    }
 
-/** Returns the live StatefulSet with the template that a pod runs. In a rollout, its ports, TLS and credentials may be the former ones. */
-public Workload asStartedIn(Document pod) {
-return hasRevision(pod, "updateRevision") || pod.root().get("spec") == null ? this : new Workload(new Document(document.root().withAt(pod.root(), "spec", "template"), "", namespace()));
-}
+    /** Returns the live StatefulSet with the template that a pod runs. In a rollout, its ports, TLS and credentials may be the former ones. */
+    public Workload asStartedIn(Document pod) {
+        return hasRevision(pod, "updateRevision") || pod.root().get("spec") == null
+                ? this
+                : new Workload(new Document(document.root().withAt(pod.root(), "spec", "template"), "", namespace()));
+    }
 
     /** A value of the pods' spec. */
     @Nullable

@@ -1,12 +1,5 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.internal.ops.engine.User;
-import dev.statefulstack.internal.ops.engine.Target;
-import dev.statefulstack.internal.ops.engine.Suspension;
-import dev.statefulstack.internal.ops.engine.Options;
-import dev.statefulstack.internal.ops.engine.DriftCheck;
-import dev.statefulstack.internal.ops.engine.Survey;
-import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.SystemComparison;
@@ -15,6 +8,13 @@ import dev.statefulstack.internal.ops.backups.RestorePreview;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.ProgressLog;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.engine.DriftCheck;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.ops.engine.Survey;
+import dev.statefulstack.internal.ops.engine.Suspension;
+import dev.statefulstack.internal.ops.engine.Target;
+import dev.statefulstack.internal.ops.engine.User;
 import dev.statefulstack.internal.ops.secrets.SecretPlan;
 import dev.statefulstack.internal.ops.secrets.SecretStatus.State;
 import java.io.PrintStream;

@@ -1,8 +1,5 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.internal.ops.engine.Options;
-import dev.statefulstack.internal.ops.rotate.RenewalRun;
-import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.change.CertificateChange;
 import dev.statefulstack.change.Effect;
@@ -15,7 +12,10 @@ import dev.statefulstack.internal.model.manifest.Secrets;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Waiter;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.ops.live.StackName;
+import dev.statefulstack.internal.ops.rotate.RenewalRun;
 import dev.statefulstack.internal.ops.secrets.CertificatePlan;
 import dev.statefulstack.internal.ops.secrets.CertificateStatus;
 import dev.statefulstack.internal.ops.secrets.CertificateStatus.Renewer;

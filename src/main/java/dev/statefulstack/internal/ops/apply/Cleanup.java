@@ -1,32 +1,27 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.internal.ops.engine.ActionRunner;
-import dev.statefulstack.internal.ops.engine.SessionConsole;
-import dev.statefulstack.internal.ops.members.Replacement;
-import dev.statefulstack.internal.ops.rollout.RollingRestart;
-import dev.statefulstack.internal.ops.engine.RunningStack;
-import dev.statefulstack.internal.ops.record.Notes;
-import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.change.StackSystems;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.action.Wait;
-import dev.statefulstack.internal.model.health.Administration;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.ops.engine.ActionRunner;
+import dev.statefulstack.internal.ops.engine.RunningStack;
+import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.ops.engine.SessionConsole;
 import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.OperationRecord.Section;
 import dev.statefulstack.internal.ops.live.StackName;
-import java.util.HashMap;
+import dev.statefulstack.internal.ops.members.Replacement;
+import dev.statefulstack.internal.ops.record.Notes;
+import dev.statefulstack.internal.ops.rollout.RollingRestart;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
 /** Pays what the operation record of one stack owes, before {@code apply} changes that stack. Each part is safe to run twice. */
-record Cleanup(Session session, StackName stack,  List<SystemComparison> systems) {
+record Cleanup(Session session, StackName stack, List<SystemComparison> systems) {
     /** Whether a record has notes that any {@code apply} of its stack must settle. */
     static boolean isOwed(OperationRecord record) {
         return record.has(Section.REPLACE) || record.has(Section.REBALANCE);

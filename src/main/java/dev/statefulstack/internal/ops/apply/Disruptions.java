@@ -1,17 +1,17 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.internal.ops.engine.Guard;
-import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Step;
 import dev.statefulstack.change.Verdict;
 import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.StoppedWorkloads;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.ops.engine.Guard;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,6 +27,7 @@ final class Disruptions {
     private final List<String> namespaces;
     private final Map<String, List<Document>> systems = new HashMap<>();
     private final Set<String> rolling = new HashSet<>();
+    private final Set<String> withDowntime = new HashSet<>();
     private final Set<String> shrinking = new HashSet<>();
     private final Set<String> stopping = new LinkedHashSet<>();
     private final Set<String> created = new HashSet<>();
@@ -68,10 +69,17 @@ final class Disruptions {
         }
     }
 
-    /** Whether the turn restarts the pods of this StatefulSet. */
-boolean rolls(Document manifest) { return rolling.contains(manifest.toString()); }
+    /** Whether the plan announces downtime for it, so that its servers cannot be healthy between two pods. */
+    boolean hasDowntime(Document manifest) {
+        return withDowntime.contains(manifest.toString());
+    }
 
-/** Returns the systems that must be healthy before the step. */
+    /** Whether the turn restarts the pods of this StatefulSet. */
+    boolean rolls(Document manifest) {
+        return rolling.contains(manifest.toString());
+    }
+
+    /** Returns the systems that must be healthy before the step. */
     List<Guard> before(int step) {
         return guards.get(step);
     }
@@ -150,6 +158,9 @@ boolean rolls(Document manifest) { return rolling.contains(manifest.toString());
             if (StoppedWorkloads.is(after)) {
                 stopping.add(system(after));
             }
+        }
+        if (!verdict.remedy().downtime().isEmpty()) {
+            withDowntime.add(after.toString());
         }
         if (verdict.effect() == Effect.ROLLS) {
             rolling.add(after.toString());

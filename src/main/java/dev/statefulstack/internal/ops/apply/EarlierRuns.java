@@ -1,16 +1,16 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.internal.ops.engine.Options;
-import dev.statefulstack.internal.ops.engine.Session;
-import dev.statefulstack.internal.ops.engine.Survey;
-import dev.statefulstack.internal.ops.record.RecordStore;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Groups;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.ops.engine.Survey;
 import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.OperationRecord.Section;
 import dev.statefulstack.internal.ops.live.StackName;
+import dev.statefulstack.internal.ops.record.RecordStore;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,13 +1,5 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.internal.ops.engine.Owners;
-import dev.statefulstack.internal.ops.engine.ActionRunner;
-import dev.statefulstack.internal.ops.engine.SessionConsole;
-import dev.statefulstack.internal.ops.engine.Guard;
-import dev.statefulstack.internal.ops.members.VolumeMove;
-import dev.statefulstack.internal.ops.engine.Session;
-import dev.statefulstack.internal.ops.engine.Options;
-import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.change.PlanText;
 import dev.statefulstack.change.StackSystems;
 import dev.statefulstack.change.Step;
@@ -24,7 +16,15 @@ import dev.statefulstack.internal.ops.apply.Resolution.Kind;
 import dev.statefulstack.internal.ops.cluster.ProgressLog;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.engine.ActionRunner;
+import dev.statefulstack.internal.ops.engine.Guard;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.Owners;
+import dev.statefulstack.internal.ops.engine.RunningStack;
+import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.ops.engine.SessionConsole;
 import dev.statefulstack.internal.ops.live.StackName;
+import dev.statefulstack.internal.ops.members.VolumeMove;
 import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.List;
 import java.util.Objects;
@@ -47,7 +47,8 @@ final class Execution {
     private final Owners owners;
     private final ActionRunner runner;
     private final Disruptions disruptions;
-    private final TurnProgress progress; private final Rollouts rollouts;
+    private final TurnProgress progress;
+    private final Rollouts rollouts;
 
     Execution(Proposal proposal, Schedule schedule, Session session, List<SystemComparison> systems) {
         this.proposal = proposal;
@@ -61,7 +62,8 @@ final class Execution {
         Redactor ofCluster = Document.redactor(proposal.baseline());
         runner = session.runner(text -> Redactor.text(ofCluster.message(ofManifests.message(text))));
         disruptions = new Disruptions(proposal, schedule);
-        progress = new TurnProgress(proposal, schedule, session); rollouts = new Rollouts(proposal, schedule, session, systems, disruptions, progress.unapplied());
+        progress = new TurnProgress(proposal, schedule, session);
+        rollouts = new Rollouts(proposal, schedule, session, systems, disruptions, progress.unapplied());
     }
 
     /** @param awaitsAll whether the last turn also awaits unchanged workloads */
@@ -92,7 +94,8 @@ final class Execution {
                     if (schedule.firstApply() == last) {
                         runner.apply(unplanned());
                     }
-                    rollouts.finishAll(); session.waiter.untilAll(options.timeout(), awaited, servers(awaited), WorkloadStatus::isComplete);
+                    rollouts.finishAll();
+                    session.waiter.untilAll(options.timeout(), awaited, servers(awaited), WorkloadStatus::isComplete);
                 });
         StoppedException.within("stopped in the cleanup: ", "\nRun the same command to continue.", () -> {
             for (StackName stack : progress.stacks()) {
@@ -118,7 +121,7 @@ final class Execution {
             }
         }
         rollouts.finishEarlier();
-// A Job that was deleted since has not succeeded. A correction may have new objects, which later steps need.
+        // A Job that was deleted since has not succeeded. A correction may have new objects, which later steps need.
         List<Document> live = proposal.survey().objects().documents();
         runner.apply(progress.appliedEarlier().stream()
                 .filter(each -> !WorkloadStatus.hasTtl(each) && !each.kind().equals("StatefulSet"))
@@ -147,11 +150,7 @@ final class Execution {
     }
 
     private Cleanup cleanup(StackName stack) {
-        return new Cleanup(
-                session,
-                stack,
-                
-                systems);
+        return new Cleanup(session, stack, systems);
     }
 
     private Optional<Resolution> resolution(@Nullable Document object) {
@@ -246,7 +245,8 @@ final class Execution {
                     runner.apply(unplanned());
                 }
                 if (!prunesWanted(step, action) && !deletesRecoveredPods(action)) {
-                    deleteStuckPods(action); perform(step, rollouts.prepare(action, index >= schedule.firstApply()));
+                    deleteStuckPods(action);
+                    perform(step, rollouts.prepare(action, index >= schedule.firstApply()));
                 }
             }
         });
@@ -268,7 +268,10 @@ final class Execution {
     }
 
     private void passGates(int index) {
-        for (Guard guard : disruptions.before(index)) { if (guard.isIrreversible()) { rollouts.finishApplied(); }
+        for (Guard guard : disruptions.before(index)) {
+            if (guard.isIrreversible()) {
+                rollouts.finishApplied();
+            }
             Document set = guard.sets().stream().findFirst().orElse(null);
             Position start = progress.start(set);
             if (start.step() == index && start.action() >= 0) {

@@ -1,9 +1,5 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.internal.ops.engine.RunningStack;
-import dev.statefulstack.internal.ops.engine.Owners;
-import dev.statefulstack.internal.ops.engine.Target;
-import dev.statefulstack.internal.ops.engine.Survey;
 import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Snapshot;
@@ -21,6 +17,10 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.apply.StackProgress.Mark;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.engine.Owners;
+import dev.statefulstack.internal.ops.engine.RunningStack;
+import dev.statefulstack.internal.ops.engine.Survey;
+import dev.statefulstack.internal.ops.engine.Target;
 import dev.statefulstack.internal.ops.live.OperationRecords;
 import dev.statefulstack.internal.ops.live.StackName;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.internal.ops.record.RecordStore;
 import dev.statefulstack.change.PlanText;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.action.Action;
@@ -12,6 +11,7 @@ import dev.statefulstack.internal.ops.apply.StackProgress.Mark;
 import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.OperationRecord.Section;
 import dev.statefulstack.internal.ops.live.StackName;
+import dev.statefulstack.internal.ops.record.RecordStore;
 import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.ArrayList;
 import java.util.Collection;

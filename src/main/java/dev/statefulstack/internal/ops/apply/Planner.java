@@ -1,26 +1,26 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.change.RolloutHold;
-import dev.statefulstack.internal.ops.engine.Owners;
-import dev.statefulstack.internal.ops.engine.Target;
-import dev.statefulstack.internal.model.action.Actions;
-import dev.statefulstack.internal.ops.engine.Options;
-import dev.statefulstack.internal.ops.engine.RunningStack;
-import dev.statefulstack.internal.ops.engine.Survey;
 import static java.util.function.Predicate.not;
 
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.EnvironmentChange;
+import dev.statefulstack.change.RolloutHold;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.Snapshots;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.Turn;
+import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.ops.apply.Resolution.Kind;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.Owners;
+import dev.statefulstack.internal.ops.engine.RunningStack;
+import dev.statefulstack.internal.ops.engine.Survey;
+import dev.statefulstack.internal.ops.engine.Target;
 import dev.statefulstack.internal.ops.live.OperationRecord.Section;
 import dev.statefulstack.internal.ops.live.StackName;
 import dev.statefulstack.internal.text.redact.Redactor;
@@ -177,8 +177,10 @@ final class Planner {
             Change change, Survey survey, Set<StackName> stacks, Map<StackName, Resolution> resolutions) {
         List<Schedule> schedules = new ArrayList<>();
         Set<StackName> idle = new TreeSet<>(stacks);
-        Set<StackName> held = owners.of(survey.managedObjects().stream().filter(RolloutHold::isMarked).toList());
-idle.removeIf(stack -> !resolutions.containsKey(stack) && !held.contains(stack)
+        Set<StackName> held = owners.of(
+                survey.managedObjects().stream().filter(RolloutHold::isMarked).toList());
+        idle.removeIf(stack -> !resolutions.containsKey(stack)
+                && !held.contains(stack)
                 && !survey.records().of(stack).has(Section.APPLY)
                 && !Cleanup.isOwed(survey.records().of(stack)));
         int offset = 0;

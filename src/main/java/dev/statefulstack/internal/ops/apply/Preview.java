@@ -1,7 +1,5 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.internal.ops.engine.Options;
-import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.change.CertificateChange;
 import dev.statefulstack.change.PlanText;
 import dev.statefulstack.change.Wrapping;
@@ -10,6 +8,8 @@ import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.action.Wait;
 import dev.statefulstack.internal.ops.cluster.RestoreTimes;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.StackName;
 import dev.statefulstack.internal.ops.secrets.SecretPlan;

@@ -1,10 +1,5 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.internal.ops.engine.Owners;
-import dev.statefulstack.internal.ops.rotate.Rotate;
-import dev.statefulstack.internal.ops.engine.Options;
-import dev.statefulstack.internal.ops.engine.RunningStack;
-import dev.statefulstack.internal.ops.engine.Survey;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Verdict;
@@ -12,9 +7,14 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.apply.Resolution.Kind;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.Owners;
+import dev.statefulstack.internal.ops.engine.RunningStack;
+import dev.statefulstack.internal.ops.engine.Survey;
 import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.OperationRecord.Section;
 import dev.statefulstack.internal.ops.live.StackName;
+import dev.statefulstack.internal.ops.rotate.Rotate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,177 +1,254 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.change.AppliedManifest;
+import dev.statefulstack.change.RolloutHold;
+import dev.statefulstack.change.StackSystems;
+import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
-import dev.statefulstack.change.AppliedManifest;
-import java.util.ArrayList;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.ops.rollout.Evictions;
-import dev.statefulstack.internal.ops.gitops.GitOps;
-import dev.statefulstack.internal.model.manifest.Groups;
-import dev.statefulstack.internal.ops.engine.Guard;
-import java.util.HashSet;
-import dev.statefulstack.internal.ops.rollout.HeldSets;
-import java.util.LinkedHashMap;
-import java.util.List;
-import dev.statefulstack.internal.ops.live.LiveStack;
-import dev.statefulstack.internal.ops.live.LiveStacks;
-import java.util.Map;
-import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.action.Operation;
-import dev.statefulstack.internal.ops.live.OperationRecord;
-import java.util.Optional;
+import dev.statefulstack.internal.model.action.Wait;
+import dev.statefulstack.internal.model.action.Write;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Groups;
+import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.PodReferences;
-import java.util.function.Predicate;
-import dev.statefulstack.internal.text.redact.Redactor;
-import dev.statefulstack.internal.ops.rollout.Roller;
-import dev.statefulstack.change.RolloutHold;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.engine.Guard;
 import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.ops.gitops.GitOps;
+import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.ops.live.LiveStacks;
+import dev.statefulstack.internal.ops.live.OperationRecord;
+import dev.statefulstack.internal.ops.rollout.Evictions;
+import dev.statefulstack.internal.ops.rollout.HeldSets;
+import dev.statefulstack.internal.ops.rollout.Roller;
+import dev.statefulstack.internal.text.redact.Redactor;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import dev.statefulstack.change.StackSystems;
-import dev.statefulstack.internal.ops.cluster.StoppedException;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
-import dev.statefulstack.change.SystemComparison;
-import dev.statefulstack.internal.model.action.Wait;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
-import dev.statefulstack.internal.model.action.Write;
+
 /**
  * The rollouts of one turn. A plan only applies manifests and waits, as a person with kubectl would. This adds the {@link RolloutHold} to
  * those manifests, and runs a {@link Roller} for each held stack before the wait.
  */
 final class Rollouts {
-private final Proposal proposal;
-private final Session session;
-private final Disruptions disruptions;
-private final Evictions evictions;
-private final List<LiveStack> stacks;
+    private final Proposal proposal;
+    private final Session session;
+    private final Disruptions disruptions;
+    private final Evictions evictions;
+    private final List<LiveStack> stacks;
 
-/** The manifests of the StatefulSets that may be held, by {@link Document#toString}. */
-private final Map<String, Document> held = new LinkedHashMap<>();
+    /** The manifests of the StatefulSets that may be held, by {@link Document#toString}. */
+    private final Map<String, Document> held = new LinkedHashMap<>();
 
-/** The objects that a later action applies. A held one must not spread the template that it is about to lose. */
-private final Set<String> unapplied;
+    /** The objects that a later action applies. A held one must not spread the template that it is about to lose. */
+    private final Set<String> unapplied;
 
-Rollouts(Proposal proposal, Schedule schedule, Session session, List<SystemComparison> systems, Disruptions disruptions, List<Document> unapplied) {
-this.proposal = proposal; this.session = session; this.disruptions = disruptions;
-this.unapplied = new HashSet<>(Schedule.names(unapplied));
-evictions = new Evictions(session);
-stacks = LiveStacks.in(proposal.manifests(), StackSystems.among(systems));
-for (Document live : proposal.survey().objects().documents()) {
-if (RolloutHold.isMarked(live) && proposal.owners().isIn(live, schedule.stacks())) {
-Footprint.find(proposal.manifests(), live).ifPresent(set -> held.put(set.toString(), set));
-}
-}
-}
+    Rollouts(
+            Proposal proposal,
+            Schedule schedule,
+            Session session,
+            List<SystemComparison> systems,
+            Disruptions disruptions,
+            List<Document> unapplied) {
+        this.proposal = proposal;
+        this.session = session;
+        this.disruptions = disruptions;
+        this.unapplied = new HashSet<>(Schedule.names(unapplied));
+        evictions = new Evictions(session);
+        stacks = LiveStacks.in(proposal.manifests(), StackSystems.among(systems));
+        for (Document live : proposal.survey().objects().documents()) {
+            if (RolloutHold.isMarked(live) && proposal.owners().isIn(live, schedule.stacks())) {
+                Footprint.find(proposal.manifests(), live).ifPresent(set -> held.put(set.toString(), set));
+            }
+        }
+    }
 
-/**
- * Finishes the healthy rollouts that an abandoned operation has left, because the plan assumes that all pods run the live template. A new
- * template replaces such a rollout, unless a pod would skip a version.
- */
-void finishEarlier() {
-if (!session.options.isRepair()) {
-finish(set -> !proposal.owners().isIn(set, proposal.with(Resolution.Kind.CONTINUE)) && stackOf(set).filter(stack -> !stack.isStopped() && mustFinishFirst(set, stack)).isPresent());
-}
-}
+    /**
+     * Finishes the healthy rollouts that an abandoned operation has left, because the plan assumes that all pods run the live template. A new
+     * template replaces such a rollout, unless a pod would skip a version.
+     */
+    void finishEarlier() {
+        if (!session.options.isRepair()) {
+            finish(set -> !proposal.owners().isIn(set, proposal.with(Resolution.Kind.CONTINUE))
+                    && stackOf(set)
+                            .filter(stack -> !stack.isStopped() && mustFinishFirst(set, stack))
+                            .isPresent());
+        }
+    }
 
-private boolean mustFinishFirst(Document set, LiveStack stack) {
-List<LiveStack.Member> members = new RunningStack(session.kube, stack).now().members();
-Set<String> images = new HashSet<>(List.of(Footprint.image(set)));
-members.stream().filter(member -> member.set().name().equals(set.name())).flatMap(member -> Stream.of(member.set(), member.asStarted())).forEach(each -> images.add(Footprint.image(each.document())));
-return members.stream().allMatch(LiveStack.Member::isReady) && (!disruptions.rolls(set) || images.size() > 2);
-}
+    private boolean mustFinishFirst(Document set, LiveStack stack) {
+        List<LiveStack.Member> members =
+                new RunningStack(session.kube, stack).now().members();
+        Set<String> images = new HashSet<>(List.of(Footprint.image(set)));
+        members.stream()
+                .filter(member -> member.set().name().equals(set.name()))
+                .flatMap(member -> Stream.of(member.set(), member.asStarted()))
+                .forEach(each -> images.add(Footprint.image(each.document())));
+        return members.stream().allMatch(LiveStack.Member::isReady) && (!disruptions.rolls(set) || images.size() > 2);
+    }
 
-/** Does what must precede the action, and returns the action to run in its place. */
-Action prepare(Action action, boolean followsManifests) {
-Operation operation = action.operation();
-Document target = action.target();
-if (operation instanceof Operation.Apply apply) {
-unapplied.removeAll(Schedule.names(apply.documents()));
-return Actions.apply(apply.source(), apply.selector(), apply.documents().stream().map(this::withHold).toList());
-}
-if (operation instanceof Write.RolloutRestart && target != null && canHold(target)) {
-session.runner(Redactor::text).run(RolloutHold.hold(target), "holding the rollout of " + WorkloadStatus.resource(target));
-held.put(target.toString(), target);
-} else if (target != null && (operation instanceof Wait.RolledOut || operation instanceof Wait.Available || operation instanceof Wait.JobComplete)) {
-// A client or a Job may become ready only when its servers have rolled.
-finish(set -> AppliedManifest.isSame(set, target) || (followsManifests && !unapplied.contains(set.toString())));
-}
-return action;
-}
+    /** Does what must precede the action, and returns the action to run in its place. */
+    Action prepare(Action action, boolean followsManifests) {
+        Operation operation = action.operation();
+        Document target = action.target();
+        if (operation instanceof Operation.Apply apply) {
+            unapplied.removeAll(Schedule.names(apply.documents()));
+            return Actions.apply(
+                    apply.source(),
+                    apply.selector(),
+                    apply.documents().stream().map(this::withHold).toList());
+        }
+        if (operation instanceof Write.RolloutRestart && target != null && canHold(target)) {
+            session.runner(Redactor::text)
+                    .run(RolloutHold.hold(target), "holding the rollout of " + WorkloadStatus.resource(target));
+            held.put(target.toString(), target);
+        } else if (target != null
+                && (operation instanceof Wait.RolledOut
+                        || operation instanceof Wait.Available
+                        || operation instanceof Wait.JobComplete)) {
+            // A client or a Job may become ready only when its servers have rolled.
+            finish(set ->
+                    AppliedManifest.isSame(set, target) || (followsManifests && !unapplied.contains(set.toString())));
+        }
+        return action;
+    }
 
-private Document withHold(Document manifest) {
-boolean wasHeld = former(manifest).filter(RolloutHold::isMarked).isPresent();
-if (!((disruptions.rolls(manifest) || wasHeld) && canHold(manifest))) { return manifest; }
-held.put(manifest.toString(), manifest);
-return RolloutHold.added(manifest);
-}
+    private Document withHold(Document manifest) {
+        boolean wasHeld = former(manifest).filter(RolloutHold::isMarked).isPresent();
+        if (!((disruptions.rolls(manifest) || wasHeld) && canHold(manifest))) {
+            return manifest;
+        }
+        held.put(manifest.toString(), manifest);
+        return RolloutHold.added(manifest);
+    }
 
-private boolean canHold(Document manifest) {
-Document former = former(manifest).orElse(null);
-if (former == null || stackOf(manifest).isEmpty() || !RolloutHold.hasDefaultStrategy(manifest) || !keepsMembers(new Workload(former), new Workload(manifest))) { return false; }
-if (!evictions.arePermitted(manifest.namespace())) { session.log.line(Roller.warning(manifest, Evictions.LACKING)); return false; }
-if (session.options.ignoresGitOps() && GitOps.maySync(session.kube, former)) { session.log.line(Roller.warning(manifest, "a GitOps tool manages it, and is not known to be suspended")); return false; }
-return true;
-}
+    private boolean canHold(Document manifest) {
+        Document former = former(manifest).orElse(null);
+        if (former == null
+                || disruptions.hasDowntime(manifest)
+                || stackOf(manifest).isEmpty()
+                || !RolloutHold.hasDefaultStrategy(manifest)
+                || !keepsMembers(new Workload(former), new Workload(manifest))) {
+            return false;
+        }
+        if (!evictions.arePermitted(manifest.namespace())) {
+            session.log.line(Roller.warning(manifest, Evictions.LACKING));
+            return false;
+        }
+        if (session.options.ignoresGitOps() && GitOps.maySync(session.kube, former)) {
+            session.log.line(Roller.warning(manifest, "a GitOps tool manages it, and is not known to be suspended"));
+            return false;
+        }
+        return true;
+    }
 
-/** Whether old and new pods form one cluster that can spare a member. A chart's pods, or those under another Service, may not. */
-private boolean keepsMembers(Workload former, Workload next) {
-int members = Workload.statefulSetsIn(proposal.baseline()).stream().filter(set -> set.document().stackId().equals(former.document().stackId())).mapToInt(Workload::replicas).sum();
-return members > 1 && next.replicas() > 0 && LiveStacks.findsPods(former) && LiveStacks.findsPods(next)
-&& former.serviceName().equals(next.serviceName()) && selector(former).equals(selector(next))
-&& Nodes.text(former.document().root(), "spec", "updateStrategy", "rollingUpdate", "maxUnavailable").matches("1?");
-}
+    /** Whether old and new pods form one cluster that can spare a member. A chart's pods, or those under another Service, may not. */
+    private boolean keepsMembers(Workload former, Workload next) {
+        int members = Workload.statefulSetsIn(proposal.baseline()).stream()
+                .filter(set -> set.document().stackId().equals(former.document().stackId()))
+                .mapToInt(Workload::replicas)
+                .sum();
+        return members > 1
+                && next.replicas() > 0
+                && LiveStacks.findsPods(former)
+                && LiveStacks.findsPods(next)
+                && former.serviceName().equals(next.serviceName())
+                && selector(former).equals(selector(next))
+                && Nodes.text(former.document().root(), "spec", "updateStrategy", "rollingUpdate", "maxUnavailable")
+                        .matches("1?");
+    }
 
-private static Map<String, String> selector(Workload set) { return Nodes.strings(set.document().root(), "spec", "selector", "matchLabels"); }
+    private static Map<String, String> selector(Workload set) {
+        return Nodes.strings(set.document().root(), "spec", "selector", "matchLabels");
+    }
 
-/** Replaces the old pods of all StatefulSets that have their manifests. */
-void finishApplied() { finish(set -> !unapplied.contains(set.toString())); }
+    /** Replaces the old pods of all StatefulSets that have their manifests. */
+    void finishApplied() {
+        finish(set -> !unapplied.contains(set.toString()));
+    }
 
-/** The same at the end of the turn, also for those whose step the user has skipped. */
-void finishAll() { finish(set -> true); }
+    /** The same at the end of the turn, also for those whose step the user has skipped. */
+    void finishAll() {
+        finish(set -> true);
+    }
 
-private void finish(Predicate<Document> isDue) {
-List<Document> due = held.values().stream().filter(isDue).toList();
-Map<LiveStack, List<Document>> byStack = new LinkedHashMap<>();
-for (Document live : session.cluster.live(due)) {
-Optional<LiveStack> stack = stackOf(live);
-if (RolloutHold.isOn(live) && stack.isPresent() && evictions.arePermitted(live.namespace())) {
-Groups.add(byStack, stack.get(), live);
-} else if (RolloutHold.isMarked(live)) {
-if (RolloutHold.isOn(live)) {
-session.gate.pass(Guard.of(List.of(live)));
-session.log.line(Roller.warning(live, Evictions.LACKING));
-}
-HeldSets.release(session, live);
-}
-}
-List<Roller> rollers = new ArrayList<>();
-byStack.forEach((stack, sets) -> rollers.add(new Roller(session, evictions, new RunningStack(session.kube, stack), scope(stack, sets.get(0)), new HeldSets(session, sets))));
-if (!rollers.isEmpty()) { StoppedException.within("", rollback(due), () -> Roller.run(session, rollers)); }
-held.keySet().removeAll(Schedule.names(due));
-}
+    private void finish(Predicate<Document> isDue) {
+        List<Document> due = held.values().stream().filter(isDue).toList();
+        Map<LiveStack, List<Document>> byStack = new LinkedHashMap<>();
+        for (Document live : session.cluster.live(due)) {
+            Optional<LiveStack> stack = stackOf(live);
+            if (RolloutHold.isOn(live) && stack.isPresent() && evictions.arePermitted(live.namespace())) {
+                Groups.add(byStack, stack.get(), live);
+            } else if (RolloutHold.isMarked(live)) {
+                if (RolloutHold.isOn(live)) {
+                    session.gate.pass(Guard.of(List.of(live)));
+                    session.log.line(Roller.warning(live, Evictions.LACKING));
+                }
+                HeldSets.release(session, live);
+            }
+        }
+        List<Roller> rollers = new ArrayList<>();
+        byStack.forEach((stack, sets) -> rollers.add(new Roller(
+                session,
+                evictions,
+                new RunningStack(session.kube, stack),
+                scope(stack, sets.get(0)),
+                new HeldSets(session, sets))));
+        if (!rollers.isEmpty()) {
+            StoppedException.within("", rollback(due), () -> Roller.run(session, rollers));
+        }
+        held.keySet().removeAll(Schedule.names(due));
+    }
 
-private Guard.Scope scope(LiveStack stack, Document live) {
-if (session.gate.isRelieving(live)) { return Guard.Scope.STAYING_PODS; }
-return stack.sets().stream().anyMatch(this::changesCredentials) ? Guard.Scope.ROTATING : Guard.Scope.STAYING;
-}
+    private Guard.Scope scope(LiveStack stack, Document live) {
+        if (session.gate.isRelieving(live)) {
+            return Guard.Scope.STAYING_PODS;
+        }
+        return stack.sets().stream().anyMatch(this::changesCredentials) ? Guard.Scope.ROTATING : Guard.Scope.STAYING;
+    }
 
-private boolean changesCredentials(Workload set) {
-return set.isInPhase() || former(set.document()).filter(each -> each.secureState() != set.document().secureState() || !secrets(set).containsAll(secrets(new Workload(each)))).isPresent();
-}
+    private boolean changesCredentials(Workload set) {
+        return set.isInPhase()
+                || former(set.document())
+                        .filter(each -> each.secureState() != set.document().secureState()
+                                || !secrets(set).containsAll(secrets(new Workload(each))))
+                        .isPresent();
+    }
 
-private static Set<String> secrets(Workload set) { return PodReferences.in(set.template(), "Secret").keySet(); }
+    private static Set<String> secrets(Workload set) {
+        return PodReferences.in(set.template(), "Secret").keySet();
+    }
 
-private String rollback(List<Document> sets) {
-boolean isCommitted = proposal.owners().of(sets).stream().anyMatch(stack -> session.records.of(stack).get(OperationRecord.Section.APPLY, OperationRecord.ABANDONABLE).equals("false"));
-return "\n  The rollout has stopped, and statefulstack status shows which pods it holds back."
-+ (isCommitted ? "" : "\n  rollback: revert the change in your script or manifests, and run the same command");
-}
+    private String rollback(List<Document> sets) {
+        boolean isCommitted = proposal.owners().of(sets).stream()
+                .anyMatch(stack -> session.records
+                        .of(stack)
+                        .get(OperationRecord.Section.APPLY, OperationRecord.ABANDONABLE)
+                        .equals("false"));
+        return "\n  The rollout has stopped, and statefulstack status shows which pods it holds back."
+                + (isCommitted
+                        ? ""
+                        : "\n  rollback: revert the change in your script or manifests, and run the same command");
+    }
 
-private Optional<Document> former(Document manifest) { return manifest.kind().equals("StatefulSet") ? Footprint.find(proposal.baseline(), manifest) : Optional.empty(); }
+    private Optional<Document> former(Document manifest) {
+        return manifest.kind().equals("StatefulSet") ? Footprint.find(proposal.baseline(), manifest) : Optional.empty();
+    }
 
-private Optional<LiveStack> stackOf(Document set) {
-return stacks.stream().filter(stack -> stack.sets().stream().anyMatch(each -> AppliedManifest.isSame(set, each.document()))).findFirst();
-}
+    private Optional<LiveStack> stackOf(Document set) {
+        return stacks.stream()
+                .filter(stack -> stack.sets().stream().anyMatch(each -> AppliedManifest.isSame(set, each.document())))
+                .findFirst();
+    }
 }

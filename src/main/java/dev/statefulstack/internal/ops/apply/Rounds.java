@@ -1,10 +1,5 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.internal.ops.preflight.Preflight;
-import dev.statefulstack.internal.ops.engine.Target;
-import dev.statefulstack.internal.ops.record.Lock;
-import dev.statefulstack.internal.ops.engine.Survey;
-import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.change.StackDependencies;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.check.Counts;
@@ -12,8 +7,13 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.ops.apply.Resolution.Kind;
 import dev.statefulstack.internal.ops.apply.StackProgress.Mark;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.ops.engine.Survey;
+import dev.statefulstack.internal.ops.engine.Target;
 import dev.statefulstack.internal.ops.live.OperationRecord.Section;
 import dev.statefulstack.internal.ops.live.StackName;
+import dev.statefulstack.internal.ops.preflight.Preflight;
+import dev.statefulstack.internal.ops.record.Lock;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

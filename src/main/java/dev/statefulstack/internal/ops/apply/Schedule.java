@@ -1,14 +1,13 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.internal.ops.engine.Options;
-import dev.statefulstack.plan.Sha256;
-import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.change.Step;
 import dev.statefulstack.change.Turn;
 import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.ops.engine.Options;
 import dev.statefulstack.internal.ops.live.StackName;
+import dev.statefulstack.plan.Sha256;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -191,7 +190,6 @@ final class Schedule {
     static List<Document> applied(Step step) {
         return Actions.applied(step.actions());
     }
-
 
     static Set<String> names(List<Document> documents) {
         return documents.stream().map(Document::toString).collect(Collectors.toSet());

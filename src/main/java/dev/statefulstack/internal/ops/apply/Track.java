@@ -1,10 +1,10 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.internal.ops.engine.Owners;
-import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.ops.apply.StackProgress.Mark;
+import dev.statefulstack.internal.ops.engine.Owners;
 import dev.statefulstack.internal.ops.live.StackName;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.internal.ops.engine.Owners;
 import dev.statefulstack.internal.model.action.Actions;
-import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.ops.apply.Resolution.Kind;
 import dev.statefulstack.internal.ops.apply.StackProgress.Mark;
+import dev.statefulstack.internal.ops.engine.Owners;
+import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.ops.live.StackName;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,9 +88,11 @@ final class TurnProgress {
     }
 
     /** Returns the manifests of the other actions. */
-List<Document> unapplied() { return Actions.applied(pending.stream().map(schedule::action).toList()); }
+    List<Document> unapplied() {
+        return Actions.applied(pending.stream().map(schedule::action).toList());
+    }
 
-/** Confirms the locks, and writes the records that the position changes. */
+    /** Confirms the locks, and writes the records that the position changes. */
     void save(Position position) {
         List<Journal.Entry> created = new ArrayList<>();
         List<Journal.Entry> changed = new ArrayList<>();

@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.ops.cluster;
 
-import dev.statefulstack.change.RolloutHold;
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.change.RolloutHold;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import java.util.List;
@@ -72,12 +72,15 @@ public record WorkloadStatus(Document live) {
     }
 
     /** The pods that a scale-down has yet to remove. */
-public int surplus() {
+    public int surplus() {
         return Math.max(0, status("replicas") - desired());
     }
 
     /** The pods that the user keeps the controller from updating. */
-public int heldBack() { if (RolloutHold.isOn(live)) { return 0; }
+    public int heldBack() {
+        if (RolloutHold.isOn(live)) {
+            return 0;
+        }
         boolean isManual =
                 Nodes.text(live.root(), "spec", "updateStrategy", "type").equals("OnDelete")
                         || Nodes.text(live.root(), "spec", "paused").equals("true");

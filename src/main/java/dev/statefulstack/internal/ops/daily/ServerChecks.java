@@ -40,7 +40,8 @@ final class ServerChecks {
             }
             for (Diagnostics system : systems) {
                 if (runs.test(member) && system.owns().test(member.set())) {
-                    system.healthChecks().apply(member.asStarted(), member.name())
+                    system.healthChecks()
+                            .apply(member.asStarted(), member.name())
                             .forEach(check -> health.add(new Answers.Query(member, check)));
                 }
             }
@@ -84,7 +85,7 @@ final class ServerChecks {
                 String pod = fact.pod().isEmpty() ? query.member().name() : fact.pod();
                 switch (fact.kind()) {
                     case MEMBER_OF -> clusters.add(fact.what());
-                    case PROBLEM, DEGRADED, CAUSE, VOLUME_FULL ->
+                    case PROBLEM, DEGRADED, SOLE_COPY, CAUSE, VOLUME_FULL ->
                         findings.problems.add((pod.equals(Fact.CLUSTER) ? "" : pod + ": ") + fact.what());
                     default -> {}
                 }

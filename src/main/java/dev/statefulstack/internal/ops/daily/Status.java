@@ -1,10 +1,10 @@
 package dev.statefulstack.internal.ops.daily;
 
-import dev.statefulstack.check.Counts;
-import dev.statefulstack.change.RolloutHold;
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.change.RolloutHold;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -201,7 +201,8 @@ public final class Status {
             LiveStack stack = servers.stack();
             Findings findings = new Findings();
             Objects.requireNonNull(operations.get(stack.namespace())).check(stack, findings);
-            checkHold(stack, findings); checkReadiness(stack, findings);
+            checkHold(stack, findings);
+            checkReadiness(stack, findings);
             servers.checkHealth(answers, findings);
             Roles roles = Roles.of(stack, answers);
             findings.unseen.addAll(roles.failures());
@@ -248,15 +249,19 @@ public final class Status {
         }
 
         private static void checkHold(LiveStack stack, Findings findings) {
-for (Workload set : stack.sets()) {
-if (RolloutHold.isOn(set.document())) {
-List<String> old = stack.members().stream().filter(member -> member.set().equals(set) && member.isOutdated()).map(LiveStack.Member::name).toList();
-findings.problems.add("the rollout of " + WorkloadStatus.resource(set.document()) + " is held" + (old.isEmpty() ? "" : " before " + Counts.first(5, old)) + "; fix: " + RolloutHold.FIX);
-}
-}
-}
+            for (Workload set : stack.sets()) {
+                if (RolloutHold.isOn(set.document())) {
+                    List<String> old = stack.members().stream()
+                            .filter(member -> member.set().equals(set) && member.isOutdated())
+                            .map(LiveStack.Member::name)
+                            .toList();
+                    findings.problems.add("the rollout of " + WorkloadStatus.resource(set.document()) + " is held"
+                            + (old.isEmpty() ? "" : " before " + Counts.first(5, old)) + "; fix: " + RolloutHold.FIX);
+                }
+            }
+        }
 
-private static void checkReadiness(LiveStack stack, Findings findings) {
+        private static void checkReadiness(LiveStack stack, Findings findings) {
             stack.members().stream()
                     .filter(member -> !member.isReady())
                     .forEach(member -> findings.problems.add(member.name() + ": " + member.state()));

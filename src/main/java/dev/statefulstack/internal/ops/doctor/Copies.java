@@ -6,7 +6,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Which members have the data. Advice that destroys data is printed through this class alone. */
@@ -31,7 +33,15 @@ final class Copies {
         survivors = findSurvivors();
         boolean isReplicated = members.systems().stream()
                 .anyMatch(system -> system.isReplicated().test(members.set()));
-        oldestCopies = pods(pod -> pod.isReady() && !isEmpty(pod) && (isReplicated || hasData(pod))).stream()
+        // A member stays ready when it falls behind.
+        Set<String> degraded = observations.stream()
+                .filter(each -> each.fact().kind() == Fact.Kind.DEGRADED)
+                .map(Observation::pod)
+                .collect(Collectors.toSet());
+        oldestCopies = pods(pod -> pod.isReady()
+                        && !isEmpty(pod)
+                        && ((isReplicated && !degraded.contains(pod.name())) || hasData(pod)))
+                .stream()
                 .sorted(Comparator.comparingLong(this::created))
                 .limit(2)
                 .toList();

@@ -399,7 +399,8 @@ final class PodProblems {
                 (seconds > 0
                                 ? "it is starting, and may take " + ProbeProblems.time(seconds)
                                 : "it is running but not ready")
-                        + (gate().isEmpty() ? probes().failure() : gate()), members != null && gate().isEmpty() ? probes().catchUp(members.set()) : "",
+                        + (gate().isEmpty() ? probes().failure() : gate()),
+                members != null && gate().isEmpty() ? probes().catchUp(members.set()) : "",
                 "logs",
                 pod.name(),
                 "--all-containers",

@@ -1,14 +1,14 @@
 package dev.statefulstack.internal.ops.doctor;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
-import dev.statefulstack.plan.CatchUp;
-import java.util.List;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.doctor.Problem.Kind;
+import dev.statefulstack.plan.CatchUp;
 import dev.statefulstack.tree.MapNode;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -76,14 +76,18 @@ record ProbeProblems(LiveObjects live, Pod pod) {
     }
 
     /** Explains a member whose {@link CatchUp} probe fails; empty for any other. */
-String catchUp(Workload set) {
-if (!failure().contains(CatchUp.PREFIX)) { return ""; }
-Action override = Actions.exec(set, pod.name(), Nodes.text(set.mainContainer(), "name"), "touch", CatchUp.MARKER);
-return "a restarted member becomes ready when it has caught up, and rollouts and drains wait for that. If its lag does not shrink,"
-+ " look for a replication throttle, a full disk, or more writes than it can copy. To let them take the next member anyway, which can stop writes: " + Actions.printed(List.of(override));
-}
+    String catchUp(Workload set) {
+        if (!failure().contains(CatchUp.PREFIX)) {
+            return "";
+        }
+        Action override =
+                Actions.exec(set, pod.name(), Nodes.text(set.mainContainer(), "name"), "touch", CatchUp.MARKER);
+        return "a restarted member becomes ready when it has caught up, and rollouts and drains wait for that. If its lag does not shrink,"
+                + " look for a replication throttle, a full disk, or more writes than it can copy. To let them take the next member anyway, which can stop writes: "
+                + Actions.printed(List.of(override));
+    }
 
-static String time(long seconds) {
+    static String time(long seconds) {
         return seconds < 120 ? Counts.of(seconds, "second") : seconds / 60 + " minutes";
     }
 }

@@ -51,7 +51,8 @@ final class Questions {
                             Topic.DISK_SPACE));
                 }
             }
-            for (Diagnostics system : members.systems()) { for (HealthCheck health : system.healthChecks().apply(set.asStartedIn(pod.document()), pod.name())) {
+            for (Diagnostics system : members.systems()) {
+                for (HealthCheck health : system.healthChecks().apply(set.asStartedIn(pod.document()), pod.name())) {
                     questions.add(new Question(set, pod.name(), health, Topic.SYSTEM));
                 }
             }

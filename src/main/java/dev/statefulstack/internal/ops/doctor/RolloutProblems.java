@@ -143,8 +143,15 @@ final class RolloutProblems {
         String outdated = old.size() + " of " + Counts.of(members.set().replicas(), "pod")
                 + (old.size() == 1 ? " runs" : " run") + " an old revision";
         if (RolloutHold.isOn(members.set().document())) {
-reasons.add(members.problem(Kind.CONSEQUENCE, "the rollout is held: " + outdated, "a pod that is deleted meanwhile gets the new template; " + RolloutHold.FIX, "get", "pods", members.set().selectorOption(), "--label-columns=controller-revision-hash"));
-} else if (members.field("spec", "updateStrategy", "type").equals("OnDelete")) {
+            reasons.add(members.problem(
+                    Kind.CONSEQUENCE,
+                    "the rollout is held: " + outdated,
+                    "a pod that is deleted meanwhile gets the new template; " + RolloutHold.FIX,
+                    "get",
+                    "pods",
+                    members.set().selectorOption(),
+                    "--label-columns=controller-revision-hash"));
+        } else if (members.field("spec", "updateStrategy", "type").equals("OnDelete")) {
             reasons.add(members.problem(
                     Kind.UNRELATED,
                     outdated,

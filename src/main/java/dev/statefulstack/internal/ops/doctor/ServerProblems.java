@@ -22,6 +22,7 @@ final class ServerProblems {
             Fact fact = seen.fact();
             if (fact.kind() != Fact.Kind.PROBLEM
                     && fact.kind() != Fact.Kind.DEGRADED
+                    && fact.kind() != Fact.Kind.SOLE_COPY
                     && fact.kind() != Fact.Kind.CAUSE) {
                 continue;
             }

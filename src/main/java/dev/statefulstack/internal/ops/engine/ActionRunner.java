@@ -54,7 +54,8 @@ public final class ActionRunner {
     private List<Document> watched = List.of();
 
     /** @param redaction hides secrets in what kubectl and the servers print */
-    public ActionRunner(Cluster cluster, Waiter waiter, ProgressLog log, Duration timeout, UnaryOperator<String> redaction) {
+    public ActionRunner(
+            Cluster cluster, Waiter waiter, ProgressLog log, Duration timeout, UnaryOperator<String> redaction) {
         this.cluster = cluster;
         kube = cluster.kube();
         this.waiter = waiter;
@@ -207,7 +208,8 @@ public final class ActionRunner {
         Kube.Result result =
                 kube.run(Kube.QUICK, "", Kube.in(action.namespace(), Actions.concat(wait.arguments(), List.of(SLICE))));
         // kubectl refuses to wait for a held StatefulSet, all of whose pods may have started since.
-if ((result.isSuccess() || result.err().contains("only available for RollingUpdate")) && wait.isMet(read(action, wait), live -> new WorkloadStatus(live).isComplete())) {
+        if ((result.isSuccess() || result.err().contains("only available for RollingUpdate"))
+                && wait.isMet(read(action, wait), live -> new WorkloadStatus(live).isComplete())) {
             return Poll.DONE;
         }
         if (HOPELESS.matcher(result.err()).find()) {

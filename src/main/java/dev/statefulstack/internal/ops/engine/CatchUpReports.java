@@ -1,35 +1,57 @@
 package dev.statefulstack.internal.ops.engine;
 
-import dev.statefulstack.plan.CatchUp;
-import java.util.HashMap;
+import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.live.LiveStack;
-import java.util.Map;
-import java.util.regex.Matcher;
-import dev.statefulstack.tree.Node;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import java.util.Optional;
-import java.util.regex.Pattern;
 import dev.statefulstack.internal.text.redact.Redactor;
+import dev.statefulstack.plan.CatchUp;
+import dev.statefulstack.tree.Node;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /** Reads what the {@link CatchUp} probes of unready members have last said. That costs the servers nothing. */
 final class CatchUpReports {
-private static final Pattern REPORT = Pattern.compile(Pattern.quote(CatchUp.PREFIX) + "(\\d{0,18}).{0,200}");
+    private static final Pattern REPORT = Pattern.compile(Pattern.quote(CatchUp.PREFIX) + "(\\d{0,18}).{0,200}");
 
-private final Kube kube;
-private final Map<String, Long> least = new HashMap<>();
+    private final Kube kube;
+    private final Map<String, Long> least = new HashMap<>();
 
-CatchUpReports(Kube kube) { this.kube = kube; }
+    CatchUpReports(Kube kube) {
+        this.kube = kube;
+    }
 
-/** Returns the member's report if it is the first, or has a new minimum. */
-Optional<String> advance(LiveStack.Member member) {
-Node probe = Nodes.find(member.set().mainContainer(), "readinessProbe", "exec");
-if (member.isReady() || !member.isRunning() || Nodes.items(probe, "command").stream().noneMatch(word -> Nodes.text(word).contains(CatchUp.REPORT))) { return Optional.empty(); }
-Matcher report = REPORT.matcher(kube.call(member.set().namespace(), "", "exec", member.name(), "-c", member.container(), "--", "cat", CatchUp.REPORT).out());
-if (!report.lookingAt()) { return Optional.empty(); }
-long left = report.group(1).isEmpty() ? Long.MAX_VALUE : Long.parseLong(report.group(1));
-Long before = least.get(member.uid());
-if (before != null && before <= left) { return Optional.empty(); }
-least.put(member.uid(), left);
-return Optional.of(member.name() + " " + Redactor.text(report.group()));
-}
+    /** Returns the member's report if it is the first, or has a new minimum. */
+    Optional<String> advance(LiveStack.Member member) {
+        Node probe = Nodes.find(member.set().mainContainer(), "readinessProbe", "exec");
+        if (member.isReady()
+                || !member.isRunning()
+                || Nodes.items(probe, "command").stream()
+                        .noneMatch(word -> Nodes.text(word).contains(CatchUp.REPORT))) {
+            return Optional.empty();
+        }
+        Matcher report = REPORT.matcher(kube.call(
+                        member.set().namespace(),
+                        "",
+                        "exec",
+                        member.name(),
+                        "-c",
+                        member.container(),
+                        "--",
+                        "cat",
+                        CatchUp.REPORT)
+                .out());
+        if (!report.lookingAt()) {
+            return Optional.empty();
+        }
+        long left = report.group(1).isEmpty() ? Long.MAX_VALUE : Long.parseLong(report.group(1));
+        Long before = least.get(member.uid());
+        if (before != null && before <= left) {
+            return Optional.empty();
+        }
+        least.put(member.uid(), left);
+        return Optional.of(member.name() + " " + Redactor.text(report.group()));
+    }
 }

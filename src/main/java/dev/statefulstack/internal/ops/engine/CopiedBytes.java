@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.ops.engine;
 
-import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.action.Actions;
@@ -11,6 +10,7 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.Read;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.tree.MapNode;
 import java.util.HashMap;
 import java.util.List;
@@ -34,13 +34,15 @@ public final class CopiedBytes implements Supplier<String> {
 
     private final Kube kube;
     private final List<Workload> sets;
-    private final Predicate<Document> copies; private final CatchUpReports reports;
+    private final Predicate<Document> copies;
+    private final CatchUpReports reports;
     private final Map<String, Long> largest = new HashMap<>();
 
     private CopiedBytes(Kube kube, List<Workload> sets, Predicate<Document> copies) {
         this.kube = kube;
         this.sets = sets;
-        this.copies = copies; reports = new CatchUpReports(kube);
+        this.copies = copies;
+        reports = new CatchUpReports(kube);
     }
 
     /** Measures the pods of these workloads that are not ready. */
@@ -60,8 +62,10 @@ public final class CopiedBytes implements Supplier<String> {
         for (Workload set : sets) {
             Read pods = kube.read(set.namespace(), "pods", set.selectorOption());
             for (Document pod : pods.isFound() ? pods.documents() : List.<Document>of()) {
-                if (copies.test(pod)) { reports.advance(new LiveStack.Member(set, pod.name(), pod)).ifPresent(grown::add); }
-long bytes = copies.test(pod) && set.pods().contains(pod.name()) ? used(set, pod) : 0;
+                if (copies.test(pod)) {
+                    reports.advance(new LiveStack.Member(set, pod.name(), pod)).ifPresent(grown::add);
+                }
+                long bytes = copies.test(pod) && set.pods().contains(pod.name()) ? used(set, pod) : 0;
                 if (bytes > 0 && bytes >= largest.computeIfAbsent(pod.toString(), key -> bytes) + LEAST_GROWTH) {
                     largest.put(pod.toString(), bytes);
                     grown.add(pod.name() + " has " + Counts.bytes(bytes) + " so far");

@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.ops.engine;
 
-import dev.statefulstack.plan.Sha256;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
@@ -10,6 +9,7 @@ import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
+import dev.statefulstack.plan.Sha256;
 import dev.statefulstack.plan.Template;
 import java.time.Duration;
 import java.util.HashSet;

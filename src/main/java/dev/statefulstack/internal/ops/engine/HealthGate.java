@@ -1,7 +1,5 @@
 package dev.statefulstack.internal.ops.engine;
 
-import java.util.HashSet;
-import java.util.Set;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.health.Diagnostics;
@@ -15,7 +13,9 @@ import dev.statefulstack.internal.ops.cluster.Timer;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +36,8 @@ public final class HealthGate {
     private final Waiter waiter;
     private final ProgressLog log;
     private final Options options;
-    private final ServerHealth servers; private final Set<String> starved = new HashSet<>();
+    private final ServerHealth servers;
+    private final Set<String> starved = new HashSet<>();
 
     public HealthGate(Cluster cluster, Waiter waiter, ProgressLog log, Options options, List<Diagnostics> systems) {
         kube = cluster.kube();
@@ -81,14 +82,17 @@ public final class HealthGate {
         }
         List<String> namespaces =
                 guard.sets().stream().map(Document::namespace).distinct().toList();
-        LagProgress lag = new LagProgress(); waiter.until(options.timeout(), namespaces, () -> {
+        LagProgress lag = new LagProgress();
+        waiter.until(options.timeout(), namespaces, () -> {
             List<Members> all = Members.read(kube, guard);
             if (!unhealthy(all).isEmpty()) {
                 return Waiter.Poll.pending(text(unhealthy(all)));
             }
-            if (options.skipsHealthChecks() || isSingle(all)) { return Waiter.Poll.DONE; }
-ServerHealth.Report report = servers.ask(all, guard.scope());
-return new Waiter.Poll(report.isHealthy(), lag.status(report));
+            if (options.skipsHealthChecks() || isSingle(all)) {
+                return Waiter.Poll.DONE;
+            }
+            ServerHealth.Report report = servers.ask(all, guard.scope());
+            return new Waiter.Poll(report.isHealthy(), lag.status(report));
         });
     }
 
@@ -109,7 +113,8 @@ return new Waiter.Poll(report.isHealthy(), lag.status(report));
         if (unhealthy.isEmpty()) {
             return true;
         }
-        if (continues(text(unhealthy), excuse(guard, all, unhealthy))) { noteShortage(guard, all);
+        if (continues(text(unhealthy), excuse(guard, all, unhealthy))) {
+            noteShortage(guard, all);
             return false;
         }
         try {
@@ -120,7 +125,8 @@ return new Waiter.Poll(report.isHealthy(), lag.status(report));
             return true;
         } catch (StoppedException e) {
             // The PVCs have grown in an earlier step, so the wait was the pods' chance to recover before they restart.
-            if (continues(text(unhealthy), forEach(guard, unhealthy, repair -> fullVolume(repair, all)))) { noteShortage(guard, all);
+            if (continues(text(unhealthy), forEach(guard, unhealthy, repair -> fullVolume(repair, all)))) {
+                noteShortage(guard, all);
                 return false;
             }
             throw blocked(all, text(unhealthy), "make the pods ready first. " + REPAIR);
@@ -176,11 +182,19 @@ return new Waiter.Poll(report.isHealthy(), lag.status(report));
             log.line("warning: " + Counts.of(report.unchecked(), "health check")
                     + " cannot run, so ready pods count instead");
         }
-        if (report.isHealthy()) { return; }
-if (continues(report.problem(), excuse(guard, all, report))) { noteShortage(guard, all); return; }
+        if (report.isHealthy()) {
+            return;
+        }
+        if (continues(report.problem(), excuse(guard, all, report))) {
+            noteShortage(guard, all);
+            return;
+        }
         LagProgress lag = new LagProgress();
         for (int round = 1; !report.isHealthy(); round++) {
-            log.status(lag.status(report)); if (lag.hasShrunk()) { start = timer.now(); }
+            log.status(lag.status(report));
+            if (lag.hasShrunk()) {
+                start = timer.now();
+            }
             if (report.isForbidden() || (round >= FEWEST_ROUNDS && timer.hasPassed(patience(guard), start))) {
                 throw report.isAnswered()
                         ? blocked(all, report.problem(), "restore the members' replication first. " + REPAIR)
@@ -208,15 +222,20 @@ if (continues(report.problem(), excuse(guard, all, report))) { noteShortage(guar
     }
 
     private void noteShortage(Guard guard, List<Members> all) {
-for (Members members : all) {
-if (!forEach(guard, List.of(members), repair -> repair.evidenceOfMemory() + fullVolume(repair, all)).isEmpty()) { starved.add(members.set().document().stackId()); }
-}
-}
+        for (Members members : all) {
+            if (!forEach(guard, List.of(members), repair -> repair.evidenceOfMemory() + fullVolume(repair, all))
+                    .isEmpty()) {
+                starved.add(members.set().document().stackId());
+            }
+        }
+    }
 
-/** Whether the gate has let a change pass because it adds the memory or space that a stack lacks. Its servers may recover only when all have it. */
-public boolean isRelieving(Document set) { return starved.contains(set.stackId()); }
+    /** Whether the gate has let a change pass because it adds the memory or space that a stack lacks. Its servers may recover only when all have it. */
+    public boolean isRelieving(Document set) {
+        return starved.contains(set.stackId());
+    }
 
-private boolean continues(String symptom, String excuse) {
+    private boolean continues(String symptom, String excuse) {
         if (!excuse.isEmpty()) {
             log.line(symptom + "; continuing, because " + excuse);
         }
@@ -232,7 +251,7 @@ private boolean continues(String symptom, String excuse) {
     }
 
     /** Returns the failure for servers that do not answer. */
-public static StoppedException unanswered(List<Members> all, ServerHealth.Report report) {
+    public static StoppedException unanswered(List<Members> all, ServerHealth.Report report) {
         return StoppedException.failedIn(
                 report.isForbidden() ? List.of() : namespaces(all),
                 "it would disrupt a system whose health is unknown: " + report.problem()

@@ -1,8 +1,5 @@
 package dev.statefulstack.internal.ops.engine;
 
-import dev.statefulstack.internal.ops.live.LiveStack;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.internal.model.manifest.Document;
@@ -10,12 +7,15 @@ import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.ScalarNode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The pods of one StatefulSet, as the health gate has read them. It counts pods, because the StatefulSet's status lags behind,
@@ -27,11 +27,19 @@ import java.util.function.Predicate;
 @Internal
 public record Members(Workload set, List<String> names, List<Document> pods) {
     /** Returns the members of a stack that was just read. */
-public static List<Members> of(LiveStack stack) {
-return stack.sets().stream().map(set -> new Members(set, set.pods(), stack.members().stream().filter(member -> member.set().equals(set)).flatMap(member -> Stream.ofNullable(member.pod())).toList())).toList();
-}
+    public static List<Members> of(LiveStack stack) {
+        return stack.sets().stream()
+                .map(set -> new Members(
+                        set,
+                        set.pods(),
+                        stack.members().stream()
+                                .filter(member -> member.set().equals(set))
+                                .flatMap(member -> Stream.ofNullable(member.pod()))
+                                .toList()))
+                .toList();
+    }
 
-/** Reads all StatefulSets of the guard's system. */
+    /** Reads all StatefulSets of the guard's system. */
     public static List<Members> read(Kube kube, Guard guard) {
         List<Members> all = new ArrayList<>();
         for (Document manifest : guard.sets()) {
@@ -68,14 +76,20 @@ return stack.sets().stream().map(set -> new Members(set, set.pods(), stack.membe
     }
 
     /** Returns the StatefulSet as the health checks in a pod should expect it: with that pod's template, and without the members that leave. */
-Workload expectedBy(String name) {
-return pods.stream().filter(pod -> pod.name().equals(name)).findFirst().map(staying()::asStartedIn).orElseGet(this::staying);
-}
+    Workload expectedBy(String name) {
+        return pods.stream()
+                .filter(pod -> pod.name().equals(name))
+                .findFirst()
+                .map(staying()::asStartedIn)
+                .orElseGet(this::staying);
+    }
 
-/** Whether the pod is one that a scale-down has removed. */
-boolean hasLost(String pod) { return !set.pods().contains(pod) && pod.matches(Pattern.quote(set.name()) + "-[0-9]+"); }
+    /** Whether the pod is one that a scale-down has removed. */
+    boolean hasLost(String pod) {
+        return !set.pods().contains(pod) && pod.matches(Pattern.quote(set.name()) + "-[0-9]+");
+    }
 
-private Workload staying() {
+    private Workload staying() {
         MapNode root = set.document().root();
         return names.size() == set.replicas() || !(root.get("spec") instanceof MapNode spec)
                 ? set

@@ -36,9 +36,11 @@ final class Repair {
                 && (RolloutHold.isOn(live.document()) || !hasPassedReadyPod(update))) {
             return "it replaces the template of an unfinished rollout";
         }
-        return evidenceOfMemory(); }
+        return evidenceOfMemory();
+    }
 
-String evidenceOfMemory() { if (raisesMemory() && hasEnded(OUT_OF_MEMORY)) {
+    String evidenceOfMemory() {
+        if (raisesMemory() && hasEnded(OUT_OF_MEMORY)) {
             return "it raises the memory limit of a container that ran out of memory";
         }
         return "";

@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.ops.engine;
 
-import dev.statefulstack.change.RolloutHold;
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.change.RolloutHold;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.ShellLine;
 import dev.statefulstack.internal.model.health.Administration;
@@ -121,7 +121,9 @@ public record RunningStack(Kube kube, LiveStack found) {
             if (awaitsRollout(member)) {
                 throw refusal(
                         "the rollout of " + member.set().document() + " has not reached " + member.name(),
-                        RolloutHold.isOn(member.set().document()) ? RolloutHold.FIX : "wait until it has finished, or revert it with statefulstack apply");
+                        RolloutHold.isOn(member.set().document())
+                                ? RolloutHold.FIX
+                                : "wait until it has finished, or revert it with statefulstack apply");
             }
         }
     }
@@ -129,7 +131,9 @@ public record RunningStack(Kube kube, LiveStack found) {
     /** With the user's own OnDelete, deleting the pods is the rollout. */
     private static boolean awaitsRollout(LiveStack.Member member) {
         Document set = member.set().document();
-        return member.pod() != null && (!member.set().isOnDelete() || RolloutHold.isOn(set)) && (!new WorkloadStatus(set).isObserved() || member.isOutdated());
+        return member.pod() != null
+                && (!member.set().isOnDelete() || RolloutHold.isOn(set))
+                && (!new WorkloadStatus(set).isObserved() || member.isOutdated());
     }
 
     public static StoppedException refusal(String reason, String fix) {
@@ -138,18 +142,21 @@ public record RunningStack(Kube kube, LiveStack found) {
 
     /** Honors {@code minReadySeconds} as a rolling update does: the other members may need that long to find a new pod. */
     public void awaitAvailable(Session session) {
-        session.waiter.until(session.options.timeout(), List.of(found.namespace()), () -> availability(now())); }
+        session.waiter.until(session.options.timeout(), List.of(found.namespace()), () -> availability(now()));
+    }
 
-/** Returns whether each ready pod has been ready for {@code minReadySeconds}. */
-public static Poll availability(LiveStack stack) { for (Workload set : stack.sets()) {
-                long ready = stack.members().stream()
-                        .filter(member -> member.set().equals(set) && member.isReady())
-                        .count();
-                if (Nodes.integer(set.document().root(), 0, "status", "availableReplicas") < ready) {
-                    return Poll.pending("waiting for minReadySeconds of " + WorkloadStatus.resource(set.document()));
-                }
+    /** Returns whether each ready pod has been ready for {@code minReadySeconds}. */
+    public static Poll availability(LiveStack stack) {
+        for (Workload set : stack.sets()) {
+            long ready = stack.members().stream()
+                    .filter(member -> member.set().equals(set) && member.isReady())
+                    .count();
+            if (Nodes.integer(set.document().root(), 0, "status", "availableReplicas") < ready) {
+                return Poll.pending("waiting for minReadySeconds of " + WorkloadStatus.resource(set.document()));
             }
-            return Poll.DONE; }
+        }
+        return Poll.DONE;
+    }
 
     public static String line(String context, Action action) {
         return new ShellLine(context, Redactor::text).of(action);

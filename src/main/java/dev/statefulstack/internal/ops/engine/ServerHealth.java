@@ -11,7 +11,9 @@ import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Runs the health checks of {@code doctor --ask-servers} in the members of one system. */
@@ -27,8 +29,17 @@ public final class ServerHealth {
      * @param unchecked how many optional checks cannot work
      * @param lag how much is left to replicate; 0 if that is unknown
      * @param suspects the pods that are degraded or do not answer, and {@link Fact#CLUSTER}
+     * @param soleCopies the pods with the only copy of some data, if nothing else is wrong
      */
-    public record Report(String problem, boolean isAnswered, boolean isForbidden, boolean hasFullVolume, int unchecked, long lag, Set<String> suspects) {
+    public record Report(
+            String problem,
+            boolean isAnswered,
+            boolean isForbidden,
+            boolean hasFullVolume,
+            int unchecked,
+            long lag,
+            Set<String> suspects,
+            Set<String> soleCopies) {
         public boolean isHealthy() {
             return problem.isEmpty();
         }
@@ -51,7 +62,10 @@ public final class ServerHealth {
         Set<String> clusters = new TreeSet<>();
         List<String> degraded = new ArrayList<>();
         List<String> unanswered = new ArrayList<>();
-        Set<String> suspects = new TreeSet<>(); long lag = 0; int unchecked = 0;
+        Set<String> suspects = new TreeSet<>();
+        Map<String, String> soleCopies = new TreeMap<>();
+        long lag = 0;
+        int unchecked = 0;
         boolean isForbidden = false;
         boolean hasFullVolume = false;
         for (int i = 0; i < queries.size(); i++) {
@@ -67,7 +81,8 @@ public final class ServerHealth {
             if (result.isUnfinished()
                     || result.isForbidden()
                     || !(isOptional ? query.check().answer().matcher(answer).find() : isAnswered)) {
-                isForbidden |= result.isForbidden(); suspects.add(query.pod());
+                isForbidden |= result.isForbidden();
+                suspects.add(query.pod());
                 unanswered.add("pod/" + query.pod() + " does not answer its health check: "
                         + shortened(answer.isBlank() ? result.problem() : answer));
                 continue;
@@ -77,8 +92,14 @@ public final class ServerHealth {
                 hasFullVolume |= fact.kind() == Fact.Kind.VOLUME_FULL;
                 if (fact.kind() == Fact.Kind.DEGRADED
                         && !(scope == Guard.Scope.MEMBERS && fact.pod().equals(Fact.CLUSTER))
-                        && sets.stream().noneMatch(members -> members.loses(fact.pod()) || (scope == Guard.Scope.STAYING && members.hasLost(fact.pod())))) { lag += fact.position(); suspects.add(fact.pod().isEmpty() ? query.pod() : fact.pod());
+                        && sets.stream()
+                                .noneMatch(members -> members.loses(fact.pod())
+                                        || (scope == Guard.Scope.STAYING && members.hasLost(fact.pod())))) {
+                    lag += fact.position();
+                    suspects.add(pod(query, fact));
                     degraded.add(text(query, fact));
+                } else if (fact.kind() == Fact.Kind.SOLE_COPY) {
+                    soleCopies.put(pod(query, fact), text(query, fact));
                 } else if (fact.kind() == Fact.Kind.MEMBER_OF) {
                     clusters.add(fact.what());
                 }
@@ -87,17 +108,30 @@ public final class ServerHealth {
         if (clusters.size() > 1) {
             degraded.add("the members form " + clusters.size() + " clusters");
         }
+        if (!degraded.isEmpty() || !unanswered.isEmpty()) {
+            soleCopies.clear();
+        }
+        degraded.addAll(soleCopies.values());
         String problem = (degraded.isEmpty() ? unanswered : degraded)
                 .stream().findFirst().orElse("");
-        return new Report(problem, !degraded.isEmpty() || unanswered.isEmpty(), isForbidden, hasFullVolume, unchecked, lag, suspects);
+        return new Report(
+                problem,
+                !degraded.isEmpty() || unanswered.isEmpty(),
+                isForbidden,
+                hasFullVolume,
+                unchecked,
+                lag,
+                suspects,
+                soleCopies.keySet());
     }
 
     private List<Query> queries(List<Members> sets) {
         List<Query> queries = new ArrayList<>();
         for (Members members : sets) {
-            
+
             for (Diagnostics system : systems) {
-                for (String pod : system.owns().test(members.set()) ? members.names() : List.<String>of()) { Workload set = members.expectedBy(pod);
+                for (String pod : system.owns().test(members.set()) ? members.names() : List.<String>of()) {
+                    Workload set = members.expectedBy(pod);
                     system.healthChecks().apply(set, pod).forEach(check -> queries.add(new Query(set, pod, check)));
                 }
             }
@@ -112,8 +146,12 @@ public final class ServerHealth {
         return kube.run(Kube.QUICK, "", Kube.in(query.set().namespace(), arguments));
     }
 
+    private static String pod(Query query, Fact fact) {
+        return fact.pod().isEmpty() ? query.pod() : fact.pod();
+    }
+
     private static String text(Query query, Fact fact) {
-        String pod = fact.pod().isEmpty() ? query.pod() : fact.pod();
+        String pod = pod(query, fact);
         return (pod.equals(Fact.CLUSTER) ? WorkloadStatus.resource(query.set().document()) : "pod/" + pod) + ": "
                 + shortened(fact.what());
     }

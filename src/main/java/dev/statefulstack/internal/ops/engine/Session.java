@@ -1,8 +1,6 @@
 package dev.statefulstack.internal.ops.engine;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.ops.record.Lock;
-import dev.statefulstack.internal.ops.record.RecordStore;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.ops.cluster.Cluster;
@@ -11,6 +9,8 @@ import dev.statefulstack.internal.ops.cluster.ProgressLog;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.live.StackName;
+import dev.statefulstack.internal.ops.record.Lock;
+import dev.statefulstack.internal.ops.record.RecordStore;
 import dev.statefulstack.internal.text.redact.Redactor;
 import java.io.PrintStream;
 import java.util.Collection;

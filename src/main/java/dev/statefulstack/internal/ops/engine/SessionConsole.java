@@ -1,7 +1,6 @@
 package dev.statefulstack.internal.ops.engine;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.ops.record.Notes;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Console;
@@ -13,6 +12,7 @@ import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.StackName;
+import dev.statefulstack.internal.ops.record.Notes;
 import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.Collections;
 import java.util.List;

@@ -6,7 +6,6 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.plan.Sha256;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -42,7 +41,6 @@ public final class Target {
         namespaces = named.isEmpty() ? List.of("") : List.copyOf(named);
         digest = Sha256.hex(text.toString(), 8);
     }
-
 
     public Snapshot manifests() {
         return manifests;

@@ -3,17 +3,17 @@ package dev.statefulstack.internal.ops.engine;
 import dev.statefulstack.annotation.Internal;
 import java.util.List;
 
-    /** The person or CI job that runs the command. */
-    @Internal
+/** The person or CI job that runs the command. */
+@Internal
 public interface User {
-        /** Whether the plan that was printed may run; false also if nobody can be asked. */
-        boolean approves();
+    /** Whether the plan that was printed may run; false also if nobody can be asked. */
+    boolean approves();
 
-        /** Prints {@code doctor}'s report on a namespace; an empty string is that of the context. */
-        void diagnose(String namespace);
+    /** Prints {@code doctor}'s report on a namespace; an empty string is that of the context. */
+    void diagnose(String namespace);
 
-        /** The same for some of its stacks; for all if the list is empty. */
-        default void diagnose(String namespace, List<String> stacks) {
-            diagnose(namespace);
-        }
+    /** The same for some of its stacks; for all if the list is empty. */
+    default void diagnose(String namespace, List<String> stacks) {
+        diagnose(namespace);
     }
+}

@@ -46,12 +46,17 @@ public final class GitOps {
     }
 
     /** Whether a tool manages the live object, and is not known to be suspended. */
-public static boolean maySync(Kube kube, Document live) {
-try { return reconcilers(kube, List.of(live)).stream().anyMatch(name -> name.read(kube).filter(Reconciler::isSuspended).isEmpty()); }
-catch (StoppedException | UnusableInputException unknown) { return true; }
-}
+    public static boolean maySync(Kube kube, Document live) {
+        try {
+            return reconcilers(kube, List.of(live)).stream()
+                    .anyMatch(name ->
+                            name.read(kube).filter(Reconciler::isSuspended).isEmpty());
+        } catch (StoppedException | UnusableInputException unknown) {
+            return true;
+        }
+    }
 
-/** Argo CD's mark has a namespace only for an Application outside its own. */
+    /** Argo CD's mark has a namespace only for an Application outside its own. */
     private static Reconciler.Name mark(Applier.Tool tool, Document object) {
         Map<String, String> labels = Nodes.strings(object.root(), "metadata", "labels");
         if (tool == Applier.Tool.FLUX) {

@@ -61,22 +61,30 @@ public record LiveStack(
         }
 
         /** Whether the pod exists, and is not being deleted. */
-public boolean exists() { return pod != null && !isTerminating(pod); }
+        public boolean exists() {
+            return pod != null && !isTerminating(pod);
+        }
 
-/** Whether the pod lacks the present template of its StatefulSet. */
-public boolean isOutdated() { return pod != null && !hasRevision("updateRevision"); }
+        /** Whether the pod lacks the present template of its StatefulSet. */
+        public boolean isOutdated() {
+            return pod != null && !hasRevision("updateRevision");
+        }
 
-/** Whether the pod is from a rollout that was reverted or superseded before it had finished. */
-public boolean isOfAbandonedRollout() { return isOutdated() && !hasRevision("currentRevision"); }
+        /** Whether the pod is from a rollout that was reverted or superseded before it had finished. */
+        public boolean isOfAbandonedRollout() {
+            return isOutdated() && !hasRevision("currentRevision");
+        }
 
-private boolean hasRevision(String field) {
-return pod != null && set.hasRevision(pod, field);
-}
+        private boolean hasRevision(String field) {
+            return pod != null && set.hasRevision(pod, field);
+        }
 
-/** See {@link Workload#asStartedIn}. */
-public Workload asStarted() { return pod == null ? set : set.asStartedIn(pod); }
+        /** See {@link Workload#asStartedIn}. */
+        public Workload asStarted() {
+            return pod == null ? set : set.asStartedIn(pod);
+        }
 
-/** Empty if the pod does not exist. */
+        /** Empty if the pod does not exist. */
         public String uid() {
             return pod == null ? "" : pod.uid();
         }

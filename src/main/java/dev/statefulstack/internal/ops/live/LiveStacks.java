@@ -44,10 +44,12 @@ public final class LiveStacks {
         return in(objects(kube, namespace, WORKLOADS), systems);
     }
 
-/** Whether {@link #read} finds the workload and its pods. */
-public static boolean findsPods(Workload workload) {
-return workload.document().isGenerated() && workload.podLabels().containsKey(Labels.MANAGED_BY) && Nodes.find(workload.document().root(), "metadata", "labels", Labels.MANAGED_BY) != null;
-}
+    /** Whether {@link #read} finds the workload and its pods. */
+    public static boolean findsPods(Workload workload) {
+        return workload.document().isGenerated()
+                && workload.podLabels().containsKey(Labels.MANAGED_BY)
+                && Nodes.find(workload.document().root(), "metadata", "labels", Labels.MANAGED_BY) != null;
+    }
 
     /**
      * Returns the stacks with their present pods, after one call for each namespace.

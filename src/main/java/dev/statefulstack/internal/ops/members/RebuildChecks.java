@@ -1,12 +1,5 @@
 package dev.statefulstack.internal.ops.members;
 
-import dev.statefulstack.internal.ops.engine.SessionConsole;
-import dev.statefulstack.internal.ops.engine.Members;
-import dev.statefulstack.internal.ops.engine.Guard;
-import dev.statefulstack.internal.ops.engine.MemberVolumes;
-import dev.statefulstack.internal.ops.engine.CopiedBytes;
-import dev.statefulstack.internal.ops.engine.RunningStack;
-import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.health.Administration;
@@ -19,6 +12,13 @@ import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Timer;
 import dev.statefulstack.internal.ops.cluster.Waiter;
+import dev.statefulstack.internal.ops.engine.CopiedBytes;
+import dev.statefulstack.internal.ops.engine.Guard;
+import dev.statefulstack.internal.ops.engine.MemberVolumes;
+import dev.statefulstack.internal.ops.engine.Members;
+import dev.statefulstack.internal.ops.engine.RunningStack;
+import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.ops.engine.SessionConsole;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.Roles;
 import dev.statefulstack.plan.Quantities;

@@ -1,11 +1,5 @@
 package dev.statefulstack.internal.ops.members;
 
-import dev.statefulstack.internal.ops.engine.User;
-import dev.statefulstack.internal.ops.preflight.Preflight;
-import dev.statefulstack.internal.ops.engine.Options;
-import dev.statefulstack.internal.ops.engine.MemberVolumes;
-import dev.statefulstack.internal.ops.engine.RunningStack;
-import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
@@ -18,9 +12,15 @@ import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.engine.MemberVolumes;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.RunningStack;
+import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.ops.engine.User;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.PrimaryLosses;
+import dev.statefulstack.internal.ops.preflight.Preflight;
 import java.io.PrintStream;
 import java.util.List;
 

@@ -1,11 +1,6 @@
 package dev.statefulstack.internal.ops.members;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.ops.engine.Members;
-import dev.statefulstack.internal.ops.engine.MemberVolumes;
-import dev.statefulstack.internal.ops.engine.RunningStack;
-import dev.statefulstack.internal.ops.record.Notes;
-import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.action.KubectlText;
@@ -16,9 +11,14 @@ import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.ops.engine.MemberVolumes;
+import dev.statefulstack.internal.ops.engine.Members;
+import dev.statefulstack.internal.ops.engine.RunningStack;
+import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.Roles;
+import dev.statefulstack.internal.ops.record.Notes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -270,10 +270,12 @@ public final class Replacement {
         if (switchover == null || !roles.leaders().contains(pod)) {
             return false;
         }
+        // A standby may need a moment to copy a slot.
+        console.await(() -> switchover.lackOfSuccessor(stack.now()));
         String successor = switchover
-                .successor(now, roles, "")
+                .successor(now, stack.roles(now), "")
                 .orElseThrow(() -> console.failure(
-                        "no other member is ready and following " + pod + Switchover.obstacles(now, roles),
+                        "no other member is ready and following " + pod,
                         "run " + KubectlText.statefulstack(now.namespace(), "status", now.name())));
         switchover.move(session, pod, successor);
         session.gate.awaitRecovery(stack.guard());

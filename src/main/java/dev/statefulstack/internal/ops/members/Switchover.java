@@ -1,9 +1,5 @@
 package dev.statefulstack.internal.ops.members;
 
-import dev.statefulstack.internal.ops.engine.User;
-import dev.statefulstack.internal.ops.engine.Options;
-import dev.statefulstack.internal.ops.engine.RunningStack;
-import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
@@ -16,6 +12,10 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.RunningStack;
+import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.ops.engine.User;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.PrimaryLosses;
@@ -79,7 +79,8 @@ public final class Switchover {
         String successor = switchover
                 .successor(found, roles, to)
                 .orElseThrow(() -> RunningStack.refusal(
-                        (to.isEmpty() ? "no other member is" : to + " is not") + " ready and following " + primary + obstacles(found, roles),
+                        (to.isEmpty() ? "no other member is" : to + " is not") + " ready and following " + primary
+                                + obstacles(found, roles),
                         "statefulstack status " + found.name() + " -n " + found.namespace() + " shows each member"));
         switchover.print(primary, successor, cluster.context(), out);
         if (!user.approves()) {
@@ -123,18 +124,29 @@ public final class Switchover {
                 .map(LiveStack.Member::name)
                 .filter(pod -> wanted.isEmpty() || wanted.equals(pod))
                 .filter(pod -> roles.role(pod)
-                        .filter(role -> role.kind() == Role.Kind.FOLLOWER && role.obstacle().isEmpty())
+                        .filter(role -> role.kind() == Role.Kind.FOLLOWER
+                                && role.obstacle().isEmpty())
                         .isPresent())
                 .min(Comparator.comparing(pod -> roles.lag(pod).orElse(Long.MAX_VALUE)));
     }
 
-    /** Returns why followers must not lead, to append to a sentence; empty if all may. */
-public static String obstacles(LiveStack now, Roles roles) {
-return now.members().stream().flatMap(member -> roles.role(member.name()).stream()).filter(role -> !role.obstacle().isEmpty())
-.map(role -> "; " + role.pod() + " cannot take over: " + role.obstacle()).collect(Collectors.joining());
-}
+    /** Asks the members, and returns why every follower is unfit to lead; otherwise an empty string. */
+    String lackOfSuccessor(LiveStack now) {
+        Roles roles = stack.roles(now);
+        String obstacles = successor(now, roles, "").isPresent() ? "" : obstacles(now, roles);
+        return obstacles.isEmpty() ? "" : "waiting for a successor" + obstacles;
+    }
 
-private List<Action> actions(String primary, String successor) {
+    /** Returns why followers must not lead, to append to a sentence; empty if all may. */
+    public static String obstacles(LiveStack now, Roles roles) {
+        return now.members().stream()
+                .flatMap(member -> roles.role(member.name()).stream())
+                .filter(role -> !role.obstacle().isEmpty())
+                .map(role -> "; " + role.pod() + " cannot take over: " + role.obstacle())
+                .collect(Collectors.joining());
+    }
+
+    private List<Action> actions(String primary, String successor) {
         Workload set = stack.found().member(primary).orElseThrow().asStarted();
         return handover.isOnStop()
                 ? List.of(Actions.deletePod(set, primary))
@@ -158,9 +170,15 @@ private List<Action> actions(String primary, String successor) {
         stack.check(stack.now(), OperationRecord.Section.RESTART, session.options);
         stack.awaitAvailable(session);
         session.gate.pass(stack.guard());
-        if (!stack.roles(stack.now()).leader().equals(Optional.of(primary))) {
+        LiveStack now = stack.now();
+        Roles roles = stack.roles(now);
+        if (!roles.leader().equals(Optional.of(primary))) {
             throw StoppedException.failed(
                     primary + " is no longer known to be the " + stack.leaderTerm() + ", so nothing was changed");
+        }
+        if (roles.role(successor).filter(role -> role.obstacle().isEmpty()).isEmpty()) {
+            throw StoppedException.failed(successor + " is no longer known to be fit to lead, so nothing was changed"
+                    + obstacles(now, roles));
         }
         String leader = move(session, primary, successor);
         session.gate.awaitRecovery(stack.guard());

@@ -1,12 +1,12 @@
 package dev.statefulstack.internal.ops.members;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.ops.engine.MemberVolumes;
-import dev.statefulstack.internal.ops.engine.RunningStack;
-import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.engine.MemberVolumes;
+import dev.statefulstack.internal.ops.engine.RunningStack;
+import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
 import java.util.Collections;

@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.ops.preflight;
 
-import dev.statefulstack.internal.ops.engine.MemberVolumes;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
@@ -9,6 +8,7 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.QuotaUsage;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.ops.engine.MemberVolumes;
 import dev.statefulstack.tree.MapNode;
 import java.math.BigDecimal;
 import java.util.ArrayList;

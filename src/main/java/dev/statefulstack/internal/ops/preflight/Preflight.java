@@ -1,10 +1,9 @@
 package dev.statefulstack.internal.ops.preflight;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.action.Actions;
-import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Document;
@@ -13,6 +12,7 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Read;
 import dev.statefulstack.internal.ops.cluster.ReconcileRun;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.HashMap;

@@ -1,7 +1,6 @@
 package dev.statefulstack.internal.ops.preflight;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.plan.Sha256;
 import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.internal.model.manifest.DerivedPods;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -10,6 +9,7 @@ import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.internal.text.yaml.YamlReader;
 import dev.statefulstack.plan.Labels;
+import dev.statefulstack.plan.Sha256;
 import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;

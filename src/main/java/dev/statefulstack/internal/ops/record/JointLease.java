@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.ops.record;
 
-import dev.statefulstack.plan.Sha256;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.manifest.Document;
@@ -12,6 +11,7 @@ import dev.statefulstack.internal.ops.cluster.Timer;
 import dev.statefulstack.internal.ops.live.StackName;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.plan.Labels;
+import dev.statefulstack.plan.Sha256;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;

@@ -1,66 +1,84 @@
 package dev.statefulstack.internal.ops.rollout;
 
-import java.util.stream.Collectors;
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.change.RolloutHold;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.ops.live.LiveStack.Member;
+import dev.statefulstack.internal.text.redact.Redactor;
+import dev.statefulstack.internal.text.yaml.YamlWriter;
 import java.util.HashMap;
 import java.util.HashSet;
-import dev.statefulstack.annotation.Internal;
 import java.util.List;
-import dev.statefulstack.internal.ops.live.LiveStack;
 import java.util.Map;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.text.redact.Redactor;
-import dev.statefulstack.change.RolloutHold;
-import dev.statefulstack.internal.ops.engine.Session;
 import java.util.Set;
-import dev.statefulstack.internal.ops.cluster.StoppedException;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
-import dev.statefulstack.internal.text.yaml.YamlWriter;
-import dev.statefulstack.internal.ops.live.LiveStack.Member;
+import java.util.stream.Collectors;
 
 /** The {@linkplain RolloutHold held} StatefulSets of one stack. Their old pods are those that lack the present template. */
 @Internal
 public final class HeldSets implements Roller.OldPods {
-private final Session session;
-private final Set<String> names;
-private final Map<String, String> revisions = new HashMap<>();
+    private final Session session;
+    private final Set<String> names;
+    private final Map<String, String> revisions = new HashMap<>();
 
-public HeldSets(Session session, List<Document> sets) {
-this.session = session;
-names = sets.stream().map(Document::name).collect(Collectors.toCollection(HashSet::new));
-}
+    public HeldSets(Session session, List<Document> sets) {
+        this.session = session;
+        names = sets.stream().map(Document::name).collect(Collectors.toCollection(HashSet::new));
+    }
 
-@Override
-public boolean has(Member member) { return names.contains(member.set().name()) && member.isOutdated(); }
+    @Override
+    public boolean has(Member member) {
+        return names.contains(member.set().name()) && member.isOutdated();
+    }
 
-/** Releases each StatefulSet that has nothing left to hold back, and throws if somebody else has taken one over. */
-@Override
-public void observe(LiveStack now) {
-for (Workload set : now.sets().stream().filter(each -> names.contains(each.name())).toList()) {
-Document live = set.document();
-String revision = Nodes.text(live.root(), "status", "updateRevision");
-List<Member> members = now.members().stream().filter(member -> member.set().equals(set)).toList();
-boolean isUpdated = members.stream().noneMatch(Member::isOutdated);
-if (!revisions.computeIfAbsent(set.name(), first -> revision).equals(revision) || (!RolloutHold.isOn(live) && !isUpdated)) {
-throw StoppedException.failed("somebody has changed the template or the update strategy of " + live);
-}
-// While the last pod fails, a rollback needs the hold to replace that pod first.
-boolean isReverted = revision.equals(Nodes.text(live.root(), "status", "currentRevision"));
-if (isUpdated && (isReverted || session.options.isRepair() || members.stream().allMatch(Member::isReady))) {
-release(session, live);
-names.remove(set.name());
-}
-}
-}
+    /** Releases each StatefulSet that has nothing left to hold back, and throws if somebody else has taken one over. */
+    @Override
+    public void observe(LiveStack now) {
+        for (Workload set :
+                now.sets().stream().filter(each -> names.contains(each.name())).toList()) {
+            Document live = set.document();
+            String revision = Nodes.text(live.root(), "status", "updateRevision");
+            List<Member> members = now.members().stream()
+                    .filter(member -> member.set().equals(set))
+                    .toList();
+            boolean isUpdated = members.stream().noneMatch(Member::isOutdated);
+            if (!revisions.computeIfAbsent(set.name(), first -> revision).equals(revision)
+                    || (!RolloutHold.isOn(live) && !isUpdated)) {
+                throw StoppedException.failed("somebody has changed the template or the update strategy of " + live);
+            }
+            // While the last pod fails, a rollback needs the hold to replace that pod first.
+            boolean isReverted = revision.equals(Nodes.text(live.root(), "status", "currentRevision"));
+            if (isUpdated
+                    && (isReverted
+                            || session.options.isRepair()
+                            || members.stream().allMatch(Member::isReady))) {
+                release(session, live);
+                names.remove(set.name());
+            }
+        }
+    }
 
-/** Gives the StatefulSet back to its controller. The annotation goes last, so that the next run completes an interrupted release. */
-public static void release(Session session, Document live) {
-session.lock.check();
-RolloutHold.correctedLastApplied(live).ifPresent(manifest -> session.kube.write(
-"record the last applied manifest of " + live,
-() -> session.cluster.live(List.of(live)).stream().allMatch(now -> RolloutHold.correctedLastApplied(now).isEmpty()),
-live.namespace(), YamlWriter.write(List.of(manifest)), "apply", "set-last-applied", "-f", "-"));
-session.runner(Redactor::text).run(RolloutHold.release(live), "returning " + WorkloadStatus.resource(live) + " to RollingUpdate");
-}
+    /** Gives the StatefulSet back to its controller. The annotation goes last, so that the next run completes an interrupted release. */
+    public static void release(Session session, Document live) {
+        session.lock.check();
+        RolloutHold.correctedLastApplied(live)
+                .ifPresent(manifest -> session.kube.write(
+                        "record the last applied manifest of " + live,
+                        () -> session.cluster.live(List.of(live)).stream()
+                                .allMatch(now ->
+                                        RolloutHold.correctedLastApplied(now).isEmpty()),
+                        live.namespace(),
+                        YamlWriter.write(List.of(manifest)),
+                        "apply",
+                        "set-last-applied",
+                        "-f",
+                        "-"));
+        session.runner(Redactor::text)
+                .run(RolloutHold.release(live), "returning " + WorkloadStatus.resource(live) + " to RollingUpdate");
+    }
 }

@@ -1,31 +1,33 @@
 package dev.statefulstack.internal.ops.rollout;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
-import dev.statefulstack.internal.ops.engine.CopiedBytes;
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Counts;
-import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.health.Fact;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.cluster.Timer;
+import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
+import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.engine.CopiedBytes;
 import dev.statefulstack.internal.ops.engine.Guard;
 import dev.statefulstack.internal.ops.engine.HealthGate;
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.ops.engine.LagProgress;
-import java.util.List;
-import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.engine.Members;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import java.util.Optional;
-import dev.statefulstack.internal.ops.live.Roles;
 import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.internal.ops.engine.ServerHealth;
 import dev.statefulstack.internal.ops.engine.Session;
-import dev.statefulstack.internal.ops.cluster.StoppedException;
-import java.util.StringJoiner;
-import dev.statefulstack.internal.ops.members.Switchover;
-import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStack.Member;
-import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
+import dev.statefulstack.internal.ops.live.Roles;
+import dev.statefulstack.internal.ops.members.Switchover;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.StringJoiner;
 
 /**
  * Replaces the old pods of one stack. Each round reads the cluster, and takes the first of these steps that applies:
@@ -42,139 +44,220 @@ import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
  */
 @Internal
 public final class Roller {
-/** The pods to replace. */
-@FunctionalInterface
-public interface OldPods {
-boolean has(Member member);
+    /** The pods to replace. */
+    @FunctionalInterface
+    public interface OldPods {
+        boolean has(Member member);
 
-/** Gets each state of the stack, and may throw to stop the rollout. */
-default void observe(LiveStack now) {}
-}
+        /** Gets each state of the stack, and may throw to stop the rollout. */
+        default void observe(LiveStack now) {}
+    }
 
-private final Session session;
-private final Evictions evictions;
-private final RunningStack stack;
-private final Guard.Scope scope;
-private final OldPods old;
-private final UnreadyMembers unready;
-private final PodFailures failures = new PodFailures();
-private LagProgress lag = new LagProgress();
-private boolean mayHandOver = true;
+    private final Session session;
+    private final Evictions evictions;
+    private final RunningStack stack;
+    private final Guard.Scope scope;
+    private final OldPods old;
+    private final UnreadyMembers unready;
+    private final PodFailures failures = new PodFailures();
+    private LagProgress lag = new LagProgress();
+    private Duration nextQuestion = Duration.ZERO;
+    private String trouble = "";
+    private boolean mayHandOver = true;
 
-/** @param scope what the health checks can tell while old and new pods run together */
-public Roller(Session session, Evictions evictions, RunningStack stack, Guard.Scope scope, OldPods old) {
-this.session = session; this.evictions = evictions; this.stack = stack; this.scope = scope; this.old = old;
-unready = new UnreadyMembers(session, old::has);
-}
+    /** @param scope what the health checks can tell while old and new pods run together */
+    public Roller(Session session, Evictions evictions, RunningStack stack, Guard.Scope scope, OldPods old) {
+        this.session = session;
+        this.evictions = evictions;
+        this.stack = stack;
+        this.scope = scope;
+        this.old = old;
+        unready = new UnreadyMembers(session, old::has);
+    }
 
-/** Returns when the stacks have no old pod, and are healthy again. Otherwise it throws {@link StoppedException}. */
-public static void run(Session session, List<Roller> rollers) {
-List<Roller> running = new ArrayList<>(rollers);
-List<String> namespaces = sets(rollers).stream().map(Document::namespace).distinct().toList();
-session.waiter.measuring(CopiedBytes.ofUnready(session.kube, sets(rollers)), () -> session.waiter.until(session.options.timeout(), namespaces, () -> rounds(session, running)));
-}
+    /** Returns when the stacks have no old pod, and are healthy again. Otherwise it throws {@link StoppedException}. */
+    public static void run(Session session, List<Roller> rollers) {
+        List<Roller> running = new ArrayList<>(rollers);
+        List<String> namespaces =
+                sets(rollers).stream().map(Document::namespace).distinct().toList();
+        session.waiter.measuring(
+                CopiedBytes.ofUnready(session.kube, sets(rollers)),
+                () -> session.waiter.until(session.options.timeout(), namespaces, () -> rounds(session, running)));
+    }
 
-/** Gives each roller one round, and removes those that have finished. */
-private static Poll rounds(Session session, List<Roller> running) {
-StringJoiner status = new StringJoiner("; ");
-for (Roller roller : List.copyOf(running)) {
-session.waiter.workOn(sets(List.of(roller)));
-Poll poll = roller.round();
-if (poll.isDone()) { running.remove(roller); } else { status.add(poll.status()); }
-}
-session.waiter.workOn(sets(running));
-return new Poll(running.isEmpty(), status.toString());
-}
+    /** Gives each roller one round, and removes those that have finished. */
+    private static Poll rounds(Session session, List<Roller> running) {
+        StringJoiner status = new StringJoiner("; ");
+        for (Roller roller : List.copyOf(running)) {
+            session.waiter.workOn(sets(List.of(roller)));
+            Poll poll = roller.round();
+            if (poll.isDone()) {
+                running.remove(roller);
+            } else {
+                status.add(poll.status());
+            }
+        }
+        session.waiter.workOn(sets(running));
+        return new Poll(running.isEmpty(), status.toString());
+    }
 
-private static List<Document> sets(List<Roller> rollers) { return rollers.stream().flatMap(each -> each.stack.guard().sets().stream()).toList(); }
+    private static List<Document> sets(List<Roller> rollers) {
+        return rollers.stream()
+                .flatMap(each -> each.stack.guard().sets().stream())
+                .toList();
+    }
 
-/** Returns the line for a StatefulSet that is left to its controller. */
-public static String warning(Document set, String reason) {
-return "warning: Kubernetes replaces the pods of " + WorkloadStatus.resource(set) + " without health checks between them, because " + reason;
-}
+    /** Returns the line for a StatefulSet that is left to its controller. */
+    public static String warning(Document set, String reason) {
+        return "warning: Kubernetes replaces the pods of " + WorkloadStatus.resource(set)
+                + " without health checks between them, because " + reason;
+    }
 
-private Poll round() {
-LiveStack now = stack.now();
-if (!now.sets().stream().allMatch(set -> new WorkloadStatus(set.document()).isObserved())) {
-return Poll.pending(now.name() + ": waiting for the StatefulSet controller");
-}
-old.observe(now);
-failures.newRestarts(now).forEach(session.log::line);
-unready.update(now);
-List<Member> left = new ArrayList<>(now.members());
-left.removeIf(member -> !old.has(member));
-Collections.reverse(left);
-left.sort(Comparator.comparing(member -> !member.isOfAbandonedRollout()));
-String status = unready.replaceable().map(this::replace).orElseGet(() -> advance(now, left));
-return new Poll(status.isEmpty(), now.name() + ", " + Counts.of(left.size(), "old pod") + ": " + status);
-}
+    private Poll round() {
+        LiveStack now = stack.now();
+        if (!now.sets().stream().allMatch(set -> new WorkloadStatus(set.document()).isObserved())) {
+            return Poll.pending(now.name() + ": waiting for the StatefulSet controller");
+        }
+        old.observe(now);
+        failures.newRestarts(now).forEach(session.log::line);
+        unready.update(now);
+        List<Member> left = new ArrayList<>(now.members());
+        left.removeIf(member -> !old.has(member));
+        Collections.reverse(left);
+        left.sort(Comparator.comparing(member -> !member.isOfAbandonedRollout()));
+        String status = unready.replaceable().map(this::replace).orElseGet(() -> advance(now, left));
+        return new Poll(status.isEmpty(), now.name() + ", " + Counts.of(left.size(), "old pod") + ": " + status);
+    }
 
-/** Returns what the rollout waits for; empty at its end. */
-private String advance(LiveStack now, List<Member> left) {
-String pods = unready.status();
-if (!pods.isEmpty()) { return pods; }
-if (now.sets().stream().anyMatch(set -> new WorkloadStatus(set.document()).surplus() > 0)) { return "removed members are terminating"; }
-Poll availability = RunningStack.availability(now);
-if (!availability.isDone() && !left.isEmpty()) { return availability.status(); }
-if (asksServers(now)) {
-ServerHealth.Report report = session.servers.ask(Members.of(now), scope);
-if (report.isForbidden()) { throw HealthGate.unanswered(Members.of(now), report); }
-if (!report.isHealthy()) { return culprit(left, report).map(member -> replaceIfUnchanged(now, member)).orElseGet(() -> lag.status(report)); }
-}
-return left.isEmpty() ? "" : replaceFollower(now, left);
-}
+    /** Returns what the rollout waits for; empty at its end. */
+    private String advance(LiveStack now, List<Member> left) {
+        String pods = unready.status();
+        if (!pods.isEmpty()) {
+            return pods;
+        }
+        if (now.sets().stream().anyMatch(set -> new WorkloadStatus(set.document()).surplus() > 0)) {
+            return "removed members are terminating";
+        }
+        Poll availability = RunningStack.availability(now);
+        if (!availability.isDone() && !left.isEmpty()) {
+            return availability.status();
+        }
+        if (!asksServers(now)) {
+            return replaceFollower(now, left);
+        }
+        Timer timer = session.cluster.timer();
+        Duration start = timer.now();
+        if (!trouble.isEmpty() && start.compareTo(nextQuestion) < 0) {
+            return trouble;
+        }
+        ServerHealth.Report report = session.servers.ask(Members.of(now), scope);
+        if (report.isForbidden()) {
+            throw HealthGate.unanswered(Members.of(now), report);
+        }
+        List<Member> spare = left.stream()
+                .filter(member -> !report.soleCopies().contains(member.name()))
+                .toList();
+        if (report.isHealthy() || (!report.soleCopies().isEmpty() && spare.isEmpty() == left.isEmpty())) {
+            return replaceFollower(now, spare);
+        }
+        // Checks that start a JVM in each pod get at most half of the time, because they slow the catch-up.
+        nextQuestion = timer.now().plus(timer.now().minus(start));
+        trouble = lag.status(report);
+        return culprit(left, report)
+                .map(member -> replaceIfUnchanged(now, member))
+                .orElse(trouble);
+    }
 
-private boolean asksServers(LiveStack now) {
-return now.members().size() > 1 && scope != Guard.Scope.STAYING_PODS && !session.options.skipsHealthChecks() && !session.options.isRepair();
-}
+    private boolean asksServers(LiveStack now) {
+        return now.members().size() > 1
+                && scope != Guard.Scope.STAYING_PODS
+                && !session.options.skipsHealthChecks()
+                && !session.options.isRepair();
+    }
 
-/** Returns the one pod whose abandoned template explains why the servers are unhealthy. A rollback must be able to replace it. */
-private static Optional<Member> culprit(List<Member> left, ServerHealth.Report report) {
-boolean namesNoPod = report.suspects().stream().allMatch(Fact.CLUSTER::equals);
-List<Member> found = left.stream().filter(member -> member.isOfAbandonedRollout() && (namesNoPod || report.suspects().contains(member.name()))).toList();
-return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
-}
+    /** Returns the one pod whose abandoned template explains why the servers are unhealthy. A rollback must be able to replace it. */
+    private static Optional<Member> culprit(List<Member> left, ServerHealth.Report report) {
+        boolean namesNoPod =
+                report.soleCopies().isEmpty() && report.suspects().stream().allMatch(Fact.CLUSTER::equals);
+        List<Member> found = left.stream()
+                .filter(member -> member.isOfAbandonedRollout()
+                        && (namesNoPod || report.suspects().contains(member.name())))
+                .toList();
+        return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
+    }
 
-private String replaceFollower(LiveStack now, List<Member> left) {
-Optional<Switchover> switchover = Switchover.of(new RunningStack(session.kube, now));
-if (stack.leaderTerm().isEmpty() || now.members().size() == 1 || (left.size() == 1 && switchover.isEmpty())) { return replaceIfUnchanged(now, left.get(0)); }
-Roles roles = stack.roles(now);
-String leader = roles.leader().orElse("");
-if (leader.isEmpty() && needsAnswers(now)) { return "the " + stack.leaderTerm() + " is unknown"; }
-Optional<Member> follower = left.stream().filter(member -> !member.name().equals(leader)).findFirst();
-if (follower.isPresent() || switchover.isEmpty()) { return replaceIfUnchanged(now, follower.orElse(left.get(0))); }
-Optional<String> successor = switchover.get().successor(now, roles, "");
-String obstacles = Switchover.obstacles(now, roles);
-if (successor.isEmpty() && !obstacles.isEmpty() && !session.options.isRepair()) { return leader + " has no successor" + obstacles; }
-if (successor.isEmpty() || switchover.get().isOnStop() || !mayHandOver || scope == Guard.Scope.STAYING_PODS) { return replaceIfUnchanged(now, left.get(0)); }
-handOver(switchover.get(), now, leader, successor.get());
-return "checking the members after the switchover";
-}
+    private String replaceFollower(LiveStack now, List<Member> left) {
+        if (left.isEmpty()) {
+            return "";
+        }
+        Optional<Switchover> switchover = Switchover.of(new RunningStack(session.kube, now));
+        if (stack.leaderTerm().isEmpty() || now.members().size() == 1 || (left.size() == 1 && switchover.isEmpty())) {
+            return replaceIfUnchanged(now, left.get(0));
+        }
+        Roles roles = stack.roles(now);
+        String leader = roles.leader().orElse("");
+        if (leader.isEmpty() && needsAnswers(now)) {
+            return "the " + stack.leaderTerm() + " is unknown";
+        }
+        Optional<Member> follower =
+                left.stream().filter(member -> !member.name().equals(leader)).findFirst();
+        if (follower.isPresent() || switchover.isEmpty()) {
+            return replaceIfUnchanged(now, follower.orElse(left.get(0)));
+        }
+        Optional<String> successor = switchover.get().successor(now, roles, "");
+        String obstacles = Switchover.obstacles(now, roles);
+        if (successor.isEmpty() && !obstacles.isEmpty() && !session.options.isRepair()) {
+            return leader + " has no successor" + obstacles;
+        }
+        if (successor.isEmpty() || switchover.get().isOnStop() || !mayHandOver || scope == Guard.Scope.STAYING_PODS) {
+            return replaceIfUnchanged(now, left.get(0));
+        }
+        handOver(switchover.get(), now, leader, successor.get());
+        return "checking the members after the switchover";
+    }
 
-/** Whether an unknown leader or a failed switchover stops the rollout. While credentials change, old pods may be unable to log in. */
-private boolean needsAnswers(LiveStack now) { return asksServers(now) && scope != Guard.Scope.ROTATING; }
+    /** Whether an unknown leader or a failed switchover stops the rollout. While credentials change, old pods may be unable to log in. */
+    private boolean needsAnswers(LiveStack now) {
+        return asksServers(now) && scope != Guard.Scope.ROTATING;
+    }
 
-private void handOver(Switchover switchover, LiveStack now, String leader, String successor) {
-session.log.line("switching over from " + leader + " to " + successor);
-try { switchover.move(session, leader, successor); } catch (StoppedException e) {
-if (needsAnswers(now)) { throw e; }
-mayHandOver = false;
-("warning: the switchover has failed, so " + leader + " hands over when it stops: " + e.getMessage()).lines().forEach(session.log::line);
-}
-}
+    private void handOver(Switchover switchover, LiveStack now, String leader, String successor) {
+        session.log.line("switching over from " + leader + " to " + successor);
+        try {
+            switchover.move(session, leader, successor);
+        } catch (StoppedException e) {
+            if (needsAnswers(now)) {
+                throw e;
+            }
+            mayHandOver = false;
+            ("warning: the switchover has failed, so " + leader + " hands over when it stops: " + e.getMessage())
+                    .lines()
+                    .forEach(session.log::line);
+        }
+    }
 
-/** The servers' answers may have taken a minute, and hold only for the pods that gave them. */
-private String replaceIfUnchanged(LiveStack asked, Member member) {
-return states(stack.now()).equals(states(asked)) ? replace(member) : "a pod has changed during the health checks";
-}
+    /** The servers' answers may have taken a minute, and hold only for the pods that gave them. */
+    private String replaceIfUnchanged(LiveStack asked, Member member) {
+        return states(stack.now()).equals(states(asked))
+                ? replace(member)
+                : "a pod has changed during the health checks";
+    }
 
-private static List<List<Object>> states(LiveStack stack) {
-return stack.members().stream().map(member -> List.<Object>of(member.uid(), member.isReady(), member.restarts(), Nodes.text(member.set().document().root(), "status", "updateRevision"))).toList();
-}
+    private static List<List<Object>> states(LiveStack stack) {
+        return stack.members().stream()
+                .map(member -> List.<Object>of(
+                        member.uid(),
+                        member.isReady(),
+                        member.restarts(),
+                        Nodes.text(member.set().document().root(), "status", "updateRevision")))
+                .toList();
+    }
 
-private String replace(Member member) {
-if (!evictions.remove(member)) { return "the PodDisruptionBudget of " + member.name() + " allows no eviction now"; }
-lag = new LagProgress();
-return "replacing " + member.name();
-}
+    private String replace(Member member) {
+        if (!evictions.remove(member)) {
+            return "the PodDisruptionBudget of " + member.name() + " allows no eviction now";
+        }
+        lag = new LagProgress();
+        return "replacing " + member.name();
+    }
 }

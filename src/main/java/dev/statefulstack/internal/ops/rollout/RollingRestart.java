@@ -1,34 +1,27 @@
 package dev.statefulstack.internal.ops.rollout;
 
-import dev.statefulstack.internal.ops.engine.Guard;
-import dev.statefulstack.internal.ops.members.Switchover;
-import dev.statefulstack.internal.ops.record.Notes;
-import dev.statefulstack.internal.ops.engine.Session;
-import dev.statefulstack.internal.ops.engine.User;
-import dev.statefulstack.internal.ops.preflight.Preflight;
-import dev.statefulstack.internal.ops.engine.Options;
-import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
-import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
+import dev.statefulstack.internal.ops.engine.Guard;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.RunningStack;
+import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.ops.engine.User;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStack.Member;
 import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.PrimaryLosses;
-import dev.statefulstack.internal.ops.live.Roles;
+import dev.statefulstack.internal.ops.preflight.Preflight;
+import dev.statefulstack.internal.ops.record.Notes;
 import java.io.PrintStream;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -49,7 +42,7 @@ public final class RollingRestart {
     private final Set<String> old;
 
     /** Whether an earlier run has disrupted the stack, so that it may take long to recover. */
-private final boolean hasBegun;
+    private final boolean hasBegun;
 
     private RollingRestart(RunningStack stack, Session session, Set<String> old, boolean hasBegun) {
         this.stack = stack;
@@ -104,7 +97,11 @@ private final boolean hasBegun;
         return members.stream().map(Member::uid).filter(uid -> !uid.isEmpty()).collect(Collectors.toSet());
     }
 
-    private static List<Member> among(LiveStack stack, Set<String> uids) { return stack.members().stream().filter(member -> uids.contains(member.uid())).toList(); }
+    private static List<Member> among(LiveStack stack, Set<String> uids) {
+        return stack.members().stream()
+                .filter(member -> uids.contains(member.uid()))
+                .toList();
+    }
 
     private static void print(RunningStack stack, List<Member> pods, boolean isResumed, PrintStream out) {
         List<String> lines = new ArrayList<>();
@@ -142,10 +139,20 @@ private final boolean hasBegun;
                         .toList(),
                 stack.found());
         // A run that the gate stops at once leaves nothing to continue.
-if (!hasBegun && among(stack.now(), old).stream().allMatch(Member::isReady)) { session.gate.pass(stack.guard()); }
-notes.put(PODS, String.join("\n", new TreeSet<>(old)));
-session.log.heading("restarting " + stack.found());
-Roller.run(session, List.of(new Roller(session, new Evictions(session), stack, Guard.Scope.ALL, member -> old.contains(member.uid()))));
-notes.delete();
-session.log.heading("restarted"); }
+        if (!hasBegun && among(stack.now(), old).stream().allMatch(Member::isReady)) {
+            session.gate.pass(stack.guard());
+        }
+        notes.put(PODS, String.join("\n", new TreeSet<>(old)));
+        session.log.heading("restarting " + stack.found());
+        Roller.run(
+                session,
+                List.of(new Roller(
+                        session,
+                        new Evictions(session),
+                        stack,
+                        Guard.Scope.ALL,
+                        member -> old.contains(member.uid()))));
+        notes.delete();
+        session.log.heading("restarted");
+    }
 }

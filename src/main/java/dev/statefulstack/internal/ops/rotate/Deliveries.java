@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.ops.rotate;
 
-import dev.statefulstack.internal.ops.engine.Guard;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.credential.Credential;
@@ -10,6 +9,7 @@ import dev.statefulstack.internal.model.credential.SecretUse;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.ops.engine.Guard;
 import dev.statefulstack.internal.ops.secrets.RotationPlan;
 import dev.statefulstack.internal.ops.secrets.Stage;
 import dev.statefulstack.plan.SecurePaths;

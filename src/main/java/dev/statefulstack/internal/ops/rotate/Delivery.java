@@ -1,15 +1,15 @@
 package dev.statefulstack.internal.ops.rotate;
 
-import java.util.function.Function;
-import java.util.Set;
 import dev.statefulstack.change.SystemComparison;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.text.redact.Redactor;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
 
 /** One way in which a changed Secret reaches its readers. Each is safe to repeat. {@link Deliveries} chooses them. */
 interface Delivery {
@@ -19,7 +19,12 @@ interface Delivery {
      * @param time when the stage began; the same if an interrupted one is repeated
      * @param oldPods returns the UIDs of the pods of a StatefulSet that may have started with the former value
      */
-    record Context(Session session, Instant time, boolean isRepeated, List<SystemComparison> systems, Function<Workload, Set<String>> oldPods) {
+    record Context(
+            Session session,
+            Instant time,
+            boolean isRepeated,
+            List<SystemComparison> systems,
+            Function<Workload, Set<String>> oldPods) {
         void run(Action action) {
             session.lock.check();
             session.runner(Redactor::text).run(action, Actions.printed(List.of(action)));

@@ -1,12 +1,6 @@
 package dev.statefulstack.internal.ops.rotate;
 
-import java.util.stream.Collectors;
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.plan.Sha256;
-import dev.statefulstack.internal.ops.engine.Guard;
-import dev.statefulstack.internal.ops.engine.Options;
-import dev.statefulstack.internal.ops.engine.Survey;
-import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.internal.model.credential.Credential;
@@ -18,15 +12,21 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.engine.Guard;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.ops.engine.Survey;
 import dev.statefulstack.internal.ops.secrets.CertificatePlan;
 import dev.statefulstack.internal.ops.secrets.Renewal;
 import dev.statefulstack.internal.ops.secrets.RotationPlan;
+import dev.statefulstack.plan.Sha256;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -198,8 +198,12 @@ public final class RenewalRun {
     }
 
     private void deliver(Session session, List<Delivery> deliveries) {
-        Delivery.Context context =
-                new Delivery.Context(session, Objects.requireNonNull(renewal).time(), true, systems, reader -> oldPods(session, reader).stream().map(Document::uid).collect(Collectors.toSet()));
+        Delivery.Context context = new Delivery.Context(
+                session,
+                Objects.requireNonNull(renewal).time(),
+                true,
+                systems,
+                reader -> oldPods(session, reader).stream().map(Document::uid).collect(Collectors.toSet()));
         boolean hasUpdatedFiles = false;
         for (Delivery delivery : deliveries) {
             Workload reader = reader(delivery);
@@ -227,7 +231,8 @@ public final class RenewalRun {
         if (session.waiter.statuses(List.of(reader.document())).stream().allMatch(status -> status.heldBack() == 0)) {
             restart.run(context);
         }
-        List<String> left = oldPods(session, reader).stream().map(Document::name).toList();
+        List<String> left =
+                oldPods(session, reader).stream().map(Document::name).toList();
         if (!left.isEmpty()) {
             throw StoppedException.paused(
                     reader.document() + " has not replaced the pods with the former certificate of " + secret

@@ -1,15 +1,6 @@
 package dev.statefulstack.internal.ops.rotate;
 
-import dev.statefulstack.internal.ops.rollout.Evictions;
-import dev.statefulstack.internal.ops.live.LiveStack;
-import dev.statefulstack.internal.ops.live.LiveStacks;
-import java.util.Optional;
-import dev.statefulstack.internal.ops.rollout.Roller;
-import dev.statefulstack.internal.ops.engine.RunningStack;
-import dev.statefulstack.internal.ops.engine.Session;
-import java.util.Set;
 import dev.statefulstack.change.StackSystems;
-import dev.statefulstack.internal.ops.engine.Guard;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
@@ -19,8 +10,17 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.engine.Guard;
+import dev.statefulstack.internal.ops.engine.RunningStack;
+import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.ops.live.LiveStacks;
+import dev.statefulstack.internal.ops.rollout.Evictions;
+import dev.statefulstack.internal.ops.rollout.Roller;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import javax.naming.Context;
 
@@ -80,8 +80,10 @@ record Restart(List<Workload> workloads, List<Document> system, Guard.Scope scop
         List<Workload> pending = workloads.stream()
                 .filter(workload -> !isStamped(context.session().kube, workload, context))
                 .toList();
-        if (!pending.isEmpty() && !isFullStop && roll(pending.get(0), context)) { return; }
-// A full stop was checked before its Secret changed. Members that have restarted since are out of the cluster.
+        if (!pending.isEmpty() && !isFullStop && roll(pending.get(0), context)) {
+            return;
+        }
+        // A full stop was checked before its Secret changed. Members that have restarted since are out of the cluster.
         if (!pending.isEmpty() && !system.isEmpty() && !isFullStop) {
             context.session().gate.pass(Guard.of(system).midway(scope));
         }
@@ -89,18 +91,32 @@ record Restart(List<Workload> workloads, List<Document> system, Guard.Scope scop
     }
 
     /** Replaces the members of a stack, and returns false for any other workload. It changes no template, so GitOps tools need no pause. */
-private boolean roll(Workload set, Context context) {
-Session session = context.session();
-Optional<LiveStack> stack = LiveStacks.in(system, StackSystems.among(context.systems())).stream().filter(each -> each.sets().stream().anyMatch(own -> own.name().equals(set.name()))).findFirst();
-if (stack.isEmpty() || !LiveStacks.findsPods(set)) { return false; }
-Evictions evictions = new Evictions(session);
-if (!evictions.arePermitted(set.namespace())) { session.log.line(Roller.warning(set.document(), Evictions.LACKING)); return false; }
-Set<String> old = context.oldPods().apply(set);
-Roller.run(session, List.of(new Roller(session, evictions, new RunningStack(session.kube, stack.get()), scope, member -> member.set().name().equals(set.name()) && old.contains(member.uid()))));
-return true;
-}
+    private boolean roll(Workload set, Context context) {
+        Session session = context.session();
+        Optional<LiveStack> stack = LiveStacks.in(system, StackSystems.among(context.systems())).stream()
+                .filter(each -> each.sets().stream().anyMatch(own -> own.name().equals(set.name())))
+                .findFirst();
+        if (stack.isEmpty() || !LiveStacks.findsPods(set)) {
+            return false;
+        }
+        Evictions evictions = new Evictions(session);
+        if (!evictions.arePermitted(set.namespace())) {
+            session.log.line(Roller.warning(set.document(), Evictions.LACKING));
+            return false;
+        }
+        Set<String> old = context.oldPods().apply(set);
+        Roller.run(
+                session,
+                List.of(new Roller(
+                        session,
+                        evictions,
+                        new RunningStack(session.kube, stack.get()),
+                        scope,
+                        member -> member.set().name().equals(set.name()) && old.contains(member.uid()))));
+        return true;
+    }
 
-private static boolean isStamped(Kube kube, Workload workload, Context context) {
+    private static boolean isStamped(Kube kube, Workload workload, Context context) {
         return kube.get(workload.namespace(), WorkloadStatus.resource(workload.document())).stream()
                 .anyMatch(live -> Write.restartedAt(live).equals(context.time().toString()));
     }

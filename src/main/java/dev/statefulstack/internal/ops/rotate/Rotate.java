@@ -1,15 +1,5 @@
 package dev.statefulstack.internal.ops.rotate;
 
-import dev.statefulstack.internal.ops.record.Notes;
-import java.util.Optional;
-import dev.statefulstack.internal.ops.engine.Guard;
-import dev.statefulstack.internal.ops.engine.Session;
-import dev.statefulstack.internal.ops.engine.User;
-import dev.statefulstack.internal.ops.engine.Target;
-import dev.statefulstack.internal.ops.engine.Suspension;
-import dev.statefulstack.internal.ops.preflight.Preflight;
-import dev.statefulstack.internal.ops.engine.Options;
-import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.SystemComparison;
@@ -24,10 +14,19 @@ import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.engine.Guard;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.RunningStack;
+import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.ops.engine.Suspension;
+import dev.statefulstack.internal.ops.engine.Target;
+import dev.statefulstack.internal.ops.engine.User;
 import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.OperationRecord.Section;
 import dev.statefulstack.internal.ops.live.OperationRecords;
 import dev.statefulstack.internal.ops.live.StackName;
+import dev.statefulstack.internal.ops.preflight.Preflight;
+import dev.statefulstack.internal.ops.record.Notes;
 import dev.statefulstack.internal.ops.secrets.RotationPlan;
 import dev.statefulstack.internal.ops.secrets.RotationValues;
 import dev.statefulstack.internal.ops.secrets.RotationValues.Progress;
@@ -39,6 +38,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -50,9 +50,10 @@ public final class Rotate {
     public static final String PAUSED = "paused";
 
     /** The start of the record's keys with a stage's time, and the UIDs of the pods that it replaces. */
-private static final String PODS = "pods.";
+    private static final String PODS = "pods.";
 
-private final List<SystemComparison> systems; private final Target target;
+    private final List<SystemComparison> systems;
+    private final Target target;
     private final RotationPlan plan;
     private final List<Workload> manifests;
 
@@ -62,7 +63,8 @@ private final List<SystemComparison> systems; private final Target target;
      * @param name {@code [NAMESPACE/]SECRET[:KEY]}
      */
     public Rotate(Snapshot snapshot, List<SystemComparison> systems, String name) {
-        this.systems = systems; target = new Target(snapshot);
+        this.systems = systems;
+        target = new Target(snapshot);
         plan = RotationPlan.of(snapshot.documents(), systems, name);
         manifests = Workload.in(snapshot.documents());
     }
@@ -176,8 +178,11 @@ private final List<SystemComparison> systems; private final Target target;
     /** Tells the other commands of the rotation. Its own position is in the Secret, where one write changes it with the values. */
     private void record(Session session, Deliveries deliveries, Stage stage, boolean isPaused) {
         Map<String, String> keys = new TreeMap<>();
-// The Secret still names the former stage, which must not restart its pods again after a kill.
-deliveries.servers().stream().limit(1).forEach(server -> keys.putAll(session.records.of(StackName.of(server)).section(Section.ROTATE)));
+        // The Secret still names the former stage, which must not restart its pods again after a kill.
+        deliveries.servers().stream()
+                .limit(1)
+                .forEach(server ->
+                        keys.putAll(session.records.of(StackName.of(server)).section(Section.ROTATE)));
         keys.put(OperationRecord.TARGET, plan.toString());
         keys.put(OperationRecord.ARGUMENTS, plan.toString());
         keys.put(OperationRecord.PHASE, (isPaused ? "paused after" : "at") + " the step \"" + stage.title() + "\"");
@@ -194,16 +199,22 @@ deliveries.servers().stream().limit(1).forEach(server -> keys.putAll(session.rec
     }
 
     /** Returns the UIDs of the pods that ran when a stage first reached the StatefulSet. */
-private static Set<String> oldPods(Session session, Deliveries deliveries, String stage, Workload set) {
-Optional<Notes> notes = deliveries.servers().stream().findFirst().map(server -> new Notes(session.records, StackName.of(server), Section.ROTATE));
-String key = PODS + set.namespace() + "." + set.name();
-String known = notes.map(each -> each.get(key)).orElse("");
-String lines = known.startsWith(stage + "\n") ? known : session.kube.get(set.namespace(), "pods", set.selectorOption()).stream().map(Document::uid).collect(Collectors.joining("\n", stage + "\n", ""));
-notes.ifPresent(each -> each.put(key, lines));
-return lines.lines().skip(1).collect(Collectors.toSet());
-}
+    private static Set<String> oldPods(Session session, Deliveries deliveries, String stage, Workload set) {
+        Optional<Notes> notes = deliveries.servers().stream()
+                .findFirst()
+                .map(server -> new Notes(session.records, StackName.of(server), Section.ROTATE));
+        String key = PODS + set.namespace() + "." + set.name();
+        String known = notes.map(each -> each.get(key)).orElse("");
+        String lines = known.startsWith(stage + "\n")
+                ? known
+                : session.kube.get(set.namespace(), "pods", set.selectorOption()).stream()
+                        .map(Document::uid)
+                        .collect(Collectors.joining("\n", stage + "\n", ""));
+        notes.ifPresent(each -> each.put(key, lines));
+        return lines.lines().skip(1).collect(Collectors.toSet());
+    }
 
-/** Returns the live StatefulSets that have a full stop, during which Argo CD or Flux would start them. */
+    /** Returns the live StatefulSets that have a full stop, during which Argo CD or Flux would start them. */
     private List<Document> check(Deliveries deliveries, List<Workload> running, boolean isResumed) {
         Map<String, Workload> live = new HashMap<>();
         running.forEach(each -> live.put(each.document().toString(), each));
@@ -321,7 +332,12 @@ return lines.lines().skip(1).collect(Collectors.toSet());
     private void run(
             Session session, RotationValues values, Deliveries deliveries, Progress progress, boolean isRepeated) {
         values.spread(progress, secret -> session.log.line("updated the Secret " + secret));
-        Delivery.Context context = new Delivery.Context(session, progress.time(), isRepeated, systems, set -> oldPods(session, deliveries, progress.stage() + " " + progress.time(), set));
+        Delivery.Context context = new Delivery.Context(
+                session,
+                progress.time(),
+                isRepeated,
+                systems,
+                set -> oldPods(session, deliveries, progress.stage() + " " + progress.time(), set));
         for (Delivery delivery : deliveries.of(plan.stages().get(progress.stage()))) {
             session.log.line(delivery.title());
             delivery.run(context);

@@ -1,7 +1,5 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.internal.ops.engine.ActionRunner;
-import dev.statefulstack.internal.ops.engine.FakeCluster;
 import static dev.statefulstack.internal.ops.engine.FakeCluster.error;
 import static dev.statefulstack.internal.ops.engine.FakeCluster.ok;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,6 +16,8 @@ import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.engine.ActionRunner;
+import dev.statefulstack.internal.ops.engine.FakeCluster;
 import dev.statefulstack.kafka.KafkaStack;
 import java.time.Duration;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.internal.ops.engine.FakeCluster;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.engine.FakeCluster;
 import dev.statefulstack.internal.text.yaml.Json;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -59,7 +59,10 @@ final class CertificateCluster implements Kube {
         boolean hasNamespace = arguments.get(0).startsWith("--namespace=");
         String namespace = hasNamespace ? arguments.get(0).substring("--namespace=".length()) : "";
         String out = answer(namespace, input, arguments.subList(hasNamespace ? 1 : 0, arguments.size()));
-        if (!arguments.contains("get") && !arguments.contains("cat") && !arguments.contains("auth") && --writesUntilKill == 0) {
+        if (!arguments.contains("get")
+                && !arguments.contains("cat")
+                && !arguments.contains("auth")
+                && --writesUntilKill == 0) {
             throw new Killed();
         }
         return FakeCluster.ok(out);
@@ -89,8 +92,10 @@ final class CertificateCluster implements Kube {
                                 secret.namespace() + "/" + secret.name(), Nodes.strings(secret.root(), "data")));
             }
             case "auth" -> {
-// RolloutTest has the evictions.
-return "no"; } case "annotate" -> nudge = last.substring(last.indexOf('=') + 1);
+                // RolloutTest has the evictions.
+                return "no";
+            }
+            case "annotate" -> nudge = last.substring(last.indexOf('=') + 1);
             case "delete" -> hasJob = false;
             case "apply" ->
                 documents(input).forEach(document -> {

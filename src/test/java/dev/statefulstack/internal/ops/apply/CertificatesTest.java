@@ -1,9 +1,5 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.internal.ops.engine.Options;
-import dev.statefulstack.internal.ops.engine.User;
-import dev.statefulstack.internal.ops.engine.Session;
-import dev.statefulstack.internal.ops.engine.FakeCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,6 +12,10 @@ import dev.statefulstack.internal.model.manifest.Secrets;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.engine.FakeCluster;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.ops.engine.User;
 import dev.statefulstack.internal.ops.secrets.DatedSecrets;
 import dev.statefulstack.internal.ops.secrets.SecretPlan;
 import dev.statefulstack.internal.systems.catalog.Systems;

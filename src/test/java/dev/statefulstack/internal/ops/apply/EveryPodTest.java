@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.internal.ops.preflight.ProbeJob;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Changes;
@@ -14,6 +13,7 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.backups.ListJobs;
+import dev.statefulstack.internal.ops.preflight.ProbeJob;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.BackupPaths;

@@ -1,8 +1,5 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.internal.ops.engine.Options;
-import dev.statefulstack.internal.ops.engine.HealthGate;
-import dev.statefulstack.internal.ops.engine.FakeCluster;
 import static dev.statefulstack.internal.ops.engine.FakeCluster.error;
 import static dev.statefulstack.internal.ops.engine.FakeCluster.ok;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,6 +10,9 @@ import dev.statefulstack.etcd.EtcdStack;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.engine.FakeCluster;
+import dev.statefulstack.internal.ops.engine.HealthGate;
+import dev.statefulstack.internal.ops.engine.Options;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.postgresql.PostgreSqlStack;
 import java.util.List;
@@ -70,7 +70,9 @@ class HealthGateTest {
                 .answers("statefulset/etcd", ok(set(old, pods)))
                 .answers("pod/etcd", ok(pods("etcd", pods)))
                 // As while a member is replaced.
-                .answers("status --cluster", error("Error: context deadline exceeded\ncommand terminated with exit code 1"))
+                .answers(
+                        "status --cluster",
+                        error("Error: context deadline exceeded\ncommand terminated with exit code 1"))
                 .answers("endpoint status", ok("[{\"Status\": {\"leader\": 1}}]"))
                 .answers(" exec ", ok("is healthy"));
 

@@ -1,12 +1,12 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.internal.ops.engine.Options;
-import dev.statefulstack.internal.ops.engine.Survey;
-import dev.statefulstack.internal.ops.engine.Target;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.Turn;
 import dev.statefulstack.internal.model.action.Console;
+import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.Survey;
+import dev.statefulstack.internal.ops.engine.Target;
 import dev.statefulstack.internal.ops.live.OperationRecords;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.plan.KubernetesVersion;

@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.internal.ops.engine.Options;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
@@ -9,6 +8,7 @@ import dev.statefulstack.StatefulStack;
 import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.etcd.EtcdStack;
 import dev.statefulstack.internal.model.action.Console;
+import dev.statefulstack.internal.ops.engine.Options;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.rabbitmq.RabbitMqStack;
 import java.util.List;

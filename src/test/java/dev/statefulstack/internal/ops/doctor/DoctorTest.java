@@ -1,10 +1,10 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.plan.CatchUp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.systems.catalog.Systems;
+import dev.statefulstack.plan.CatchUp;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -329,20 +329,24 @@ class DoctorTest {
     }
 
     @Test
-void aHeldRolloutIsLeftToApply() {
-String held = SET.replace("  replicas", "  updateStrategy: {type: OnDelete}\n  replicas").replaceFirst("metadata: \\{", "$0annotations: {statefulstack.dev/held-rollout: 'true'}, ");
+    void aHeldRolloutIsLeftToApply() {
+        String held = SET.replace("  replicas", "  updateStrategy: {type: OnDelete}\n  replicas")
+                .replaceFirst("metadata: \\{", "$0annotations: {statefulstack.dev/held-rollout: 'true'}, ");
 
-assertThat(examine(held, REST, ready(0), pod(1, "r1", "True", "]"))).contains("the rollout is held: 1 of 2 pods", "statefulstack apply").doesNotContain("delete pod");
-}
+        assertThat(examine(held, REST, ready(0), pod(1, "r1", "True", "]")))
+                .contains("the rollout is held: 1 of 2 pods", "statefulstack apply")
+                .doesNotContain("delete pod");
+    }
 
-@Test
-void aMemberThatHasNotCaughtUpGetsItsReasonAndTheOverride() {
-String said = "Readiness probe failed: " + CatchUp.PREFIX + "12 partitions are behind";
+    @Test
+    void aMemberThatHasNotCaughtUpGetsItsReasonAndTheOverride() {
+        String said = "Readiness probe failed: " + CatchUp.PREFIX + "12 partitions are behind";
 
-assertThat(examine(SET, REST, ready(0), waits(1), event("Pod", "db-1", "Unhealthy", said))).contains("12 partitions are behind", "replication throttle", "exec db-1", "touch " + CatchUp.MARKER);
-}
+        assertThat(examine(SET, REST, ready(0), waits(1), event("Pod", "db-1", "Unhealthy", said)))
+                .contains("12 partitions are behind", "replication throttle", "exec db-1", "touch " + CatchUp.MARKER);
+    }
 
-/** As Kubernetes 1.37 shows them in a normal update. */
+    /** As Kubernetes 1.37 shows them in a normal update. */
     @Test
     void aProgressingRolloutIsNoProblem() {
         String leaves =

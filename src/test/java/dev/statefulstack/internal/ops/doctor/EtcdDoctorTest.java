@@ -75,7 +75,10 @@ class EtcdDoctorTest {
                         .diagnosis())
                 .contains("cause: db-0 and db-2 have different revisions at Raft index 20");
         assertThat(healthy("existing")
-                        .answer("db-0", "status --cluster", status(0, 7, 20, 20) + status(1, 8, 21, 20) + status(2, 8, 21, 21))
+                        .answer(
+                                "db-0",
+                                "status --cluster",
+                                status(0, 7, 20, 20) + status(1, 8, 21, 20) + status(2, 8, 21, 21))
                         .diagnosis())
                 .doesNotContain("cause:");
     }

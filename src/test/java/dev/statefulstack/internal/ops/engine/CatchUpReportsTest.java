@@ -1,25 +1,44 @@
 package dev.statefulstack.internal.ops.engine;
 
-import dev.statefulstack.plan.CatchUp;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.ops.cluster.Kube;
-import java.util.List;
-import dev.statefulstack.internal.ops.live.LiveStack;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.StatefulStack;
-import org.junit.jupiter.api.Test;
-import dev.statefulstack.internal.model.manifest.Workload;
 import static org.assertj.core.api.Assertions.assertThat;
-class CatchUpReportsTest {
-@Test
-void onlyANewMinimumIsProgress() {
-Workload set = Workload.statefulSetsIn(Snapshot.ofText("db.yaml", StatefulStack.kafka("db").replicas(3).yaml()).documents()).get(0);
-Document pod = Snapshot.ofText("pod.yaml", "{apiVersion: v1, kind: Pod, metadata: {name: db-0}, status: {containerStatuses: [{name: %s, state: {running: {}}}]}}".formatted(Nodes.text(set.mainContainer(), "name"))).documents().get(0);
-List<String> lines = List.of("it is fenced", "9 partitions", "12 partitions", "9 partitions", "it is fenced", "4 partitions");
-CatchUpReports reports = new CatchUpReports(new FakeCluster().answers("cat " + CatchUp.REPORT, lines.stream().map(line -> FakeCluster.ok(CatchUp.PREFIX + line + "\n")).toArray(Kube.Result[]::new)));
 
-assertThat(lines.stream().flatMap(line -> reports.advance(new LiveStack.Member(set, "db-0", pod)).stream()))
-.containsExactly("db-0 has not caught up: it is fenced", "db-0 has not caught up: 9 partitions", "db-0 has not caught up: 4 partitions");
-}
+import dev.statefulstack.StatefulStack;
+import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.plan.CatchUp;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class CatchUpReportsTest {
+    @Test
+    void onlyANewMinimumIsProgress() {
+        Workload set = Workload.statefulSetsIn(Snapshot.ofText(
+                                "db.yaml", StatefulStack.kafka("db").replicas(3).yaml())
+                        .documents())
+                .get(0);
+        Document pod = Snapshot.ofText(
+                        "pod.yaml",
+                        "{apiVersion: v1, kind: Pod, metadata: {name: db-0}, status: {containerStatuses: [{name: %s, state: {running: {}}}]}}"
+                                .formatted(Nodes.text(set.mainContainer(), "name")))
+                .documents()
+                .get(0);
+        List<String> lines = List.of(
+                "it is fenced", "9 partitions", "12 partitions", "9 partitions", "it is fenced", "4 partitions");
+        CatchUpReports reports = new CatchUpReports(new FakeCluster()
+                .answers(
+                        "cat " + CatchUp.REPORT,
+                        lines.stream()
+                                .map(line -> FakeCluster.ok(CatchUp.PREFIX + line + "\n"))
+                                .toArray(Kube.Result[]::new)));
+
+        assertThat(lines.stream().flatMap(line -> reports.advance(new LiveStack.Member(set, "db-0", pod)).stream()))
+                .containsExactly(
+                        "db-0 has not caught up: it is fenced",
+                        "db-0 has not caught up: 9 partitions",
+                        "db-0 has not caught up: 4 partitions");
+    }
 }

@@ -20,12 +20,16 @@ class CatchUpCapabilityTest {
     private static final Map<String, Reason> WITHOUT = Map.of(
             "postgresql", new Reason("lag=", "the read Service needs the lag bound at all times, so it is not latched"),
             "zookeeper", new Reason("Mode:", "a server reports its mode only after it has synced with the leader"),
-            "etcd", new Reason("/readyz", "its linearizable read waits until the member has applied all committed entries"));
+            "etcd",
+                    new Reason(
+                            "/readyz",
+                            "its linearizable read waits until the member has applied all committed entries"));
 
     @ParameterizedTest
     @MethodSource("dev.statefulstack.internal.systems.catalog.CapabilitiesTest#systems")
     void aMemberIsReadyOnlyWhenItHasCaughtUp(Known system) {
-        ServerBase<?> stack = ((ServerBase<?>) system.stack().apply("db")).namespace("shop").replicas(3);
+        ServerBase<?> stack =
+                ((ServerBase<?>) system.stack().apply("db")).namespace("shop").replicas(3);
         ServerBase<?> plain = system.name().equals("elasticsearch") ? stack.insecure() : stack;
         for (Container server : List.of(server(plain), server(stack.secure()))) {
             String readiness = server.getReadinessProbe().toString();
@@ -43,8 +47,14 @@ class CatchUpCapabilityTest {
 
     private static Container server(ServerBase<?> stack) {
         return stack.resources().stream()
-                .filter(resource -> resource instanceof StatefulSet && resource.getMetadata().getName().equals("db"))
-                .map(set -> ((StatefulSet) set).getSpec().getTemplate().getSpec().getContainers().get(0))
+                .filter(resource -> resource instanceof StatefulSet
+                        && resource.getMetadata().getName().equals("db"))
+                .map(set -> ((StatefulSet) set)
+                        .getSpec()
+                        .getTemplate()
+                        .getSpec()
+                        .getContainers()
+                        .get(0))
                 .findFirst()
                 .orElseThrow();
     }
