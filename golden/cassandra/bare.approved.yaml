@@ -729,7 +729,7 @@ spec:
               ((down == 0)) || { echo "$down of the running nodes are down in its gossip, such as $last" && exit 1; }
               } 2>&1)
               case $? in
-                0) touch /dev/shm/caught-up ;;
+                0) echo "$lag" >/dev/shm/caught-up ;;
                 75) ;;
                 *) echo "has not caught up: $lag" | tee /dev/shm/catching-up && exit 1 ;;
               esac

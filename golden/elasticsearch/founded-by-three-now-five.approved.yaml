@@ -589,7 +589,7 @@ spec:
               [ /dev/shm/caught-up -nt /dev ] && exit
               lag=$(bash /etc/statefulstack/files/caught-up.sh 2>&1)
               case $? in
-                0) touch /dev/shm/caught-up ;;
+                0) echo "$lag" >/dev/shm/caught-up ;;
                 75) ;;
                 *) echo "has not caught up: $lag" | tee /dev/shm/catching-up && exit 1 ;;
               esac

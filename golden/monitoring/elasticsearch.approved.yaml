@@ -15,6 +15,134 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
+  name: elasticsearch-files-df2d597141
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: elasticsearch
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: elasticsearch
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/base-name: elasticsearch-files
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
+data:
+  before-stop.sh: |
+    # Runs before the member is told to stop, while it still serves: waits until its shards have complete copies elsewhere.
+    # shellcheck disable=SC2154 # shards.sh sets state.
+    . "${BASH_SOURCE[0]%/*}/shards.sh"
+
+    end=$((SECONDS + 480)) idle=0 failures=0
+    while ((SECONDS < end)); do
+      read_shards
+      case $state in
+        recovering) idle=0 failures=0 ;;
+        idle) idle=$((idle + 1)) failures=0 ;;
+        # A node that supplies recoveries can be slow.
+        no-answer) idle=0 failures=$((failures + 1)) ;;
+        # An election takes seconds. Without a quorum, nothing recovers.
+        no-master) idle=0 failures=$((failures + 2)) ;;
+        *) break ;;
+      esac
+      ((idle < 3 && failures < 6)) || break
+      sleep 5
+    done
+  caught-up.sh: |
+    # Succeeds if the cluster has recovered all shard copies that it can. It may stay yellow or red.
+    # shellcheck disable=SC2154 # shards.sh sets state and missing.
+    . "${BASH_SOURCE[0]%/*}/shards.sh"
+
+    # Whether no data node started over 30 s before this one. This holds for at least one node, so a cold start leaves clients an endpoint.
+    is_among_oldest() {
+      local uptime='stats/jvm?filter_path=_nodes.failed,nodes.*.jvm.uptime_in_millis' own
+      get "_nodes/_local/$uptime" && own=$(numbers uptime_in_millis) &&
+        get "_nodes/data:true/$uptime" && [[ $(numbers failed) == 0 ]] &&
+        (($(numbers uptime_in_millis | sort -n | tail -n 1) - own < 30000))
+    }
+
+    read_shards
+    # Both states must last: a node that has just started can reject a valid password.
+    polls=1
+    while [[ $state == idle || $state == rejected ]] && ((polls < 3)); do
+      former=$state
+      sleep 5
+      read_shards
+      [[ $state == "$former" ]] && polls=$((polls + 1)) || polls=1
+    done
+    case $state in
+      complete | idle) exit 0 ;;
+      rejected)
+        echo 'readiness: this pod has no valid password of elastic, so it does not wait for the shards' >>/proc/1/fd/1
+        exit 0
+        ;;
+      # The security index may be lost, and its recovery needs the Service.
+      locked-out) exit 75 ;;
+      recovering)
+        echo "$missing of the cluster's shard copies to recover"
+        is_among_oldest && exit 75
+        ;;
+      no-master) echo 'it has not discovered a master' ;;
+      *) echo 'it does not answer the health request' ;;
+    esac
+    exit 1
+  shards.sh: |
+    # What the readiness probe and the preStop hook ask the local node.
+    # shellcheck disable=SC2034 # They read state and missing.
+
+    # get PATH: sets answer. After a failure, it sets state to down, rejected, locked-out, no-master or no-answer.
+    get() {
+      # A pipe keeps the password out of the arguments.
+      answer=$(curl -sk -m 20 --noproxy '*' -w ' %{http_code}' "https://localhost:9200/$1" -H @<(
+        [[ -z $ELASTIC_PASSWORD ]] || echo "Authorization: Basic $(printf elastic:%s "$ELASTIC_PASSWORD" | base64 -w0)"
+      ))
+      case "$? $answer" in
+        '0 '*' 200') return 0 ;;
+        '7 '*) state=down ;;
+        *' 40'[13]) state=rejected ;;
+        *'index [.security-'*'] is unavailable'*) state=locked-out ;;
+        *master_not_discovered_exception*) state=no-master ;;
+        *) state=no-answer ;;
+      esac
+      return 1
+    }
+
+    # numbers KEY: prints each value of that key in the answer.
+    numbers() { grep -oE "\"$1\":[0-9]+" <<<"$answer" | cut -d: -f2; }
+    restores() { grep -o '"SNAPSHOT"' <<<"$1" | wc -l; }
+
+    # Sets missing to the number of shard copies that have not started, and state to complete, recovering, idle, or a failure of get.
+    # Copies on all nodes count: after the allocation delay, other nodes rebuild those of a node that restarts.
+    read_shards() {
+      local initializing unassigned busy pending
+      get '_cluster/health?master_timeout=5s' || return
+      initializing=$(numbers initializing_shards) unassigned=$(numbers unassigned_shards)
+      busy=$((initializing + $(numbers relocating_shards)))
+      pending=$(($(numbers delayed_unassigned_shards) + $(numbers number_of_in_flight_fetch)))
+      if ((initializing > 0)); then
+        # A shard that is restored from a snapshot, as in the restore test, depends on no other node.
+        get '_cluster/state/routing_nodes?master_timeout=5s&filter_path=routing_nodes.**.recovery_source.type' || return
+        [[ $answer =~ \"unassigned\":[^]]* ]]
+        local queued=${BASH_REMATCH[0]}
+        unassigned=$((unassigned - $(restores "$queued")))
+        initializing=$((initializing - $(restores "$answer") + $(restores "$queued")))
+      fi
+      missing=$((initializing + unassigned))
+      if ((initializing == 0 && unassigned == 0)); then
+        state=complete
+      elif ((busy + pending > 0)); then
+        # An unassigned copy may wait for the recovery slot that any other recovery holds.
+        state=recovering
+      else
+        # Either no node can take the copies, or the master is between two steps. Only further polls can tell.
+        state=idle
+      fi
+    }
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
   name: elasticsearch-gate
   namespace: production
   labels:
@@ -381,7 +509,6 @@ metadata:
     app.kubernetes.io/name: elasticsearch
     app.kubernetes.io/version: "9.5.7"
   annotations:
-    kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch domain=cluster.local container=elasticsearch image=elasticsearch volume=data
 spec:
   replicas: 3
@@ -516,7 +643,7 @@ spec:
               name: search
               key: password
         - name: ES_JAVA_OPTS
-          value: -Xms2048m -Xmx2048m -Xlog:disable -Xlog:all=warning:stderr:utctime,level,tags -Xlog:gc*:file=/usr/share/elasticsearch/logs/gc.log:utctime,level,tags:filecount=3,filesize=10m -XX:-HeapDumpOnOutOfMemoryError
+          value: -Xms2048m -Xmx2048m -Xlog:disable -Xlog:all=warning:stderr:utctime,level,tags -Xlog:gc*:file=/usr/share/elasticsearch/logs/gc.log:utctime,level,tags:filecount=3,filesize=10m -XX:-HeapDumpOnOutOfMemoryError -Des.networkaddress.cache.ttl=1 -Des.networkaddress.cache.negative.ttl=1
         resources:
           limits:
             memory: 4Gi
@@ -536,34 +663,36 @@ spec:
         - name: certificates
           readOnly: true
           mountPath: /usr/share/elasticsearch/config/certs
+        - name: files
+          readOnly: true
+          mountPath: /etc/statefulstack/files
         - name: bootstrap-gate
           readOnly: true
           mountPath: /etc/statefulstack/gate
         readinessProbe:
+          exec:
+            command:
+            - bash
+            - -c
+            - |
+              timeout 5 bash -c ": <>/dev/tcp/$POD_IP/8080" || exit 1
+              # Each container gets a new /dev, so an older marker is from before a restart.
+              [ /dev/shm/caught-up -nt /dev ] && exit
+              lag=$(bash /etc/statefulstack/files/caught-up.sh 2>&1)
+              case $? in
+                0) echo "$lag" >/dev/shm/caught-up ;;
+                75) ;;
+                *) echo "has not caught up: $lag" | tee /dev/shm/catching-up && exit 1 ;;
+              esac
           failureThreshold: 3
           periodSeconds: 5
-          tcpSocket:
-            port: readiness
-          timeoutSeconds: 5
+          timeoutSeconds: 140
         lifecycle:
           preStop:
             exec:
               command:
               - bash
-              - -c
-              - |
-                # Runs before the member is told to stop, while it still serves: waits until its shards have complete copies elsewhere.
-                end=$((SECONDS + 480)) settled=0
-                password=${ELASTIC_PASSWORD//\\/\\\\} password=${password//\"/\\\"}
-                while ((SECONDS < end && settled < 3)); do
-                  # No answer: there is no master, or the password was changed. The file is a pipe: no password in arguments.
-                  read -r status initializing < <(curl -sf -m 10 -K <(printf 'insecure\nuser = "elastic:%s"\n' "$password") \
-                    "https://localhost:9200/_cat/health?h=status,init") || break
-                  [[ $status == green ]] && break
-                  # Yellow with nothing in progress stays yellow: for example, more copies are wanted than there are members.
-                  ((initializing > 0)) && settled=0 || ((++settled))
-                  sleep 5
-                done
+              - /etc/statefulstack/files/before-stop.sh
         terminationMessagePolicy: FallbackToLogsOnError
         securityContext:
           allowPrivilegeEscalation: false
@@ -591,6 +720,9 @@ spec:
       - name: certificates
         secret:
           secretName: search-tls
+      - name: files
+        configMap:
+          name: elasticsearch-files-df2d597141
       - name: bootstrap-gate
         configMap:
           name: elasticsearch-gate

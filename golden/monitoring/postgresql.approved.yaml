@@ -90,7 +90,7 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: postgresql-config-0dffe8ac3e
+  name: postgresql-config-b941ab459f
   namespace: production
   labels:
     app.kubernetes.io/instance: postgresql
@@ -104,6 +104,140 @@ metadata:
     statefulstack.dev/base-name: postgresql-config
     statefulstack.dev/description: format=1 stack=postgresql system=postgresql namespace=production
 data:
+  etc.patroni.before_stop.py: |
+    """The preStop hook: a primary takes a checkpoint and switches over while it still serves clients.
+
+    After SIGTERM, Patroni would write all dirty buffers during the downtime, and let its lock expire meanwhile.
+    It would also choose the next primary without regard to the copies of failover slots.
+    """
+
+    import json
+    import os
+    import ssl
+    import subprocess
+    import time
+    from contextlib import suppress
+    from http.client import HTTPConnection, HTTPException, HTTPSConnection
+    from pathlib import Path
+    from typing import Any
+
+    from peers import other_members, psql
+
+    HAS_SLOTS = Path(__file__).with_name("slots.py").exists()
+    if HAS_SLOTS:
+        import slots
+
+    API_CA = ""
+    STOPPING = Path(os.environ["PATRONICTL_CONFIG_FILE"]).with_name("stopping")
+    LOG = Path("/proc/1/fd/2")
+    # With synchronous replication, Patroni promotes only a synchronous standby.
+    STANDBYS = """SELECT application_name FROM pg_stat_replication
+      WHERE state = 'streaming' AND (sync_state <> 'async' OR current_setting('synchronous_standby_names') = '')
+      ORDER BY replay_lsn DESC NULLS LAST, backend_start DESC"""
+
+    # These three count from the start of the hook. The rest of the grace period is for the shutdown.
+    CHECKPOINT_SECONDS = 120
+    COPY_SECONDS = 60
+    HANDOVER_SECONDS = 200
+    # In a full stop, the standbys' hooks start within this time.
+    SETTLE_SECONDS = 2
+    MAX_REFUSALS = 3
+
+
+    def say(text: str) -> None:
+        """Writes to the container's log, because Kubernetes discards a hook's output."""
+        with suppress(OSError), LOG.open("a") as log:
+            print("before_stop.py:", text, file=log)
+
+
+    def patroni(path: str) -> dict[str, Any]:
+        """Returns an empty answer unless the status is 200."""
+        api = HTTPConnection("127.0.0.1", 8008, timeout=10)
+        if API_CA:
+            context = ssl.create_default_context(cafile=API_CA)
+            # From 3.13 on, Python would reject a CA without the key usage extension, which the servers accept.
+            context.verify_flags &= ~ssl.VERIFY_X509_STRICT
+            api = HTTPSConnection("127.0.0.1", 8008, timeout=10, context=context)
+        with suppress(OSError, HTTPException, ValueError):
+            api.request("GET", path)
+            response = api.getresponse()
+            if response.status == 200:
+                return dict(json.load(response))
+        return {}
+
+
+    def standbys() -> dict[str, str]:
+        """Returns the hosts, the least lag first. Among equals, the one that connected last has probably been updated already."""
+        hosts = other_members()
+        return {name: hosts[name] for name in psql(STANDBYS).splitlines() if name in hosts}
+
+
+    def survey() -> tuple[list[str], list[str]]:
+        """Returns the standbys that can take over, and those that lack a failover slot. One that stops too is neither."""
+        missing = slots.missing_copies(slots.state()) if HAS_SLOTS else {}
+        fit: list[str] = []
+        unfit: list[str] = []
+        for name, host in standbys().items():
+            stays = ""
+            with suppress(subprocess.SubprocessError):
+                stays = psql(f"SELECT pg_stat_file('{STOPPING}', true) IS NULL", host)
+            if missing.get(name) and stays != "f":
+                unfit.append(name)
+            elif stays == "t":
+                fit.append(name)
+        return fit, unfit
+
+
+    def switch_over(successor: str) -> bool:
+        """Returns false after a refusal. Patroni reports an unknown status if it is still at work after 20 seconds."""
+        say("switching over to " + successor)
+        command = ["patronictl", "switchover", "--force", "--leader", os.environ["POD_NAME"], "--candidate", successor]
+        output = subprocess.run(command, check=False, capture_output=True, text=True, timeout=40).stdout
+        return "ed over to" in output or "status unknown" in output
+
+
+    def keep_from_promotion(names: list[str]) -> None:
+        say("no switchover; these standbys lack a failover slot, and wait for this primary to return: " + ", ".join(names))
+        for name in names:
+            with suppress(subprocess.SubprocessError):
+                slots.await_primary(other_members()[name])
+        for _ in range(20):
+            members = patroni("/cluster").get("members", [])
+            if all(member.get("tags", {}).get("nofailover") for member in members if member["name"] in names):
+                return
+            time.sleep(1)
+
+
+    def hand_over() -> None:
+        start = time.monotonic()
+        status = patroni("/primary")
+        if not status or status.get("pause") or not standbys():
+            return
+        say("taking a checkpoint")
+        with suppress(subprocess.SubprocessError):
+            psql("CHECKPOINT", seconds=CHECKPOINT_SECONDS)
+        time.sleep(max(0, start + SETTLE_SECONDS - time.monotonic()))
+        refusals = 0
+        unfit: list[str] = []
+        while refusals < MAX_REFUSALS and time.monotonic() < start + HANDOVER_SECONDS:
+            # The server rejects sessions during the switchover's shutdown, in which Patroni must go on renewing the lock.
+            with suppress(subprocess.SubprocessError):
+                fit, unfit = survey()
+                if fit:
+                    refusals += not switch_over(fit[refusals % len(fit)])
+                elif not unfit or time.monotonic() > start + COPY_SECONDS:
+                    break
+            if not patroni("/leader"):
+                return
+            time.sleep(1)
+        if unfit:
+            keep_from_promotion(unfit)
+
+
+    if __name__ == "__main__":
+        STOPPING.touch()
+        with suppress(subprocess.SubprocessError):
+            hand_over()
   etc.patroni.collations.sh: |
     # Another C library or ICU can sort text differently. This rebuilds the indexes of the databases that were made with one.
     set -eo pipefail
@@ -308,10 +442,18 @@ data:
             return True
 
 
+    def awaits_primary():
+        """A stopping primary asks this of a standby that lacks a failover slot. After five minutes, writes matter more than the slot."""
+        try:
+            return time.time() < DATA.with_name("awaits-primary").stat().st_mtime + 300
+        except FileNotFoundError:
+            return False
+
+
     class Watcher:
-        def __init__(self, pid, secrets, is_shared, gate):
+        def __init__(self, pid, secrets, is_shared, gate, is_held):
             self.pid, self.secrets, self.is_shared = pid, secrets, is_shared
-            self.gate, self.is_held = gate, gate.is_active
+            self.gate, self.is_held = gate, is_held
             self.provided, self.next_look = None, 0
             self.patroni = build_opener(ProxyHandler({}))
 
@@ -323,7 +465,7 @@ data:
                 is_primary = False
             except OSError:
                 return
-            secrets, is_held = read_secrets(), self.gate.holds()
+            secrets, is_held = read_secrets(), self.gate.holds() or awaits_primary()
             if secrets != self.secrets:
                 say("a Secret has changed")
             if (secrets, is_held) != (self.secrets, self.is_held):
@@ -401,6 +543,8 @@ data:
         for stop in STOP_SIGNALS:
             signal.signal(stop, lambda *_: sys.exit())
         os.umask(0o077)
+        # The mark of before_stop.py outlives a container.
+        (RUN / "stopping").unlink(missing_ok=True)
         prepare_volume()
         name_user()
         secrets = read_secrets()
@@ -408,7 +552,8 @@ data:
             if not secrets[0][role]:
                 sys.exit("The password of %s is empty: put one into its Secret" % role)
         gate = Gate()
-        configure(*secrets, gate.is_active)
+        is_held = gate.is_active or awaits_primary()
+        configure(*secrets, is_held)
         is_shared = share()
         if (DATA / "standby.signal").exists():
             let_primary_go_first()
@@ -417,13 +562,45 @@ data:
             os.execvp("patroni", ["patroni", str(CONFIG)])
         if os.fork():
             supervise(patroni)
-        watcher = Watcher(patroni, secrets, is_shared, gate)
+        watcher = Watcher(patroni, secrets, is_shared, gate, is_held)
         while True:
             time.sleep(2)
             attempt(watcher.watch)
 
 
     main()
+  etc.patroni.peers.py: |
+    """Runs SQL as the superuser, in this member or in another."""
+
+    import json
+    import os
+    import subprocess
+    from pathlib import Path
+
+    NO_TIMEOUTS = subprocess.check_output(["sh", "-c", """postgres --describe-config | awk '$1 ~ /^(statement|lock|transaction|idle_.*session)_timeout$/ { printf "-c %s=0 ", $1 }'"""], text=True)
+    VERIFICATION = ""
+
+
+    def psql(script: str, host: str = "", seconds: float = 10) -> str:
+        variables = {"PGOPTIONS": NO_TIMEOUTS + " -c search_path=pg_catalog -c log_statement=none"}
+        if host:
+            stack = json.loads(Path(__file__).with_name("stack.json").read_text())
+            variables.update(dict(each.split("=") for each in VERIFICATION.split()))
+            variables.update(PGHOST=host, PGPASSWORD=Path(stack["passwords"]["postgres"]).read_text().rstrip("\r\n"))
+        return subprocess.check_output(
+            ["psql", "-XAtqw", "-v", "ON_ERROR_STOP=1", "dbname=postgres connect_timeout=3"],
+            input=script,
+            env={**os.environ, **variables},
+            stderr=subprocess.PIPE,
+            text=True,
+            timeout=seconds,
+        ).strip()
+
+
+    def other_members() -> dict[str, str]:
+        """Returns the host of each pod."""
+        hosts = {host.split(".")[0]: host for host in Path("/etc/statefulstack/members/hosts").read_text().split()}
+        return {name: host for name, host in hosts.items() if name != os.environ["POD_NAME"]}
   etc.patroni.primary.sh: |
     # Runs psql, pg_dump or another client as postgres at the primary, from any member. The server's timeouts do not apply.
     set -e
@@ -710,9 +887,9 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: postgresql-patroni
       annotations:
-        statefulstack.dev/config-checksum: "0dffe8ac3e2f01e2deda0fe99fe07f36b7b5af32a087e9ee97f85981920314d0"
+        statefulstack.dev/config-checksum: b941ab459fdf1243441f3b17bc1c97fcc5444a346d7c317a5c9d4e6e82f695bc
     spec:
-      terminationGracePeriodSeconds: 120
+      terminationGracePeriodSeconds: 300
       serviceAccountName: postgresql
       automountServiceAccountToken: true
       enableServiceLinks: false
@@ -778,6 +955,14 @@ spec:
           readOnly: true
           mountPath: /etc/patroni/collations.sh
           subPath: etc.patroni.collations.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/patroni/peers.py
+          subPath: etc.patroni.peers.py
+        - name: config
+          readOnly: true
+          mountPath: /etc/patroni/before_stop.py
+          subPath: etc.patroni.before_stop.py
         - name: secret-etc-patroni-tls
           readOnly: true
           mountPath: /etc/patroni/tls
@@ -804,6 +989,12 @@ spec:
             path: /readiness?lag=64MB
           periodSeconds: 5
           timeoutSeconds: 5
+        lifecycle:
+          preStop:
+            exec:
+              command:
+              - python3
+              - /etc/patroni/before_stop.py
         terminationMessagePolicy: FallbackToLogsOnError
         securityContext:
           allowPrivilegeEscalation: false
@@ -832,7 +1023,7 @@ spec:
           sizeLimit: 2Gi
       - name: config
         configMap:
-          name: postgresql-config-0dffe8ac3e
+          name: postgresql-config-b941ab459f
       - name: secret-etc-patroni-tls
         secret:
           secretName: postgresql-tls

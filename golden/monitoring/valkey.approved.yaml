@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: valkey-config-500ddd0011
+  name: valkey-config-4254644e44
   namespace: production
   labels:
     app.kubernetes.io/instance: valkey
@@ -77,7 +77,7 @@ data:
     rewrite_after_errors &
     exec "$@"
   etc.valkey.before-stop.sh: |
-    # Runs before a pod stops: a primary hands over first, so that no acknowledged write is lost. It takes 30 seconds at most.
+    # Runs before a pod stops: a primary hands over first, so that no acknowledged write is lost. It gives up after 30 seconds.
     . /etc/valkey/lib.sh
 
     here() { ask 127.0.0.1 6379 "$@"; }
@@ -112,7 +112,18 @@ data:
       return 1
     }
 
+    # is_needed: whether this server has the data while a replica is in a full resync. A backup has no port.
+    is_needed() {
+      info=$(here info replication)
+      if [ "$(echo "$info" | field master_link_status)" = up ]; then
+        info=$(ask "$(echo "$info" | field master_host)" 6379 info replication)
+      fi
+      echo "$info" | grep '^slave[0-9]' | grep -vF -e "ip=$SELF," -e ',port=0,' | grep -qv 'state=online,offset=[1-9]'
+    }
+
     end=$(($(date +%s) + 30))
+    # A replica stays ready in a later resync, so Kubernetes does not wait for it.
+    while [ "$(date +%s)" -lt $((end - 10)) ] && is_needed; do sleep 1; done
     while [ "$(date +%s)" -lt $end ]; do
       for sentinel in $sentinels; do
         here info replication | grep -q '^connected_slaves:[1-9]' || exit 0 # a replica, or alone
@@ -209,10 +220,41 @@ data:
     # is_empty HOST: whether its bootstrap gate answers. A stale DNS record may lead to that of another pod.
     is_empty() { ask "$1" 24680 config get dbfilename | grep -qxF "empty-${1%%.*}"; }
   etc.valkey.ready.sh: |
-    # Ready: a primary, or a replica that has all data. A rolling update waits for this before it replaces the next pod.
+    # shellcheck shell=sh
+    # Succeeds if the server has caught up: it has loaded its data, and is the primary or has the primary's writes.
     . /etc/valkey/lib.sh
-    info=$(ask 127.0.0.1 6379 info replication | tr -d '\r')
-    [ "$(echo "$info" | field role)" = master ] || [ "$(echo "$info" | field master_link_status)" = up ]
+
+    own() { echo "$info" | field "$1"; }
+    fail() { echo "$1" && exit 1; }
+
+    # behind BYTES REASON
+    behind() { fail "$(($1 > 0 ? $1 / 1048576 + 1 : 1)) MiB or less to go: $2"; }
+
+    info=$(ask 127.0.0.1 6379 info)
+    role=$(own role)
+    [ -n "$role" ] || fail "the server does not answer INFO"
+
+    # A replica loads its own files, receives a copy, and loads that. The copy's size is unknown, so maxmemory stands for it.
+    copy=$(own maxmemory)
+    is_syncing=$(own master_sync_in_progress)
+    if [ "$(own loading)" != 0 ]; then
+      left=$(($(own loading_total_bytes) - $(own loading_loaded_bytes)))
+      [ "$is_syncing" != 0 ] || left=$((left + 2 * copy))
+      behind "$left" "it is loading its data"
+    fi
+    [ "$role" != master ] || exit 0
+    [ "$is_syncing" = 0 ] || behind $((2 * copy - $(own master_sync_read_bytes))) "it is syncing from the primary"
+    [ "$(own master_link_status)" = up ] || fail "it has no link to the primary $(own master_host)"
+
+    # The writes during the sync follow it. The primary answers first, so that newer writes do not count as lag.
+    reply=$(ask "$(own master_host)" "$(own master_port)" info replication)
+    case $reply in *NOAUTH* | *WRONGPASS*) echo "the primary rejects the password, so the lag is unknown" && exit 0 ;; esac
+    written=$(echo "$reply" | field master_repl_offset)
+    applied=$(ask 127.0.0.1 6379 info replication | field slave_repl_offset)
+    if [ -z "$written" ] || [ -z "$applied" ]; then
+      fail "its lag behind the primary $(own master_host) is unknown"
+    fi
+    [ $((written - applied)) -le 1048576 ] || behind $((written - applied)) "it is applying the primary's writes"
   etc.valkey.start.sh: |
     # Starts the server in the role that two Sentinels know. A pod never decides its role alone: that is how two primaries come about.
     # An empty server becomes the primary only after all others have answered that they are empty: it would delete their data.
@@ -262,18 +304,31 @@ data:
       return 1
     }
 
+    # As the primary, this server would load its files and resync every replica before it accepts writes. Sentinel promotes a replica
+    # five seconds after the crash. The wait covers a second election.
+    yields() {
+      successor=$(sh /etc/valkey/successor.sh /data/*/*.aof) || return
+      if [ -z "$yield_until" ]; then
+        echo "waiting for a failover, because $successor is in sync"
+        yield_until=$(($(date +%s) + 40))
+      fi
+      [ "$(date +%s)" -lt "$yield_until" ]
+    }
+
     may_start_with_data() {
       if [ "$primary" != "$SELF" ]; then
         # After a stop of all pods, the primary has the newest data. Let it come first, but do not wait forever.
         waited=$((waited + 1))
         ask "$primary" 6379 ping >/dev/null || is_empty "$primary" || [ "$waited" -gt 60 ]
+      elif exists /data/*/*.manifest; then
+        ! yields
       else
         # A snapshot is older than what a running replica has. Sentinel promotes that one soon.
-        exists /data/*/*.manifest || { survey && [ -z "$data" ]; }
+        survey && [ -z "$data" ]
       fi
     }
 
-    may_start=may_start_with_data waited=0 priority=''
+    may_start=may_start_with_data waited=0 priority='' yield_until=''
     if [ -e "$marker" ] || ! $has_disk || ! { exists /data/*/*.manifest || exists /data/*.rdb; }; then
       may_start=may_start_empty
       touch "$marker"
@@ -291,6 +346,33 @@ data:
     requirepass '$REDISCLI_AUTH'
     masterauth '$REDISCLI_AUTH'
     END
+  etc.valkey.successor.sh: |
+    # shellcheck shell=sh
+    # successor.sh AOF...: prints a running server that can take over from this restarted primary, or already has. Fails if there is none.
+    . /etc/valkey/lib.sh
+
+    its() { echo "$info" | field "$1"; }
+
+    last_write=$(stat -c %Y "$@" | sort -n | tail -n 1)
+
+    is_in_sync() {
+      [ "$(its master_host) $(its loading) $(its master_sync_in_progress)" = "$SELF 0 0" ] || return
+      [ "$(its slave_priority)" != 0 ] || return
+      silence=$(its master_link_down_since_seconds)
+      silence=${silence:-$(its master_last_io_seconds_ago)}
+      # It is -1 if the replica has had no link since its start. One that lost it before the last write lacks data; times are rounded.
+      [ "$silence" -ge 0 ] && [ $(($(date +%s) - silence + 2)) -ge "${last_write:-0}" ]
+    }
+
+    for server in $(servers); do
+      [ "$server" != "$SELF" ] || continue
+      info=$(ask "$server" 6379 info) || continue
+      if [ "$(its role)" = master ] || is_in_sync; then
+        echo "${server%%.*}"
+        exit 0
+      fi
+    done
+    exit 1
   etc.valkey.valkey.conf: |
     port 6379
     dir /data
@@ -594,7 +676,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "500ddd00112392a806b7ae37fcd7997dbceda0bb818a69b2c71349b0065e6b63"
+        statefulstack.dev/config-checksum: "4254644e44cb10b8a46813840d05e620b2fdcd3b82d3b83b220c6589dd09e8cd"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -661,6 +743,10 @@ spec:
           subPath: etc.valkey.candidate.sh
         - name: config
           readOnly: true
+          mountPath: /etc/valkey/successor.sh
+          subPath: etc.valkey.successor.sh
+        - name: config
+          readOnly: true
           mountPath: /etc/valkey/ready.sh
           subPath: etc.valkey.ready.sh
         - name: config
@@ -686,10 +772,20 @@ spec:
           exec:
             command:
             - sh
-            - /etc/valkey/ready.sh
+            - -c
+            - |
+              timeout 2 valkey-cli ping | grep -q . || exit 1
+              # Each container gets a new /dev, so an older marker is from before a restart.
+              [ /dev/shm/caught-up -nt /dev ] && exit
+              lag=$(sh /etc/valkey/ready.sh 2>&1)
+              case $? in
+                0) echo "$lag" >/dev/shm/caught-up ;;
+                75) ;;
+                *) echo "has not caught up: $lag" | tee /dev/shm/catching-up && exit 1 ;;
+              esac
           failureThreshold: 3
           periodSeconds: 5
-          timeoutSeconds: 5
+          timeoutSeconds: 10
         lifecycle:
           preStop:
             exec:
@@ -714,7 +810,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: valkey-config-500ddd0011
+          name: valkey-config-4254644e44
       - name: members
         configMap:
           name: valkey-members

@@ -718,10 +718,36 @@ spec:
             command:
             - bash
             - -c
-            - "[[ -e /var/lib/cassandra/bootstrap-gate/ready ]] || : <>\"/dev/tcp/$POD_IP/9042\""
+            - |
+              [[ -e /var/lib/cassandra/bootstrap-gate/ready ]] || : <>"/dev/tcp/$POD_IP/9042" || exit 1
+              # Each container gets a new /dev, so an older marker is from before a restart.
+              [ /dev/shm/caught-up -nt /dev ] && exit
+              lag=$({
+              # Fails while gossip reports a pod of this datacenter as down, although it serves clients.
+              [[ ! -e /var/lib/cassandra/bootstrap-gate/ready ]] || exit 75
+              pods=$(getent ahosts orders-headless.production.svc.cluster.local | sed -n 's/ .*STREAM.*//p')
+              [[ $pods ]] || { echo "the pods' addresses do not resolve" && exit 1; }
+              [[ $pods != "$POD_IP" ]] || exit 0
+              ring=$(timeout 45 nodetool status 2>&1)
+              [[ $ring != *SecurityException* ]] || { echo "readiness skips gossip: nodetool needs a password" >>/proc/1/fd/1; exit 0; }
+              [[ $ring == *Status=Up/Down* ]] || { echo "nodetool status does not answer" && exit 1; }
+              down=0
+              while read -r state address _; do
+                [[ $state == DN ]] || continue
+                # Java does not shorten IPv6 addresses.
+                read -r address _ < <(getent ahosts "$address")
+                grep -qxF "$address" <<<"$pods" && timeout 3 bash -c ": <>/dev/tcp/$address/9042" 2>/dev/null && ((++down)) && last=$address
+              done <<<"$ring"
+              ((down == 0)) || { echo "$down of the running nodes are down in its gossip, such as $last" && exit 1; }
+              } 2>&1)
+              case $? in
+                0) echo "$lag" >/dev/shm/caught-up ;;
+                75) ;;
+                *) echo "has not caught up: $lag" | tee /dev/shm/catching-up && exit 1 ;;
+              esac
           failureThreshold: 3
           periodSeconds: 10
-          timeoutSeconds: 5
+          timeoutSeconds: 60
         lifecycle:
           preStop:
             exec:
