@@ -4,6 +4,7 @@ import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import java.util.ArrayList;
@@ -41,10 +42,33 @@ final class FormerConfig {
                                 manifest, AppliedManifest.asManifest(each).root())));
             }
             MapNode root = copy(former.root(), manifest.root(), List.of("spec", "template", "spec", "volumes"));
+            root = copy(former.root(), root, List.of("spec", "template", "spec", "terminationGracePeriodSeconds"));
+            for (String list : List.of("initContainers", "containers")) {
+                String[] path = {"spec", "template", "spec", list};
+                if (Nodes.find(root, path) != null) {
+                    root = root.withAt(containers(Nodes.maps(former.root(), path), Nodes.maps(root, path)), path);
+                }
+            }
             result.add(beside(
                     manifest, copy(former.root(), root, List.of("spec", "template", "metadata", "annotations"))));
         }
         return result;
+    }
+
+    /** Returns the new containers with the former mounts, hooks and readiness probes, which name the files. */
+    private static ListNode containers(List<MapNode> former, List<MapNode> next) {
+        List<Node> all = new ArrayList<>();
+        for (MapNode container : next) {
+            MapNode old = Nodes.named(former, Nodes.text(container, "name"));
+            all.add(
+                    old == null
+                            ? container
+                            : container
+                                    .withEntry("volumeMounts", old.get("volumeMounts"))
+                                    .withEntry("lifecycle", old.get("lifecycle"))
+                                    .withEntry("readinessProbe", old.get("readinessProbe")));
+        }
+        return new ListNode(all);
     }
 
     private static Document beside(Document manifest, MapNode root) {
