@@ -148,9 +148,10 @@ final class ConfigUsers {
             // Probes and hooks that authenticate with the variable are clients of their own server.
             case BOOTSTRAP ->
                 !rotation.variable().isEmpty()
-                        && container.entries().stream()
-                                .anyMatch(field -> field.key().text().matches("lifecycle|.*Probe")
-                                        && Nodes.contains(field.value(), rotation.variable()));
+                        && (rotation.credential().isUsedInPods()
+                                || container.entries().stream()
+                                        .anyMatch(field -> field.key().text().matches("lifecycle|.*Probe")
+                                                && Nodes.contains(field.value(), rotation.variable())));
         };
     }
 

@@ -356,6 +356,11 @@ public final class Credential {
         return reload;
     }
 
+    /** Whether the tools and scripts in the server's pods log in with the stored password, and so need a restart after its change. */
+    public boolean isUsedInPods() {
+        return setter != null && !setter.rejected().isEmpty();
+    }
+
     @Nullable
     Setter setter() {
         return setter;
