@@ -1,4 +1,4 @@
-# shellcheck shell=dash
+# shellcheck shell=dash disable=SC2210
 @{serves} || exit 1
 # Each container gets a new /dev, so an older marker is from before a restart.
 [ @{marker} -nt /dev ] && exit

@@ -486,7 +486,10 @@ class CassandraBadInputTest {
                         "cassandra-nodetool-probe",
                         "waits only 1 s"),
                 warning(
-                        edited(set -> setExec(container(set).getReadinessProbe(), "nodetool", "status")),
+                        edited(set -> {
+                            setExec(container(set).getReadinessProbe(), "nodetool", "status");
+                            container(set).getReadinessProbe().setTimeoutSeconds(5);
+                        }),
                         "cassandra-nodetool-probe",
                         "waits only 5 s"),
                 error(

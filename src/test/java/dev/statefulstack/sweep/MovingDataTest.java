@@ -69,14 +69,16 @@ class MovingDataTest {
 
         assertThat(move.run(cluster, cluster).output())
                 .containsSubsequence(
-                        "replacing db-2",
-                        "replacing db-0",
-                        "replacing db-1",
-                        "patronictl switchover",
+                        "switching over from db-1 to db-0",
+                        "delete pvc data-db-2",
                         "delete pvc data-db-1",
+                        "patronictl switchover",
+                        "delete pvc data-db-0",
                         "applied")
                 .doesNotContain("patch pvc");
-        assertThat(cluster.servers.leaders.moves).containsExactly("by command");
+        assertThat(cluster.servers.leaders.moves)
+                .as("once for the new WAL limits, and once for the volume")
+                .containsExactly("by command", "by command");
     }
 
     @Test

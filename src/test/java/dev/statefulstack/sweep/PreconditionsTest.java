@@ -102,7 +102,13 @@ class PreconditionsTest {
                 .initialReplicas(3)
                 .bootstrapped();
         return Stream.of(
-                new Object[] {etcd.replicas(4), etcd, "member remove", "member list", "id3, started, etcd-3, url"},
+                new Object[] {
+                    etcd.replicas(4),
+                    etcd,
+                    "member remove",
+                    "member list",
+                    "id0, started, etcd-0, url\nid3, started, etcd-3, url"
+                },
                 new Object[] {
                     ring.replicas(4),
                     ring.replicas(3),

@@ -78,7 +78,7 @@ public final class ActionRunner {
         outcomes.outcome(action, kubectl(action, ((Operation.CheckSecrets) action.operation()).arguments()));
     }
 
-    /** @param line the action as {@code plan} prints it */
+    /** Runs the action. The line is how {@code plan} prints it. */
     public void run(Action action, String line) {
         waiter.workOn(Stream.ofNullable(action.target()).toList());
         Operation operation = action.operation();

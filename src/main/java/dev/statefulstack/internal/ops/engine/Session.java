@@ -104,7 +104,7 @@ public final class Session {
         reminder = print;
     }
 
-    /** @param redaction hides secrets in what kubectl and the servers print */
+    /** Returns a runner. The redaction hides secrets in what kubectl and the servers print. */
     public ActionRunner runner(UnaryOperator<String> redaction) {
         return new ActionRunner(cluster, waiter, log, options.timeout(), redaction);
     }
