@@ -69,7 +69,7 @@ class LoadedNodesTest {
             run.stage("rolling update by apply", run::revise, () -> run.statefulstack("apply --yes manifests.yaml"));
             run.stage("rolling update by kubectl", run::revise, () -> {
                 scenario.kubectl("apply -f manifests.yaml");
-                scenario.kubectl("rollout status statefulsets --timeout=14m");
+                scenario.kubectl("rollout status statefulsets --timeout=14m >>apply.log");
             });
             run.stage("drain", () -> drain(scenario, run.leader()));
             run.stage(

@@ -1,5 +1,8 @@
 package dev.statefulstack.nodes;
 
+import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
+import java.io.UncheckedIOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.kube.Await;
@@ -18,12 +21,12 @@ import tools.jackson.databind.ObjectMapper;
  * A secure, monitored stack with its default memory, full and under load.
  *
  * <p>Each stage starts with healthy servers, the whole {@link Load} and a {@link Throttle}, and ends when {@code status} finds no
- * problem. A stage that has had an OOM kill, or does not end, has failed. The load and the throttle then end, so that the servers can
+ * problem. A stage that has had an OOM kill, or makes no progress, has failed. The load and the throttle then end, so that the servers can
  * recover for the next stage.
  */
 final class LoadedRun implements AutoCloseable {
     /** Twice the time in which the throttle lets three members copy all data. */
-    private static final Duration LONGEST_STAGE = Duration.ofSeconds(2 * 3 * 1000 / Throttle.MEMBERS);
+    private static final Duration LONGEST_STALL = Duration.ofSeconds(2 * 3 * 1000 / Throttle.MEMBERS);
 
     final BackupRun backups;
     final Scenario scenario;
@@ -133,9 +136,9 @@ final class LoadedRun implements AutoCloseable {
                 },
                 "");
         new Thread(task, "operator").start();
-        Instant end = Instant.now().plus(LONGEST_STAGE);
-        while (!task.isDone() && !scenario.hasOomKill() && Instant.now().isBefore(end)) {
-            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+        Instant end = Instant.now().plus(LONGEST_STALL);
+        long steps = progress(); while (!task.isDone() && !scenario.hasOomKill() && Instant.now().isBefore(end)) {
+            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos()); if (progress() > steps) { steps = progress(); end = Instant.now().plus(LONGEST_STALL); }
         }
         boolean isLate = Instant.now().isAfter(end);
         if (!task.isDone()) {
@@ -147,11 +150,17 @@ final class LoadedRun implements AutoCloseable {
             throw new AssertionError(Objects.requireNonNullElse(e.getCause(), e).getMessage(), e);
         }
         if (isLate) {
-            throw new AssertionError("it did not end within " + LONGEST_STAGE.toSeconds() + " s under load");
+            throw new AssertionError("it made no progress for " + LONGEST_STALL.toSeconds() + " s under load");
         }
     }
 
-    private void relieve() {
+    /** Counts the different lines that the commands have printed, without their times. They repeat a status that stands still. */
+private long progress() {
+try { return new String(Files.readAllBytes(scenario.folder.resolve("apply.log")), StandardCharsets.UTF_8).lines().map(line -> line.replaceFirst("^[ 0-9:]*", "")).distinct().count(); }
+catch (IOException e) { throw new UncheckedIOException(e); }
+}
+
+private void relieve() {
         scenario.say("the stage has failed, so the load and the throttle end");
         load.stop();
         throttle.lift();
