@@ -475,6 +475,12 @@ class ArchitectureTest {
                     "..live",
                     "..daily",
                     "..cluster",
+                    "..record",
+                    "..engine",
+                    "..preflight",
+                    "..members",
+                    "..rollout",
+                    "..rotate",
                     "..apply")
             .should()
             .dependOnClassesThat()

@@ -9,6 +9,7 @@ import dev.statefulstack.plan.Template;
 import dev.statefulstack.stack.Settings;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** The readiness probe and the preStop hook of data nodes, which both wait for shard recoveries, and their ConfigMap. */
 record ShardScripts(Settings settings) {
@@ -28,12 +29,11 @@ record ShardScripts(Settings settings) {
 
     ConfigData config() {
         String url = ElasticsearchPlanner.http(settings).name() + "://localhost:" + ElasticsearchPlanner.HTTP_PORT;
-        return new ConfigData(
-                configMap(),
-                Map.of(
-                        SHARDS, template(SHARDS).fill("url", url),
-                        CAUGHT_UP, template(CAUGHT_UP).fill("alone", Integer.toString(CatchUp.ALONE)),
-                        BEFORE_STOP, template(BEFORE_STOP).fill("limit", Integer.toString(GRACE - SHUTDOWN_SECONDS))));
+        Map<String, String> files = new TreeMap<>();
+        files.put(SHARDS, template(SHARDS).fill("url", url));
+        files.put(CAUGHT_UP, template(CAUGHT_UP).fill("alone", Integer.toString(CatchUp.ALONE)));
+        files.put(BEFORE_STOP, template(BEFORE_STOP).fill("limit", Integer.toString(GRACE - SHUTDOWN_SECONDS)));
+        return new ConfigData(configMap(), files);
     }
 
     Storage.Files mount() {

@@ -1,12 +1,12 @@
 package dev.statefulstack.nodes;
 
-import java.nio.file.Files;
-import java.nio.charset.StandardCharsets;
-import java.io.UncheckedIOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.kube.Await;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -137,8 +137,13 @@ final class LoadedRun implements AutoCloseable {
                 "");
         new Thread(task, "operator").start();
         Instant end = Instant.now().plus(LONGEST_STALL);
-        long steps = progress(); while (!task.isDone() && !scenario.hasOomKill() && Instant.now().isBefore(end)) {
-            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos()); if (progress() > steps) { steps = progress(); end = Instant.now().plus(LONGEST_STALL); }
+        long steps = progress();
+        while (!task.isDone() && !scenario.hasOomKill() && Instant.now().isBefore(end)) {
+            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+            if (progress() > steps) {
+                steps = progress();
+                end = Instant.now().plus(LONGEST_STALL);
+            }
         }
         boolean isLate = Instant.now().isAfter(end);
         if (!task.isDone()) {
@@ -155,12 +160,19 @@ final class LoadedRun implements AutoCloseable {
     }
 
     /** Counts the different lines that the commands have printed, without their times. They repeat a status that stands still. */
-private long progress() {
-try { return new String(Files.readAllBytes(scenario.folder.resolve("apply.log")), StandardCharsets.UTF_8).lines().map(line -> line.replaceFirst("^[ 0-9:]*", "")).distinct().count(); }
-catch (IOException e) { throw new UncheckedIOException(e); }
-}
+    private long progress() {
+        try {
+            return new String(Files.readAllBytes(scenario.folder.resolve("apply.log")), StandardCharsets.UTF_8)
+                    .lines()
+                    .map(line -> line.replaceFirst("^[ 0-9:]*", ""))
+                    .distinct()
+                    .count();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
-private void relieve() {
+    private void relieve() {
         scenario.say("the stage has failed, so the load and the throttle end");
         load.stop();
         throttle.lift();

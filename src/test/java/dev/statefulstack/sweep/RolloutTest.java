@@ -3,6 +3,7 @@ package dev.statefulstack.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.manifest.TrackingMarks;
@@ -14,6 +15,7 @@ import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.plan.Labels;
 import dev.statefulstack.postgresql.PostgreSqlStack;
 import dev.statefulstack.sequence.Declaration;
+import dev.statefulstack.zookeeper.ZooKeeperStack;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -179,15 +181,63 @@ class RolloutTest {
 
     @Test
     void aHoldWithoutItsRecordIsFinishedToo() {
-        run(
-                UPDATE,
-                intercepting(line -> line.contains("db-0/eviction") ? SimulatedCluster.error("denied") : null),
-                false);
+        interruptAfterOnePod(UPDATE);
         cluster.store.objects.keySet().removeIf(key -> key.contains("statefulstack-operation"));
         run(UPDATE, cluster, true);
 
         assertThat(cluster.witness.stopped).containsExactly("db-2", "db-0", "db-1");
         assertReleased();
+    }
+
+    private void interruptAfterOnePod(Procedure change) {
+        run(
+                change,
+                intercepting(line -> line.contains("-0/eviction") ? SimulatedCluster.error("denied") : null),
+                false);
+    }
+
+    @Test
+    void aUsersOwnStrategyFreezesAHeldRollout() {
+        interruptAfterOnePod(UPDATE);
+        run(Procedure.apply("", "", DB.cpu("3").yaml().replace("partition: 0", "partition: 2")), cluster, true);
+
+        assertThat(cluster.witness.stopped).containsExactly("db-2");
+        assertReleased();
+    }
+
+    @Test
+    void aRevertTakesNoReadyPodWhileAnotherIsDegraded() {
+        interruptAfterOnePod(UPDATE);
+        cluster.servers.cutOff.addAll(List.of("db-0", "db-2"));
+        run(REVERT, cluster, false);
+
+        assertThat(cluster.witness.stopped).containsExactly("db-2");
+    }
+
+    @Test
+    void anotherPatchReleaseReplacesAHeldRollout() {
+        ZooKeeperStack zk = StatefulStack.zookeeper("zk").namespace("shop");
+        Procedure first = Procedure.apply(
+                "",
+                zk.image("zookeeper:3.9.5").yaml(),
+                zk.image("zookeeper:3.9.6").yaml());
+        cluster = first.start();
+        interruptAfterOnePod(first);
+        run(Procedure.apply("", "", zk.image("zookeeper:3.9.7").yaml()), cluster, true);
+
+        assertThat(cluster.witness.stopped).containsExactly("zk-2", "zk-2", "zk-0", "zk-1");
+    }
+
+    @Test
+    void racksThatAreAllDownAreFixedInTurn() {
+        CassandraStack ring = StatefulStack.cassandra("ring")
+                .namespace("shop")
+                .initialReplicas(3)
+                .racks("a", "b", "c");
+        run(Procedure.apply("", "", ring.env(Declaration.BAD_VARIABLE, "yes").yaml()), cluster, false);
+        run(Procedure.apply("", "", ring.yaml()), cluster, true);
+
+        assertThat(cluster.store.all("pod")).allMatch(Controllers::isReady);
     }
 
     @Test
@@ -250,10 +300,7 @@ class RolloutTest {
         String before =
                 cluster.store.objects.get("statefulset/etcd").path("spec").toString();
 
-        run(
-                rotation,
-                intercepting(line -> line.contains("etcd-0/eviction") ? SimulatedCluster.error("denied") : null),
-                false);
+        interruptAfterOnePod(rotation);
         run(rotation, cluster, true);
 
         assertThat(cluster.witness.stopped).containsExactly("etcd-2", "etcd-0", "etcd-1");

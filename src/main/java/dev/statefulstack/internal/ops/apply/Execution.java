@@ -327,7 +327,8 @@ final class Execution {
         Document manifest = action.target();
         if (manifest != null
                 && manifest.kind().equals("StatefulSet")
-                && (action.operation() instanceof Wait.RolledOut || action.operation() instanceof Wait.PodReady)
+                && ((action.operation() instanceof Wait.RolledOut && !rollouts.holds(manifest))
+                        || action.operation() instanceof Wait.PodReady)
                 && resolution(manifest).filter(Resolution::rewritesTemplate).isPresent()) {
             RunningStack.stuckPods(session, new Workload(manifest))
                     .forEach(pod -> session.run(Actions.deletePod(new Workload(manifest), pod)));

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +43,9 @@ import java.util.stream.Stream;
  * those manifests, and runs a {@link Roller} for each held stack before the wait.
  */
 final class Rollouts {
+    /** The major and minor version in the tag of an image. */
+    private static final Pattern SERIES = Pattern.compile(":[a-z]*(\\d+\\.\\d+)[^/]*$");
+
     private final Proposal proposal;
     private final Session session;
     private final Disruptions disruptions;
@@ -76,7 +80,7 @@ final class Rollouts {
 
     /**
      * Finishes the healthy rollouts that an abandoned operation has left, because the plan assumes that all pods run the live template. A new
-     * template replaces such a rollout, unless a pod would skip a version.
+     * template replaces such a rollout, unless a pod would skip a minor version.
      */
     void finishEarlier() {
         if (!session.options.isRepair()) {
@@ -90,12 +94,22 @@ final class Rollouts {
     private boolean mustFinishFirst(Document set, LiveStack stack) {
         List<LiveStack.Member> members =
                 new RunningStack(session.kube, stack).now().members();
-        Set<String> images = new HashSet<>(List.of(Footprint.image(set)));
-        members.stream()
+        Stream<Document> running = members.stream()
                 .filter(member -> member.set().name().equals(set.name()))
-                .flatMap(member -> Stream.of(member.set(), member.asStarted()))
-                .forEach(each -> images.add(Footprint.image(each.document())));
-        return members.stream().allMatch(LiveStack.Member::isReady) && (!disruptions.rolls(set) || images.size() > 2);
+                .flatMap(member ->
+                        Stream.of(member.set().document(), member.asStarted().document()));
+        long series = Stream.concat(Stream.of(set), running)
+                .flatMap(each -> SERIES.matcher(Footprint.image(each)).results())
+                .map(tag -> tag.group(1))
+                .distinct()
+                .count();
+        return RolloutHold.hasDefaultStrategy(set)
+                && members.stream().allMatch(LiveStack.Member::isReady)
+                && (!disruptions.rolls(set) || series > 2);
+    }
+
+    boolean holds(Document set) {
+        return held.containsKey(set.toString());
     }
 
     /** Does what must precede the action, and returns the action to run in its place. */
@@ -113,10 +127,8 @@ final class Rollouts {
             session.runner(Redactor::text)
                     .run(RolloutHold.hold(target), "holding the rollout of " + WorkloadStatus.resource(target));
             held.put(target.toString(), target);
-        } else if (target != null
-                && (operation instanceof Wait.RolledOut
-                        || operation instanceof Wait.Available
-                        || operation instanceof Wait.JobComplete)) {
+        } else if (target != null && (operation instanceof Wait.RolledOut || operation instanceof Wait.JobComplete)) {
+
             // A client or a Job may become ready only when its servers have rolled.
             finish(set ->
                     AppliedManifest.isSame(set, target) || (followsManifests && !unapplied.contains(set.toString())));
@@ -200,21 +212,14 @@ final class Rollouts {
         }
         List<Roller> rollers = new ArrayList<>();
         byStack.forEach((stack, sets) -> rollers.add(new Roller(
-                session,
-                evictions,
-                new RunningStack(session.kube, stack),
-                scope(stack, sets.get(0)),
-                new HeldSets(session, sets))));
+                session, evictions, new RunningStack(session.kube, stack), scope(stack), new HeldSets(session, sets))));
         if (!rollers.isEmpty()) {
             StoppedException.within("", rollback(due), () -> Roller.run(session, rollers));
         }
         held.keySet().removeAll(Schedule.names(due));
     }
 
-    private Guard.Scope scope(LiveStack stack, Document live) {
-        if (session.gate.isRelieving(live)) {
-            return Guard.Scope.STAYING_PODS;
-        }
+    private Guard.Scope scope(LiveStack stack) {
         return stack.sets().stream().anyMatch(this::changesCredentials) ? Guard.Scope.ROTATING : Guard.Scope.STAYING;
     }
 

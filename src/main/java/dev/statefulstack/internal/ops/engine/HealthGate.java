@@ -12,6 +12,7 @@ import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Timer;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.live.LiveStack;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -231,8 +232,9 @@ public final class HealthGate {
     }
 
     /** Whether the gate has let a change pass because it adds the memory or space that a stack lacks. Its servers may recover only when all have it. */
-    public boolean isRelieving(Document set) {
-        return starved.contains(set.stackId());
+    public boolean isRelieving(LiveStack stack) {
+        return stack.sets().stream()
+                .anyMatch(set -> starved.contains(set.document().stackId()));
     }
 
     private boolean continues(String symptom, String excuse) {

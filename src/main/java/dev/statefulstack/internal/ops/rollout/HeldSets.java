@@ -17,23 +17,32 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** The {@linkplain RolloutHold held} StatefulSets of one stack. Their old pods are those that lack the present template. */
 @Internal
 public final class HeldSets implements Roller.OldPods {
     private final Session session;
+    private final List<String> all;
+
+    /** Those that are not released yet. */
     private final Set<String> names;
+
     private final Map<String, String> revisions = new HashMap<>();
 
     public HeldSets(Session session, List<Document> sets) {
         this.session = session;
-        names = sets.stream().map(Document::name).collect(Collectors.toCollection(HashSet::new));
+        all = sets.stream().map(Document::name).toList();
+        names = new HashSet<>(all);
     }
 
     @Override
     public boolean has(Member member) {
         return names.contains(member.set().name()) && member.isOutdated();
+    }
+
+    @Override
+    public boolean covers(Member member) {
+        return all.contains(member.set().name());
     }
 
     /** Releases each StatefulSet that has nothing left to hold back, and throws if somebody else has taken one over. */

@@ -49,9 +49,17 @@ public final class Roller {
     public interface OldPods {
         boolean has(Member member);
 
+        /** Whether the rollout is about the member's StatefulSet. Others may get their turn later. */
+        default boolean covers(Member member) {
+            return true;
+        }
+
         /** Gets each state of the stack, and may throw to stop the rollout. */
         default void observe(LiveStack now) {}
     }
+
+    /** How long servers that lack memory or space get to recover, before the next of them gets more. */
+    private static final Duration RELIEF = Duration.ofMinutes(1);
 
     private final Session session;
     private final Evictions evictions;
@@ -65,6 +73,9 @@ public final class Roller {
     private String trouble = "";
     private boolean mayHandOver = true;
 
+    /** Whether the change adds what the servers lack, and they have not been healthy since. */
+    private boolean isRelieving;
+
     /** @param scope what the health checks can tell while old and new pods run together */
     public Roller(Session session, Evictions evictions, RunningStack stack, Guard.Scope scope, OldPods old) {
         this.session = session;
@@ -72,7 +83,8 @@ public final class Roller {
         this.stack = stack;
         this.scope = scope;
         this.old = old;
-        unready = new UnreadyMembers(session, old::has);
+        unready = new UnreadyMembers(session, old);
+        isRelieving = session.gate.isRelieving(stack.found());
     }
 
     /** Returns when the stacks have no old pod, and are healthy again. Otherwise it throws {@link StoppedException}. */
@@ -131,6 +143,9 @@ public final class Roller {
 
     /** Returns what the rollout waits for; empty at its end. */
     private String advance(LiveStack now, List<Member> left) {
+        if (left.isEmpty() && unready.areLeftToOthers()) {
+            return "";
+        }
         String pods = unready.status();
         if (!pods.isEmpty()) {
             return pods;
@@ -154,6 +169,7 @@ public final class Roller {
         if (report.isForbidden()) {
             throw HealthGate.unanswered(Members.of(now), report);
         }
+        isRelieving &= !report.isHealthy();
         List<Member> spare = left.stream()
                 .filter(member -> !report.soleCopies().contains(member.name()))
                 .toList();
@@ -163,6 +179,9 @@ public final class Roller {
         // Checks that start a JVM in each pod get at most half of the time, because they slow the catch-up.
         nextQuestion = timer.now().plus(timer.now().minus(start));
         trouble = lag.status(report);
+        if (isRelieving && report.soleCopies().isEmpty() && unready.hasLasted(left.size() + trouble, RELIEF)) {
+            return replaceFollower(now, left);
+        }
         return culprit(left, report)
                 .map(member -> replaceIfUnchanged(now, member))
                 .orElse(trouble);
@@ -175,15 +194,14 @@ public final class Roller {
                 && !session.options.isRepair();
     }
 
-    /** Returns the one pod whose abandoned template explains why the servers are unhealthy. A rollback must be able to replace it. */
+    /** Returns a pod with an abandoned template if the servers blame it, and no other. A rollback must be able to replace it. */
     private static Optional<Member> culprit(List<Member> left, ServerHealth.Report report) {
-        boolean namesNoPod =
-                report.soleCopies().isEmpty() && report.suspects().stream().allMatch(Fact.CLUSTER::equals);
-        List<Member> found = left.stream()
-                .filter(member -> member.isOfAbandonedRollout()
-                        && (namesNoPod || report.suspects().contains(member.name())))
+        List<String> pods = report.suspects().stream()
+                .filter(pod -> !pod.equals(Fact.CLUSTER))
                 .toList();
-        return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
+        return left.stream()
+                .filter(member -> member.isOfAbandonedRollout() && pods.equals(List.of(member.name())))
+                .findFirst();
     }
 
     private String replaceFollower(LiveStack now, List<Member> left) {
@@ -218,7 +236,7 @@ public final class Roller {
 
     /** Whether an unknown leader or a failed switchover stops the rollout. While credentials change, old pods may be unable to log in. */
     private boolean needsAnswers(LiveStack now) {
-        return asksServers(now) && scope != Guard.Scope.ROTATING;
+        return asksServers(now) && scope != Guard.Scope.ROTATING && !isRelieving;
     }
 
     private void handOver(Switchover switchover, LiveStack now, String leader, String successor) {

@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Decides what a rollout does about members that are not ready: replace one, wait for them, or stop. */
@@ -23,7 +22,7 @@ final class UnreadyMembers {
     private static final Duration RUNNING = Duration.ofSeconds(30);
 
     private final Session session;
-    private final Predicate<Member> isOld;
+    private final Roller.OldPods old;
     private final Map<String, Duration> firstSeen = new HashMap<>();
 
     /** The first UID of each member that has not been ready since the run began, by name. */
@@ -32,9 +31,9 @@ final class UnreadyMembers {
     private boolean hasLooked;
     private List<Member> unready = List.of();
 
-    UnreadyMembers(Session session, Predicate<Member> isOld) {
+    UnreadyMembers(Session session, Roller.OldPods old) {
         this.session = session;
-        this.isOld = isOld;
+        this.old = old;
     }
 
     /** Takes the present state, and throws if a new pod keeps failing. */
@@ -46,7 +45,7 @@ final class UnreadyMembers {
         }
         down.keySet().retainAll(unready.stream().map(Member::name).toList());
         for (Member member : unready) {
-            if (!isOld.test(member) && !isExcused(member) && keepsFailing(member)) {
+            if (!old.has(member) && !awaitsItsTurn(member) && !isExcused(member) && keepsFailing(member)) {
                 throw StoppedException.failedIn(List.of(now.namespace()), PodFailures.cause(member));
             }
         }
@@ -58,10 +57,11 @@ final class UnreadyMembers {
      */
     Optional<Member> replaceable() {
         return unready.stream()
-                .filter(member -> member.exists() && isOld.test(member))
+                .filter(member -> member.exists() && old.has(member))
                 .filter(member -> down.containsKey(member.name()) || keepsFailing(member))
                 .filter(member -> member.isOfAbandonedRollout()
-                        || unready.stream().allMatch(other -> allows(other, member) || isGivenUp(other)))
+                        || unready.stream()
+                                .allMatch(other -> allows(other, member) || isGivenUp(other) || awaitsItsTurn(other)))
                 .findFirst();
     }
 
@@ -74,7 +74,7 @@ final class UnreadyMembers {
         // Members that were down together may need each other. A new pod of an earlier run may as well be the cause.
         boolean mayNeedNext =
                 down.containsKey(other.name()) && (!isUntouched || fails(next) || session.options.isRepair());
-        return isOld.test(other)
+        return old.has(other)
                 || (mayNeedNext
                         && other.isRunning()
                         && !fails(other)
@@ -90,6 +90,15 @@ final class UnreadyMembers {
                         : member.name() + " is "
                                 + (member.exists() && !member.isRunning() ? "starting" : member.state()))
                 .collect(Collectors.joining(", "));
+    }
+
+    /** Whether members are unready, and each of them is for a later step to repair. */
+    boolean areLeftToOthers() {
+        return !unready.isEmpty() && unready.stream().allMatch(this::awaitsItsTurn);
+    }
+
+    private boolean awaitsItsTurn(Member member) {
+        return !old.covers(member) && down.containsKey(member.name());
     }
 
     /** With {@code --repair}, the user accepts that a member which was down stays down. */
@@ -110,7 +119,7 @@ final class UnreadyMembers {
     }
 
     /** Whether this much time has passed since the first question about a state. It is shorter than the timeout, which would end the wait. */
-    private boolean hasLasted(String state, Duration time) {
+    boolean hasLasted(String state, Duration time) {
         Timer timer = session.cluster.timer();
         return timer.hasPassed(
                 Collections.min(List.of(time, session.options.timeout().dividedBy(2))),

@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.ops.rotate;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.change.RolloutHold;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.check.Printable;
@@ -262,6 +263,9 @@ public final class Rotate {
     }
 
     private static void checkRestart(Workload live, Restart restart) {
+        if (RolloutHold.isOn(live.document())) {
+            throw refusal("the rollout of " + live.document() + " is held", RolloutHold.FIX);
+        }
         String byHand = "add --print-steps, and restart its pods yourself";
         if (!restart.isFullStop()) {
             if (new WorkloadStatus(live.document()).heldBack() > 0) {
