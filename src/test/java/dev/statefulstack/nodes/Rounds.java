@@ -29,7 +29,7 @@ final class Rounds {
                     + "|it cannot be scheduled: .* unbound immediate PersistentVolumeClaims"
                     // Kubernetes deletes a claim only after its pod, and cannot make the next pod before.
                     + "|.*(pvc|persistentvolumeclaim) \\S+ is being deleted"
-                    + "|the rolling update is waiting: |the PodDisruptionBudget \\S+ blocks evictions until more pods are ready"
+                    + "|the rolling update is waiting: |the rollout is held: |the PodDisruptionBudget \\S+ blocks evictions until more pods are ready"
                     + "|clients of the Service \\S+ cannot connect: |the StatefulSet \\S+ of the same system is unhealthy";
 
     private static final Pattern REASON = Pattern.compile("(?m)^  (?:cause: |- )(?:pods? [^:]*: )?(.*)$");
