@@ -12,6 +12,9 @@ final class HealthyAnswers {
             return "/dev/sda 52428800 3145728 49283072 6% " + command.substring("df -Pk ".length());
         } else if (command.contains("endpoint status")) {
             return "[{\"Status\":{\"dbSize\":1000,\"leader\":1}}]";
+        } else if (command.endsWith("-c CHECKPOINT")) {
+            // It changes nothing that a user relies on.
+            return "CHECKPOINT";
         } else if (command.endsWith("info sentinel")) {
             return "master0:status=ok,sentinels=3";
         } else if (command.contains("describecluster")) {
