@@ -38,6 +38,8 @@ record Advice(Script.Version version, Command command) {
         Matcher command = COMMAND.matcher(text.substring(Math.max(0, text.indexOf("fix: "))));
         if (flags.find()) {
             return of(Script.Version.CURRENT, same.with(flags.group(1)));
+        } else if (text.contains("was OOM-killed") && text.contains("rollback: revert")) {
+            return of(Script.Version.ROLLED_BACK, same);
         } else if (isRepair && !same.has("--repair") && text.contains("add --repair")) {
             return of(Script.Version.CURRENT, same.with("--repair"));
         } else if (BEGUN.matcher(text).find()) {

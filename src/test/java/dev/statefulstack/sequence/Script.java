@@ -11,6 +11,8 @@ import java.util.Map;
 final class Script {
     enum Version {
         CURRENT,
+        /** The current script without its bad templates. */
+        ROLLED_BACK,
         /** Each stack as the latest {@code apply} that worked on it declared it. */
         BEGUN,
         /** Each stack as it was last applied in full, or before its unfinished revert. */
@@ -58,6 +60,8 @@ final class Script {
             current.putAll(begun);
         } else if (version == Version.FORMER) {
             current.putAll(former);
+        } else if (version == Version.ROLLED_BACK) {
+            current.replaceAll((name, stack) -> stack.with(Subject.TEMPLATE.name(), "good"));
         }
     }
 
