@@ -113,7 +113,8 @@ class CassandraNodesTest {
         // this time.
         scenario.update(
                 "an update", stack.jvmOption("-Dcassandra.ring_delay_ms=30000").yaml());
-        scenario.loseDisk("cassandra-0");
+        // The new node restarts once, to replace the dead one.
+        scenario.restarting("cassandra-0/cassandra").loseDisk("cassandra-0");
         hasItsOwnCopy(scenario, "cassandra-0");
         assertThat(scenario.type(Pages.block("cassandra", "auto_repair_history")))
                 .contains("repair_finish_ts");
