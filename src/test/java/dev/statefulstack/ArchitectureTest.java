@@ -167,22 +167,7 @@ class ArchitectureTest {
             onlyUses("drift", "live", "cluster", "action", "change", "manifest", "check", "tree", "yaml", "plan");
 
     @ArchTest
-    static final ArchRule dailyOperationsKnowNoSystem = onlyUses(
-            "daily",
-            "live",
-            "drift",
-            "gitops",
-            "doctor",
-            "secrets",
-            "cluster",
-            "action",
-            "health",
-            "change",
-            "manifest",
-            "check",
-            "tree",
-            "yaml",
-            "plan");
+    static final ArchRule dailyOperationsKnowNoSystem = operates("daily", "drift", "gitops", "doctor", "secrets");
 
     @ArchTest
     static final ArchRule secretsKnowNoSystem = onlyUses(
@@ -584,7 +569,7 @@ class ArchitectureTest {
             .should()
             .haveModifier(com.tngtech.archunit.core.domain.JavaModifier.FINAL);
 
-    /** For a package that changes a cluster, and so may use all that reads one. */
+    /** For a package that works on a cluster, and so may use all that reads one. */
     private static ArchRule operates(String name, String... others) {
         return onlyUses(
                 name,

@@ -5,7 +5,6 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.manifest.PasswordGenerators;
-import dev.statefulstack.internal.model.manifest.PodReferences;
 import dev.statefulstack.internal.model.manifest.Secrets;
 import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.HashMap;
@@ -31,7 +30,7 @@ final class GeneratedPasswords implements ManifestCheck {
                 .toList();
         Map<String, Workload> readers = new HashMap<>();
         for (Workload set : mutable.isEmpty() ? List.<Workload>of() : all.sets()) {
-            for (String secret : PodReferences.in(set.template(), "Secret").keySet()) {
+            for (String secret : set.secrets()) {
                 readers.putIfAbsent(set.namespace() + "/" + secret, set);
             }
         }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -308,10 +309,19 @@ public record Workload(Document document, MapNode template) {
         return Nodes.text(document.root(), "spec", "updateStrategy", "type").equals("OnDelete");
     }
 
+    /** Returns the names of the Secrets that its pods read. */
+    public Set<String> secrets() {
+        return PodReferences.in(template, "Secret").keySet();
+    }
+
+    /** Returns the revision of the template from which a StatefulSet has created this pod. */
+    public static String revisionOf(Document pod) {
+        return Nodes.text(pod.root(), "metadata", "labels", "controller-revision-hash");
+    }
+
     /** Whether a pod has the revision that this field of the live StatefulSet's status names. */
     public boolean hasRevision(Document pod, String field) {
-        return Nodes.text(pod.root(), "metadata", "labels", "controller-revision-hash")
-                .equals(Nodes.text(document.root(), "status", field));
+        return revisionOf(pod).equals(Nodes.text(document.root(), "status", field));
     }
 
     /** Returns the live StatefulSet with the template that a pod runs. In a rollout, its ports, TLS and credentials may be the former ones. */

@@ -12,7 +12,6 @@ import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Groups;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.PodReferences;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
@@ -227,12 +226,8 @@ final class Rollouts {
         return set.isInPhase()
                 || former(set.document())
                         .filter(each -> each.secureState() != set.document().secureState()
-                                || !secrets(set).containsAll(secrets(new Workload(each))))
+                                || !set.secrets().containsAll(new Workload(each).secrets()))
                         .isPresent();
-    }
-
-    private static Set<String> secrets(Workload set) {
-        return PodReferences.in(set.template(), "Secret").keySet();
     }
 
     private String rollback(List<Document> sets) {

@@ -2,6 +2,7 @@ package dev.statefulstack.internal.ops.doctor;
 
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -55,7 +56,7 @@ record Pod(Document document) {
 
     /** The StatefulSet revision that the pod was created from. */
     String revision() {
-        return Nodes.text(document.root(), "metadata", "labels", "controller-revision-hash");
+        return Workload.revisionOf(document);
     }
 
     boolean isReady() {

@@ -32,7 +32,7 @@ final class Repair {
     String evidence() {
         String update = status("updateRevision");
         if (!update.equals(status("currentRevision"))
-                && members.explainsAll(pod -> revision(pod).equals(update))
+                && members.explainsAll(pod -> Workload.revisionOf(pod).equals(update))
                 && (RolloutHold.isOn(live.document()) || !hasPassedReadyPod(update))) {
             return "it replaces the template of an unfinished rollout";
         }
@@ -51,7 +51,7 @@ final class Repair {
         List<String> unavailable = members.unavailable();
         return !unavailable.isEmpty()
                 && members.pods().stream()
-                        .anyMatch(pod -> revision(pod).equals(update)
+                        .anyMatch(pod -> Workload.revisionOf(pod).equals(update)
                                 && !unavailable.contains(pod.name())
                                 && members.names().indexOf(pod.name())
                                         < members.names().indexOf(unavailable.get(unavailable.size() - 1)));
@@ -66,10 +66,6 @@ final class Repair {
 
     private String status(String field) {
         return Nodes.text(live.document().root(), "status", field);
-    }
-
-    private static String revision(Document pod) {
-        return Nodes.text(pod.root(), "metadata", "labels", "controller-revision-hash");
     }
 
     private boolean hasEnded(Pattern cause) {

@@ -153,8 +153,7 @@ final class Deliveries {
 
     /** Tools in a pod may use a password that the server has stored. */
     private static boolean needsRestart(SecretUse use) {
-        Credential.Setter setter = use.setter();
-        return setter == null || !setter.rejected().isEmpty();
+        return use.setter() == null || use.credential().isUsedInPods();
     }
 
     /** Null unless the servers can load the change while they run. */

@@ -8,7 +8,6 @@ import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.PodReferences;
 import dev.statefulstack.internal.model.manifest.StoppedWorkloads;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Cluster;
@@ -231,7 +230,7 @@ public final class Rotate {
             if (found == null
                     || (found.replicas() != server.replicas() && !isStopped)
                     || found.document().secureState() != server.document().secureState()
-                    || !secrets(found).equals(secrets(server))) {
+                    || !found.secrets().equals(server.secrets())) {
                 throw refusal(
                         server.document() + " differs from the manifests",
                         "name the manifests that the cluster runs, or apply these first");
@@ -256,10 +255,6 @@ public final class Rotate {
             }
         }
         return stopped;
-    }
-
-    private static Set<String> secrets(Workload set) {
-        return PodReferences.in(set.template(), "Secret").keySet();
     }
 
     private static void checkRestart(Workload live, Restart restart) {
