@@ -31,12 +31,13 @@ def parse() -> argparse.Namespace:
     add("--jobs", type=int, default=1, metavar="N", help="run N tests at once")
     add("--compiled", action="store_true", help="copy the checkout's classes instead of compiling")
     add("--repeats", choices=("defer", "only"), help="leave overloaded stages to a later call, or run only them")
+    add("--stages", metavar="REGEX", help="measure only these stages again; the test does not count as passed")
     add("-D", dest="properties", action="append", default=[], metavar="NAME=VALUE", help="set a property; records nothing")
     options = parser.parse_args()
     if options.jobs < 1:
         parser.error("--jobs must be at least 1")
-    if options.repeats == "only" and (options.properties or options.again):
-        parser.error("--repeats only cannot be combined with -D or --again")
+    if options.repeats == "only" and (options.properties or options.again or options.stages):
+        parser.error("--repeats only cannot be combined with -D, --again or --stages")
     try:
         re.compile(options.regex)
     except re.error as problem:
@@ -45,7 +46,7 @@ def parse() -> argparse.Namespace:
 
 
 def is_due(test: Test, inputs: Inputs, options: argparse.Namespace) -> bool:
-    if options.again or options.properties:
+    if options.again or options.properties or options.stages:
         return True
     return options.repeats != "only" and read_results().state(test.name, inputs) not in ("passed", "overloaded")
 
@@ -54,7 +55,7 @@ def run_all(build: Build, tests: list[Test], options: argparse.Namespace) -> Non
     def run_if_due(test: Test) -> None:
         # Another runner may have passed it meanwhile.
         if is_due(test, build.inputs, options):
-            run(build, test, options.properties)
+            run(build, test, options.properties, options.stages)
 
     build.prepare(any(test.has_control_plane() for test in tests))
     with ThreadPoolExecutor(options.jobs) as pool:

@@ -27,17 +27,19 @@ def overloaded_stages(results: Results, test: Test, inputs: Inputs) -> list[str]
     return names if names and results.state(test.name, inputs) in ("overloaded", "failed") else []
 
 
-def run(build: Build, test: Test, properties: list[str]) -> None:
+def run(build: Build, test: Test, properties: list[str], stages: str | None) -> None:
     with lock("control-plane") if test.has_control_plane() else nullcontext(), machine():
-        done = launch(build, test, properties)
+        done = launch(build, test, [*properties, f"nodes.stages={stages}"] if stages else properties)
     key = build.inputs.of_test(test.name, done.systems)
     verdict = worst(done.outcome, done.stages)
     result = Result(test.name, verdict, build.inputs.commit[:12], str(done.seconds), done.systems, key)
+    if (properties or stages) and verdict in ("passed", "overloaded"):
+        result = result._replace(result="partial")
     if properties:
         # Any property may select stages or lower the load.
-        print_run(test, result._replace(result="partial" if verdict == "passed" else verdict), done.stages)
+        print_run(test, result, done.stages)
     else:
-        record(test, result, done.stages)
+        record(test, result, done.stages, is_whole=not stages)
 
 
 def repeat_alone(build: Build, test: Test) -> None:
@@ -81,7 +83,7 @@ def merge(first: list[Stage], repeated: list[Stage]) -> list[Stage]:
     return merged
 
 
-def record(test: Test, result: Result, stages: list[Stage]) -> None:
+def record(test: Test, result: Result, stages: list[Stage], is_whole: bool = True) -> None:
     print_run(test, result, stages)
     with lock("results"):
         results, head = read_results(), Inputs()
@@ -91,6 +93,9 @@ def record(test: Test, result: Result, stages: list[Stage]) -> None:
             return
         if old and result.result == "skipped":
             result, stages = result._replace(seconds=old.seconds), results.stages_of(test.name)
+        elif old and not is_whole:
+            newest = {(stage.system, stage.stage): stage for stage in [*results.stages_of(test.name), *stages]}
+            result, stages = result._replace(seconds=old.seconds), list(newest.values())
         results.put(result, stages)
         try:
             write_page(results.stages)

@@ -44,6 +44,16 @@ class RepeatAloneTest {
     }
 
     @Test
+    void selectedStagesReplaceTheirFiguresButPassNoTest() throws Exception {
+        checkout.run(1, "etcd='stage fill passed 1; stage drain failed 40' tests etcd");
+        checkout.run(1, "etcd='stage drain passed 3' tests --stages drain etcd");
+        assertThat(checkout.read("../etcd.arguments")).contains("-Dnodes.stages=drain ");
+        assertThat(checkout.read("src/release/results.tsv")).contains("#etcd\tpartial");
+        assertThat(checkout.run(0, "tail -n +2 src/release/stages.tsv | cut -f4,6 | xargs"))
+                .isEqualTo("passed 1 passed 3\n");
+    }
+
+    @Test
     void aRepeatWaitsForTheTestOfAnotherRunner() throws Exception {
         checkout.run(0, """
                 valkey='await grep -qs repeating $TOP/out; sleep 1; touch $TOP/idle' tests valkey &
