@@ -165,9 +165,9 @@ public final class Scenario extends Workspace {
         return this;
     }
 
-    /** Returns when the next few writes have been acknowledged. */
-    void awaitWrites() {
-        Objects.requireNonNull(writes).longestWait();
+    /** Waits until the next few writes have been acknowledged, and returns the stage's downtime so far, in seconds. */
+    double awaitWrites() {
+        return Objects.requireNonNull(writes).longestWait();
     }
 
     /** Sets how often the doctor looks during a stage. Each look takes the processor from the servers. */
