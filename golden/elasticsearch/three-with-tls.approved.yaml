@@ -15,7 +15,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: elasticsearch-files-df2d597141
+  name: elasticsearch-files-cd8aa7388e
   namespace: production
   labels:
     app.kubernetes.io/instance: elasticsearch
@@ -62,6 +62,16 @@ data:
         (($(numbers uptime_in_millis | sort -n | tail -n 1) - own < 30000))
     }
 
+    # One large shard can take longer than the timeout of apply, and may grow on another node's volume.
+    files_left() {
+      local all copied left=0
+      get '_cat/recovery?active_only&bytes=kb&h=bytes,bytes_recovered' || return
+      while read -r all copied; do
+        [[ "$all $copied" =~ ^[0-9]+\ [0-9]+$ ]] && left=$((left + all - copied))
+      done <<<"$answer"
+      ((left == 0)) || echo ", and $left KiB of the running recoveries to copy"
+    }
+
     read_shards
     # Both states must last: a node that has just started can reject a valid password.
     polls=1
@@ -80,7 +90,7 @@ data:
       # The security index may be lost, and its recovery needs the Service.
       locked-out) exit 75 ;;
       recovering)
-        echo "$missing of the cluster's shard copies to recover"
+        echo "$missing of the cluster's shard copies to recover$(files_left)"
         is_among_oldest && exit 75
         ;;
       no-master) echo 'it has not discovered a master' ;;
@@ -657,7 +667,7 @@ spec:
           secretName: elasticsearch-tls
       - name: files
         configMap:
-          name: elasticsearch-files-df2d597141
+          name: elasticsearch-files-cd8aa7388e
       - name: bootstrap-gate
         configMap:
           name: elasticsearch-gate

@@ -10,6 +10,16 @@ is_among_oldest() {
     (($(numbers uptime_in_millis | sort -n | tail -n 1) - own < 30000))
 }
 
+# One large shard can take longer than the timeout of apply, and may grow on another node's volume.
+files_left() {
+  local all copied left=0
+  get '_cat/recovery?active_only&bytes=kb&h=bytes,bytes_recovered' || return
+  while read -r all copied; do
+    [[ "$all $copied" =~ ^[0-9]+\ [0-9]+$ ]] && left=$((left + all - copied))
+  done <<<"$answer"
+  ((left == 0)) || echo ", and $left KiB of the running recoveries to copy"
+}
+
 read_shards
 # Both states must last: a node that has just started can reject a valid password.
 polls=1
@@ -28,7 +38,7 @@ case $state in
   # The security index may be lost, and its recovery needs the Service.
   locked-out) exit @{alone} ;;
   recovering)
-    echo "$missing of the cluster's shard copies to recover"
+    echo "$missing of the cluster's shard copies to recover$(files_left)"
     is_among_oldest && exit @{alone}
     ;;
   no-master) echo 'it has not discovered a master' ;;

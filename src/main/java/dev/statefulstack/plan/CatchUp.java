@@ -10,7 +10,8 @@ import dev.statefulstack.annotation.Internal;
  *
  * @param serves one command that succeeds while the server accepts clients. It runs in every probe
  * @param check one command that runs until it has succeeded once. While the member is behind, it fails and prints one line. If that line
- *     starts with a number, each new minimum counts as progress. It exits with {@link #ALONE} if no peer can supply the data
+ *     starts with a number, each new minimum counts as progress, and so does one of a finer amount after ", and ".
+ *     It exits with {@link #ALONE} if no peer can supply the data
  */
 @Internal
 public record CatchUp(String serves, String check) {

@@ -27,6 +27,7 @@ class ShardScriptsTest {
                 *routing_nodes*restoring*) copy='[{"recovery_source":{"type":"SNAPSHOT"}}]'
                   echo '{"routing_nodes":{"unassigned":'"$copy"',"nodes":{"a":'"$copy"'}}} 200' ;;
                 *routing_nodes*) echo '{"routing_nodes":{"nodes":{"a":[{"recovery_source":{"type":"PEER"}}]}}} 200' ;;
+                *_cat/recovery*copying*) printf '%s\\n' '900 100' ' 50  20' ' 200' ;;
                 *_local*) echo '{"uptime_in_millis":50000} 200' ;;
                 *cold-start*) echo '{"failed":0,"uptime_in_millis":60000,"uptime_in_millis":50000} 200' ;;
                 *silent-peer*) echo '{"failed":1,"uptime_in_millis":50000} 200' ;;
@@ -45,7 +46,7 @@ class ShardScriptsTest {
         rebalancing         | 0  | ''
         restoring           | 0  | ''
         idle idle idle      | 0  | ''
-        idle idle copying   | 1  | 5 of the cluster's shard copies to recover
+        idle idle copying   | 1  | 5 of the cluster's shard copies to recover, and 830 KiB of
         queued              | 1  | 3 of
         delayed             | 1  | 3 of
         fetching            | 1  | 3 of

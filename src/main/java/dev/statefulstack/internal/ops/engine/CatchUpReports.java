@@ -6,24 +6,27 @@ import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.plan.CatchUp;
 import dev.statefulstack.tree.Node;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads what the {@link CatchUp} probes of unready members have last said. That costs the servers nothing. */
 final class CatchUpReports {
-    private static final Pattern REPORT = Pattern.compile(Pattern.quote(CatchUp.PREFIX) + "(\\d{0,18}).{0,200}");
+    private static final Pattern REPORT =
+            Pattern.compile(Pattern.quote(CatchUp.PREFIX) + "(\\d{1,18})?(?:[^,]{0,100}, and (\\d{1,18}))?.{0,200}");
 
     private final Kube kube;
-    private final Map<String, Long> least = new HashMap<>();
+    private final Map<String, long[]> least = new HashMap<>();
 
     CatchUpReports(Kube kube) {
         this.kube = kube;
     }
 
-    /** Returns the member's report if it is the first, or has a new minimum. */
+    /** Returns the member's report if it is the first, or has a new minimum. A second amount counts while the first stands still. */
     Optional<String> advance(LiveStack.Member member) {
         Node probe = Nodes.find(member.set().mainContainer(), "readinessProbe", "exec");
         if (member.isReady()
@@ -46,9 +49,11 @@ final class CatchUpReports {
         if (!report.lookingAt()) {
             return Optional.empty();
         }
-        long left = report.group(1).isEmpty() ? Long.MAX_VALUE : Long.parseLong(report.group(1));
-        Long before = least.get(member.uid());
-        if (before != null && before <= left) {
+        long[] left = Stream.of(report.group(1), report.group(2))
+                .mapToLong(amount -> amount == null ? Long.MAX_VALUE : Long.parseLong(amount))
+                .toArray();
+        long[] before = least.get(member.uid());
+        if (before != null && Arrays.compare(before, left) <= 0) {
             return Optional.empty();
         }
         least.put(member.uid(), left);

@@ -27,7 +27,17 @@ class CatchUpReportsTest {
                 .documents()
                 .get(0);
         List<String> lines = List.of(
-                "it is fenced", "9 partitions", "12 partitions", "9 partitions", "it is fenced", "4 partitions");
+                "it is fenced",
+                "9 partitions",
+                "12 partitions",
+                "9 partitions",
+                "it is fenced",
+                "4 partitions",
+                "4 partitions, and 80 KiB",
+                "4 partitions, and 90 KiB",
+                "5 partitions, and 1 KiB",
+                "4 partitions, and 70 KiB",
+                "3 partitions, and 99 KiB");
         CatchUpReports reports = new CatchUpReports(new FakeCluster()
                 .answers(
                         "cat " + CatchUp.REPORT,
@@ -39,6 +49,9 @@ class CatchUpReportsTest {
                 .containsExactly(
                         "db-0 has not caught up: it is fenced",
                         "db-0 has not caught up: 9 partitions",
-                        "db-0 has not caught up: 4 partitions");
+                        "db-0 has not caught up: 4 partitions",
+                        "db-0 has not caught up: 4 partitions, and 80 KiB",
+                        "db-0 has not caught up: 4 partitions, and 70 KiB",
+                        "db-0 has not caught up: 3 partitions, and 99 KiB");
     }
 }
