@@ -9,6 +9,7 @@ import dev.statefulstack.internal.model.action.Write.Deletion.Flag;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.WaitingReasons;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
@@ -25,10 +26,6 @@ import java.util.Map;
 @Internal
 public final class StuckPods {
     private static final String REVISION = "controller-revision-hash";
-
-    /** Reasons of a waiting container that do not resolve by themselves. */
-    private static final List<String> FAILURES = List.of(
-            "CrashLoopBackOff", "ImagePullBackOff", "ErrImagePull", "InvalidImageName", "CreateContainerConfigError");
 
     private final Pair pair;
     private final Workload stored;
@@ -93,7 +90,7 @@ public final class StuckPods {
         if (isReady(pod) || Nodes.find(pod.root(), "metadata", "deletionTimestamp") != null) {
             return false;
         }
-        boolean isOfCurrent = revision(pod).equals(status("currentRevision"));
+        boolean isOfCurrent = Workload.revisionOf(pod).equals(status("currentRevision"));
         if (getsNewTemplate) {
             return !isOfCurrent || fails(pod);
         }
@@ -109,7 +106,7 @@ public final class StuckPods {
         if (stored.isParallel() && getsNewTemplate) {
             // The controller may be faster: the revisions spare the pods that it has replaced by then.
             List<String> revisions =
-                    stuck.stream().map(StuckPods::revision).distinct().toList();
+                    stuck.stream().map(Workload::revisionOf).distinct().toList();
             selected = Selection.matching(
                     Documents.POD_NAME + " in (" + String.join(",", names) + ")," + REVISION + " in ("
                             + String.join(",", revisions) + ")",
@@ -120,15 +117,11 @@ public final class StuckPods {
     }
 
     private boolean isUpdated(Document pod) {
-        return revision(pod).equals(status("updateRevision"));
+        return Workload.revisionOf(pod).equals(status("updateRevision"));
     }
 
     private String status(String field) {
         return Nodes.text(stored.document().root(), "status", field);
-    }
-
-    private static String revision(Document pod) {
-        return Nodes.text(pod.root(), "metadata", "labels", REVISION);
     }
 
     private static boolean isReady(Document pod) {
@@ -146,7 +139,7 @@ public final class StuckPods {
         containers.addAll(Nodes.maps(pod.root(), "status", "initContainerStatuses"));
         return hasCondition(pod, "PodScheduled", "False")
                 || containers.stream()
-                        .anyMatch(each -> FAILURES.contains(Nodes.text(each, "state", "waiting", "reason"))
+                        .anyMatch(each -> WaitingReasons.isFailure(Nodes.text(each, "state", "waiting", "reason"))
                                 || Nodes.integer(each, 0, "state", "terminated", "exitCode") != 0);
     }
 }

@@ -3,6 +3,7 @@ package dev.statefulstack.internal.ops.preflight;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.ShellLine;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.WaitingReasons;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.Read;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
@@ -24,12 +25,6 @@ final class ProbeRun {
     private static final Duration PATIENCE = Duration.ofSeconds(40);
 
     private static final Duration PROVISIONING = Duration.ofMinutes(5);
-
-    private static final String NOT_PULLED =
-            "ErrImagePull|ImagePullBackOff|ErrImageNeverPull|InvalidImageName|RegistryUnavailable|SignatureValidationFailed";
-
-    /** These follow the pull, as in an image without {@code true}. */
-    private static final String NOT_STARTED = "CreateContainerConfigError|CreateContainerError|RunContainerError";
 
     /**
      * What keeps the probe from passing.
@@ -135,7 +130,7 @@ final class ProbeRun {
         for (String image : probe.images()) {
             MapNode status = Nodes.named(Nodes.maps(pod, "status", "containerStatuses"), probe.containerName(image));
             String reason = Nodes.text(status, "state", "waiting", "reason");
-            if (reason.matches(NOT_PULLED)) {
+            if (WaitingReasons.isFailedPull(reason)) {
                 return new Delay(
                         "the image " + image + " cannot be pulled: "
                                 + Nodes.text(status, "state", "waiting", "message"),
@@ -144,7 +139,7 @@ final class ProbeRun {
                                 ? ""
                                 : "correct its name or the pull Secret, or copy it to your registry. statefulstack images lists all images");
             }
-            if (Nodes.text(status, "imageID").isEmpty() && !reason.matches(NOT_STARTED)) {
+            if (Nodes.text(status, "imageID").isEmpty() && !WaitingReasons.isFailedStart(reason)) {
                 pulling = new Delay(
                         "the pod of " + job + " has not started " + image,
                         Nodes.text(pod, "status", "phase").equals("Failed") ? Duration.ZERO : ProbeJob.DEADLINE,

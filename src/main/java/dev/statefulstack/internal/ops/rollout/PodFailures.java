@@ -3,6 +3,7 @@ package dev.statefulstack.internal.ops.rollout;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.WaitingReasons;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
@@ -13,12 +14,6 @@ import java.util.Map;
 
 /** Says why pods fail, from their status. A rollout deletes that evidence with each pod, so it prints every restart that it sees. */
 final class PodFailures {
-    private static final List<String> STUCK = List.of(
-            "ImagePullBackOff",
-            "ErrImagePull",
-            "InvalidImageName",
-            "CreateContainerConfigError",
-            "CreateContainerError");
 
     private final Map<String, Integer> restarts = new HashMap<>();
 
@@ -26,11 +21,10 @@ final class PodFailures {
     static String cause(LiveStack.Member member) {
         for (MapNode container : member.isReady() ? List.<MapNode>of() : containers(member)) {
             String reason = Nodes.text(container, "state", "waiting", "reason");
-            if (STUCK.contains(reason)) {
-                return subject(member, container) + " cannot start (" + reason + ")";
-            }
-            if (reason.equals("CrashLoopBackOff")) {
-                return exit(member, container, "lastState");
+            if (WaitingReasons.isFailure(reason)) {
+                return WaitingReasons.isCrashLoop(reason)
+                        ? exit(member, container, "lastState")
+                        : subject(member, container) + " cannot start (" + reason + ")";
             }
             if (Nodes.integer(container, 0, "state", "terminated", "exitCode") != 0) {
                 return exit(member, container, "state");
