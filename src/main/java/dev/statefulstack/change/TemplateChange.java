@@ -13,8 +13,9 @@ final class TemplateChange {
     private static final Rule ROLLS = Rule.info(
             "sts-rolls",
             "any change to the pod template replaces all pods, one at a time: each must be ready before the next is replaced"
-                    + " (with podManagementPolicy: Parallel, minReadySeconds counts only from Kubernetes 1.34 on); rolling"
-                    + " restarts ignore PodDisruptionBudgets, so do not drain nodes meanwhile",
+                    + " (with podManagementPolicy: Parallel, minReadySeconds counts only from Kubernetes 1.34 on)."
+                    + " Kubernetes starts at the highest ordinal and ignores PodDisruptionBudgets, so do not drain nodes meanwhile;"
+                    + " in a generated stack, statefulstack apply evicts the pods, and the leader last",
             "kubernetes/kubernetes pkg/controller/statefulset/stateful_set_utils.go getPatch; kubernetes/kubernetes pkg/controller/history EqualRevision");
     private static final Rule ON_DELETE = Rule.info(
             "sts-on-delete",
