@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 /** The reasons for which a command may refuse to work on healthy stacks. Each holds only under its own condition. */
 enum Refusal {
     STOPPED("stopped"),
+    NOT_APPLIED("stopped|not-applied"),
     CHANGE_WITHOUT_PODS(
             "sts-change-needs-running-pods|sts-resized-while-stopped|storage-not-moved|kafka-brokers-removed"),
     SEVERAL_CHANGES("change-second-procedure|cassandra-scale-while-upgrading|members-version-refused"),
@@ -20,6 +21,8 @@ enum Refusal {
     private static final Map<String, String> PHRASES = Map.of(
             " is stopped",
             "stopped",
+            " differs from the manifests",
+            "not-applied",
             "no running stack has a pod",
             "no-such-pod",
             "has data that no other member has",
@@ -41,6 +44,9 @@ enum Refusal {
         Command command = request.command();
         return switch (this) {
             case STOPPED -> !command.verb().equals("apply") && stack.members().isEmpty();
+            case NOT_APPLIED ->
+                command.has("--rotate")
+                        && !stack.differences(request.declared()).isEmpty();
             case CHANGE_WITHOUT_PODS ->
                 stack.members().isEmpty() || request.declared().isStopped();
             case SEVERAL_CHANGES -> !stack.isOneEditFrom(request.declared());
