@@ -3,13 +3,17 @@ package dev.statefulstack.nodes;
 import static dev.statefulstack.nodes.BackupRun.STORE;
 
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.elasticsearch.ElasticsearchStack;
 import dev.statefulstack.etcd.EtcdStack;
+import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.plan.Prometheus;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.ServerBase;
 import dev.statefulstack.stack.Settings;
+import dev.statefulstack.zookeeper.ZooKeeperStack;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -99,7 +103,7 @@ record LoadProfile(
     static final LoadProfile KAFKA = new LoadProfile(
             "kafka",
             Protocol.KAFKA,
-            runs -> StatefulStack.kafka("db")
+            runs -> withFastTls(StatefulStack.kafka("db"), KafkaStack::jvmOption)
                     .replicas(3)
                     .topic("orders", 3)
                     .topic("orders.files", 300)
@@ -115,7 +119,8 @@ record LoadProfile(
     static final LoadProfile ZOOKEEPER = new LoadProfile(
             "zookeeper",
             Protocol.ZOOKEEPER,
-            runs -> StatefulStack.zookeeper("db").backup(STORE),
+            runs -> withFastTls(StatefulStack.zookeeper("db"), ZooKeeperStack::jvmOption)
+                    .backup(STORE),
             new Data(500, 10_000, 100, "parent znodes"),
             50,
             Writer.own("zookeeper", 50));
@@ -136,7 +141,8 @@ record LoadProfile(
             Protocol.ELASTICSEARCH,
             runs -> {
                 ElasticsearchStack db = SharedDirectory.mountedIn(
-                        StatefulStack.elasticsearch("db").backup(STORE));
+                        withFastTls(StatefulStack.elasticsearch("db"), ElasticsearchStack::jvmOption)
+                                .backup(STORE));
                 return runs ? db.bootstrapped() : db;
             },
             new Data(1000, 10_000, 30, "indices"),
@@ -146,13 +152,33 @@ record LoadProfile(
     static final LoadProfile CASSANDRA = new LoadProfile(
             "cassandra",
             Protocol.CASSANDRA,
-            runs -> StatefulStack.cassandra("db").replicas(3).backup(STORE),
+            runs -> withFastTls(StatefulStack.cassandra("db"), CassandraStack::jvmOption)
+                    .replicas(3)
+                    .backup(STORE),
             new Data(1000, 10_000, 20, "tables"),
             1000,
             Writer.own("cassandra", 50));
 
     static final List<LoadProfile> ALL =
             List.of(ETCD, VALKEY, POSTGRESQL, KAFKA, ZOOKEEPER, RABBITMQ, ELASTICSEARCH, CASSANDRA);
+
+    /**
+     * Enables the JVM's optimizing compiler for cryptography alone. The tests' images turn it off to start faster, but without its
+     * intrinsics a core encrypts only 14 MB/s. On all other methods, it gives up at once.
+     */
+    private static <S> S withFastTls(S stack, BiFunction<S, String, S> jvmOption) {
+        S result = stack;
+        for (String option : List.of(
+                "TieredStopAtLevel=4",
+                "CompileCommand=quiet",
+                "CompileCommand=MaxNodeLimit,*::*,1",
+                "CompileCommand=MaxNodeLimit,com.sun.crypto.provider.*::*,80000",
+                "CompileCommand=MaxNodeLimit,sun.security.provider.*::*,80000",
+                "CompileCommand=MaxNodeLimit,java.math.BigInteger::*,80000")) {
+            result = jvmOption.apply(result, "-XX:" + option);
+        }
+        return result;
+    }
 
     /** The defaults of these two acknowledge a write before a replica has it. */
     boolean replicatesAsynchronously() {
