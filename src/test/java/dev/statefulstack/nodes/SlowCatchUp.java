@@ -1,19 +1,20 @@
 package dev.statefulstack.nodes;
 
 /**
- * How to make a member of the stack {@code db} catch up slowly. All values but the first two are commands for {@code statefulstack shell}.
+ * How to make a member of the stack {@code db} catch up slowly. The last three values are commands for {@code statefulstack shell}.
  *
  * <p>In them, {@code $FIRST} and {@code $LAST} are the first and the last pod of the rollout.
  *
  * @param stack the source of the stack, in which {@code revision} is 0 for the first start
+ * @param timeout that of {@code apply}; shorter than the catch-up if the lag shrinks under the throttle
  * @param throttle runs before the rollout
  * @param whileDown runs when the first pod has stopped
  */
-record SlowCatchUp(LoadProfile profile, String stack, String throttle, String whileDown, String lift) {
+record SlowCatchUp(LoadProfile profile, String stack, String timeout, String throttle, String whileDown, String lift) {
     /** The quota applies only to replicas outside the ISR. It lets one fetch pass in each window, so fetches must be small. */
     static final SlowCatchUp KAFKA = new SlowCatchUp(LoadProfile.KAFKA, """
             var db = StatefulStack.kafka("db").replicas(3).topic("orders", 1).config("replica.fetch.max.bytes", "1024");
-            """, """
+            """, "15m", """
             kafka-configs.sh --alter --entity-type topics --entity-name orders --add-config 'leader.replication.throttled.replicas=*'
             kafka-configs.sh --alter --entity-type brokers --entity-default --add-config leader.replication.throttled.rate=1
             """, "", """
@@ -26,7 +27,7 @@ record SlowCatchUp(LoadProfile profile, String stack, String throttle, String wh
      */
     static final SlowCatchUp ELASTICSEARCH = new SlowCatchUp(LoadProfile.ELASTICSEARCH, """
             var db = revision == 0 ? StatefulStack.elasticsearch("db") : StatefulStack.elasticsearch("db").bootstrapped();
-            """, """
+            """, "5m", """
             es /orders/_mapping -X PUT -d '{"properties": {"file": {"type": "binary"}}}'
             for id in {a..l}; do
               echo '{"file": "'"$(head -c 1000000 /dev/urandom | base64 -w0)"'"}' | es "/orders/_doc/$id" -X PUT -d @-

@@ -49,14 +49,17 @@ final class SlowCatchUpRun implements AutoCloseable {
                 check);
     }
 
-    /** One partition or shard is behind all the time, so {@code apply} sees no progress. */
     void rollByApply(IntConsumer check) {
         String leader = new ObjectMapper()
                 .readTree(scenario.ask("status db --format json --timeout=120s -n production")
                         .out())
                 .findPath("leader")
                 .asString("");
-        roll("slow catch-up by apply", leader, "statefulstack apply --yes --timeout 15m manifests.yaml", check);
+        roll(
+                "slow catch-up by apply",
+                leader,
+                "statefulstack apply --yes --timeout " + catchUp.timeout() + " manifests.yaml",
+                check);
     }
 
     private void roll(String stage, String last, String command, IntConsumer check) {
@@ -103,8 +106,11 @@ final class SlowCatchUpRun implements AutoCloseable {
         if (!commands.isEmpty()) {
             String file = scenario.file(
                     "commands.sh", commands.replace("$FIRST", order.get(0)).replace("$LAST", order.get(2)));
-            scenario.type("statefulstack shell db --timeout=120s --pod " + order.get(2)
-                    + " -n production -- bash -ec \"$(cat " + file + ")\"");
+            // The pod that runs them may be the next to stop.
+            scenario.eventually(
+                    "the servers have run: " + commands,
+                    () -> scenario.type(
+                            "statefulstack shell db --timeout=120s -n production -- bash -ec \"$(cat " + file + ")\""));
         }
     }
 
