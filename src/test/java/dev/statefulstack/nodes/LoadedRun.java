@@ -28,7 +28,10 @@ final class LoadedRun implements AutoCloseable {
     /** Twice the time in which the throttle lets three members copy all data. */
     private static final Duration LONGEST_STALL = Duration.ofSeconds(2 * 3 * 1000 / Throttle.MEMBERS);
 
-    final BackupRun backups;
+        /** As long as a whole segment may take, because only a stall fails a stage. */
+    private static final Duration LONGEST_COMMAND = Duration.ofMinutes(45);
+
+final BackupRun backups;
     final Scenario scenario;
     final Load load;
     final Throttle throttle;
@@ -80,7 +83,7 @@ final class LoadedRun implements AutoCloseable {
     }
 
     void statefulstack(String arguments) {
-        var result = scenario.run("statefulstack " + arguments + " 2>&1 | tee -a apply.log");
+        var result = scenario.run("statefulstack " + arguments + " 2>&1 | tee -a apply.log", LONGEST_COMMAND);
         if (result.exitCode() != 0) {
             throw new AssertionError(arguments + " exited with code " + result.exitCode() + "\n" + result.out());
         }
