@@ -28,10 +28,10 @@ final class LoadedRun implements AutoCloseable {
     /** Twice the time in which the throttle lets three members copy all data. */
     private static final Duration LONGEST_STALL = Duration.ofSeconds(2 * 3 * 1000 / Throttle.MEMBERS);
 
-        /** As long as a whole segment may take, because only a stall fails a stage. */
+    /** As long as a whole segment may take, because only a stall fails a stage. */
     private static final Duration LONGEST_COMMAND = Duration.ofMinutes(45);
 
-final BackupRun backups;
+    final BackupRun backups;
     final Scenario scenario;
     final Load load;
     final Throttle throttle;
