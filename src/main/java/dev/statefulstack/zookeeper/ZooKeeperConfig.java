@@ -33,11 +33,7 @@ record ZooKeeperConfig(Settings settings) {
     private static final List<String> JVM_VARIABLES =
             List.of(JVM_FLAGS, "JVMFLAGS", "JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS");
 
-    /**
-     * How many seconds the JVM caches an address. With the default of 30, followers look for a restarted leader at its former one.
-     * The property for failed lookups would have no effect, because {@code java.security} sets that time.
-     */
-    private static final String DNS_TTL = "-Dsun.net.inetaddr.ttl=";
+    
 
     /** The Prometheus metrics provider, which listens on port 7000. Source: ZooKeeper Monitor Guide. */
     private static final String METRICS =
@@ -61,7 +57,7 @@ record ZooKeeperConfig(Settings settings) {
             String name = variableOf(key);
             variables.put(name, name.equals(ZooKeeper.EXTRA) ? variables.get(name) + " " + key + "=" + value : value);
         });
-        List<String> flags = new ArrayList<>(setsDnsTtl() ? List.of() : List.of(DNS_TTL + 1));
+        List<String> flags = new ArrayList<>(ElectionDefaults.flags(this::setsProperty));
         flags.addAll(new ServerJvm(advisories(), null, JVM_VARIABLES).options(settings));
         if (!flags.isEmpty()) {
             variables.put(jvmVariable(), String.join(" ", flags));
@@ -69,12 +65,15 @@ record ZooKeeperConfig(Settings settings) {
         return variables;
     }
 
-    private boolean setsDnsTtl() {
-        return settings.options().values(JvmOptions.OPTION).stream().anyMatch(flag -> flag.startsWith(DNS_TTL))
+    /** ZooKeeper turns each unknown key of {@code zoo.cfg} into a system property. */
+    private boolean setsProperty(String name) {
+        String flag = "-D" + name + "=";
+        return settings.options().values(JvmOptions.OPTION).stream().anyMatch(option -> option.startsWith(flag))
+                || settings.options().sorted(OPTION).keySet().stream().anyMatch(key -> name.equals("zookeeper." + key))
                 || settings.envSettings().stream()
                         .anyMatch(call -> JVM_VARIABLES.contains(call.get().name())
                                 && call.get().source() instanceof Env.Text value
-                                && value.text().contains(DNS_TTL));
+                                && value.text().contains(flag));
     }
 
     /** Returns the first variable for JVM options that the user does not set. */

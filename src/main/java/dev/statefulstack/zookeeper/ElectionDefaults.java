@@ -1,0 +1,34 @@
+package dev.statefulstack.zookeeper;
+
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+/** The system properties that keep the pause after a leader's stop short. Source: apache/zookeeper zookeeperAdmin.md. */
+final class ElectionDefaults {
+    /**
+     * With the default of 30 s, followers look for a restarted leader at its former address. The property for failed lookups would have
+     * no effect, because {@code java.security} sets that time.
+     */
+    private static final List<String> DNS_CACHE = List.of("sun.net.inetaddr.ttl=1");
+
+    /** A server that joins an election late waits until the others repeat their votes. By default, they back off to 60 s. */
+    private static final List<String> VOTES = List.of("zookeeper.fastleader.maxNotificationInterval=1000");
+
+    /**
+     * A follower reads its whole current log file before it votes, and by default that file grows to gigabytes. A limit below twice the
+     * preallocation can start a new file for each write, so the two belong together. Both are in KiB.
+     */
+    private static final List<String> LOG_FILES =
+            List.of("zookeeper.txnLogSizeLimitInKb=32768", "zookeeper.preAllocSize=16384");
+
+    private ElectionDefaults() {}
+
+    /** Returns the JVM flags of each group of which the user sets no property. */
+    static List<String> flags(Predicate<String> isSetByUser) {
+        return Stream.of(DNS_CACHE, VOTES, LOG_FILES)
+                .filter(group -> group.stream().noneMatch(each -> isSetByUser.test(each.substring(0, each.indexOf('=')))))
+                .flatMap(List::stream)
+                .map(property -> "-D" + property)
+                .toList();
+    }
+}
