@@ -1077,7 +1077,7 @@ spec:
         - name: ZOO_AUTOPURGE_PURGEINTERVAL
           value: "24"
         - name: SERVER_JVMFLAGS
-          value: -Dsun.net.inetaddr.ttl=1 -XX:-UseBASE64Intrinsics
+          value: -Dsun.net.inetaddr.ttl=1 -Dzookeeper.fastleader.maxNotificationInterval=1000 -Dzookeeper.txnLogSizeLimitInKb=32768 -Dzookeeper.preAllocSize=16384 -XX:-UseBASE64Intrinsics
         resources:
           limits:
             memory: 2Gi
@@ -1175,7 +1175,7 @@ spec:
         - name: ZOO_AUTOPURGE_PURGEINTERVAL
           value: "24"
         - name: SERVER_JVMFLAGS
-          value: -Dsun.net.inetaddr.ttl=1 -XX:-UseBASE64Intrinsics
+          value: -Dsun.net.inetaddr.ttl=1 -Dzookeeper.fastleader.maxNotificationInterval=1000 -Dzookeeper.txnLogSizeLimitInKb=32768 -Dzookeeper.preAllocSize=16384 -XX:-UseBASE64Intrinsics
         resources:
           limits:
             memory: 2Gi
@@ -1282,7 +1282,7 @@ spec:
         - name: ZOO_AUTOPURGE_PURGEINTERVAL
           value: "24"
         - name: SERVER_JVMFLAGS
-          value: -Dsun.net.inetaddr.ttl=1 -XX:-UseBASE64Intrinsics
+          value: -Dsun.net.inetaddr.ttl=1 -Dzookeeper.fastleader.maxNotificationInterval=1000 -Dzookeeper.txnLogSizeLimitInKb=32768 -Dzookeeper.preAllocSize=16384 -XX:-UseBASE64Intrinsics
         resources:
           limits:
             memory: 256Mi

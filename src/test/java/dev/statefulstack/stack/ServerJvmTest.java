@@ -96,6 +96,15 @@ class ServerJvmTest {
         assertThat(ZOOKEEPER.env("SERVER_JVMFLAGS", ttl + 5).yaml()).containsOnlyOnce(ttl);
     }
 
+    @Test
+    void zooKeeperLimitsItsLogFilesUnlessTheUserSizesThem() {
+        assertThat(ZOOKEEPER.yaml()).contains("txnLogSizeLimitInKb=32768", "preAllocSize=16384");
+        assertThat(ZOOKEEPER.config("preAllocSize", "65536").yaml())
+                .containsOnlyOnce("preAllocSize=")
+                .doesNotContain("txnLogSizeLimitInKb")
+                .contains("maxNotificationInterval=1000");
+    }
+
     static List<Arguments> ownValues() {
         return List.of(
                 arguments(KAFKA.jvmOption(UNMITIGATED), "EXTRA_ARGS"),
