@@ -3,6 +3,7 @@ package dev.statefulstack.zookeeper;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+
 /** The system properties that keep the pause after a leader's stop short. Source: apache/zookeeper zookeeperAdmin.md. */
 final class ElectionDefaults {
     /**
@@ -26,7 +27,8 @@ final class ElectionDefaults {
     /** Returns the JVM flags of each group of which the user sets no property. */
     static List<String> flags(Predicate<String> isSetByUser) {
         return Stream.of(DNS_CACHE, VOTES, LOG_FILES)
-                .filter(group -> group.stream().noneMatch(each -> isSetByUser.test(each.substring(0, each.indexOf('=')))))
+                .filter(group ->
+                        group.stream().noneMatch(each -> isSetByUser.test(each.substring(0, each.indexOf('=')))))
                 .flatMap(List::stream)
                 .map(property -> "-D" + property)
                 .toList();

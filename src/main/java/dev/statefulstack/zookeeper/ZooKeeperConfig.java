@@ -33,8 +33,6 @@ record ZooKeeperConfig(Settings settings) {
     private static final List<String> JVM_VARIABLES =
             List.of(JVM_FLAGS, "JVMFLAGS", "JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS");
 
-    
-
     /** The Prometheus metrics provider, which listens on port 7000. Source: ZooKeeper Monitor Guide. */
     private static final String METRICS =
             "metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider";

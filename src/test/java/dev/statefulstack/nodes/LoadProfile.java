@@ -185,6 +185,10 @@ record LoadProfile(
         return system.matches("valkey|postgresql");
     }
 
+    boolean hasBootstrapSettings() {
+        return system.matches("etcd|elasticsearch");
+    }
+
     boolean hasBackups() {
         return !system.equals("kafka");
     }

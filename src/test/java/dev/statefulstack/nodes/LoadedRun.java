@@ -76,7 +76,7 @@ final class LoadedRun implements AutoCloseable {
 
     /** {@code replace} needs {@code .bootstrapped()}, which comes with the first revision. */
     void reviseOnce() {
-        if (revision == 0) {
+        if (revision == 0 && profile.hasBootstrapSettings()) {
             revise();
             statefulstack("apply --yes manifests.yaml");
         }
