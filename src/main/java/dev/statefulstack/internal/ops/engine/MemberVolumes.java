@@ -30,6 +30,8 @@ public record MemberVolumes(Session session, Workload set, String pod) {
     /** On a PersistentVolume that we retain: its own reclaim policy. */
     private static final String POLICY = Labels.PREFIX + "reclaim-policy";
 
+    private static final String WAKE = Labels.PREFIX + "wake";
+
     /** Returns the name of a PVC's PersistentVolume; empty if it is not bound. */
     public static String volume(Document claim) {
         return Nodes.text(claim.root(), "spec", "volumeName");
@@ -191,6 +193,22 @@ public record MemberVolumes(Session session, Workload set, String pod) {
                 "remove the finalizer of",
                 each -> !isHeld(each),
                 Json.object("metadata", Json.object("$deleteFromPrimitiveList/finalizers", List.of(Labels.HOLD))));
+    }
+
+    /**
+     * Makes the StatefulSet controller create the pod now. It backs off for up to 1,000 s after its attempts beside a terminating PVC,
+     * and does not watch PVCs. Any change of the StatefulSet ends that wait.
+     */
+    public void wakeController() {
+        for (boolean isSet : List.of(true, false)) {
+            patch(
+                    set.document(),
+                    "wake the controller of",
+                    each -> Nodes.text(each.root(), "metadata", "annotations", WAKE)
+                                    .isEmpty()
+                            != isSet,
+                    Json.object("metadata", Json.object("annotations", Json.object(WAKE, isSet ? pod : null))));
+        }
     }
 
     private void patch(Document object, String purpose, Predicate<Document> effect, Object patch) {

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 /** The evidence that a member can lose its volumes, and later that it has its data again. No flag skips it. */
@@ -226,13 +227,24 @@ record RebuildChecks(Session session, RunningStack stack, String pod) {
         }
     }
 
+    private void awaitReady() {
+        Duration start = session.cluster.timer().now();
+        AtomicBoolean hasWoken = new AtomicBoolean();
+        console().await(() -> {
+            LiveStack.Member member = member(stack.now());
+            if (member.pod() == null
+                    && session.cluster.timer().hasPassed(Duration.ofSeconds(20), start)
+                    && !hasWoken.getAndSet(true)) {
+                new MemberVolumes(session, member.set(), pod).wakeController();
+            }
+            return member.isReady() ? "" : pod + ": " + member.state();
+        });
+    }
+
     private void awaitCaughtUp(boolean hasLostData, String ignored) {
         session.waiter.measuring(
                 CopiedBytes.of(session.kube, member(stack.found()).set(), pod), () -> {
-                    console().await(() -> {
-                        LiveStack.Member member = member(stack.now());
-                        return member.isReady() ? "" : pod + ": " + member.state();
-                    });
+                    awaitReady();
                     stack.awaitAvailable(session);
                     awaitLog(List.of(pod));
                     system().rebuild().awaitData(scene());
