@@ -1,10 +1,12 @@
 package dev.statefulstack.zookeeper;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The system properties that keep the pause after a leader's stop short. Source: apache/zookeeper zookeeperAdmin.md. */
+/** The settings that keep the pause after a leader's stop short. Source: apache/zookeeper zookeeperAdmin.md. */
 final class ElectionDefaults {
     /**
      * With the default of 30 s, followers look for a restarted leader at its former address. The property for failed lookups would have
@@ -22,7 +24,27 @@ final class ElectionDefaults {
     private static final List<String> LOG_FILES =
             List.of("zookeeper.txnLogSizeLimitInKb=32768", "zookeeper.preAllocSize=16384");
 
+    /** Without this setting, a follower tries to reach an absent leader for the whole {@code initLimit}. */
+    static final String CONNECT_LIMIT = "connectToLearnerMasterLimit";
+
+    /**
+     * The failed probes, 10 s apart, that make a server unready. All servers fail them during an election, and Kubernetes 1.37 replaces
+     * all unready old pods at once. So they outlast {@code initLimit}.
+     */
+    static final int READINESS_FAILURES = 9;
+
     private ElectionDefaults() {}
+
+    /**
+     * Returns the timeouts, in ticks of 2 s. A new leader writes a snapshot while its followers wait for {@code initLimit}. The image's
+     * 10 s make a full ensemble vote again and again, and its {@code syncLimit} of 4 s drops a server that only pauses.
+     */
+    static Map<String, String> limits() {
+        Map<String, String> limits = new LinkedHashMap<>();
+        limits.put("initLimit", "30");
+        limits.put("syncLimit", "5");
+        return limits;
+    }
 
     /** Returns the JVM flags of each group of which the user sets no property. */
     static List<String> flags(Predicate<String> isSetByUser) {

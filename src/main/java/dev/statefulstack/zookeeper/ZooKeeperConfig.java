@@ -51,6 +51,14 @@ record ZooKeeperConfig(Settings settings) {
         variables.put("ZOO_STANDALONE_ENABLED", "false");
         variables.put(variableOf(COMMANDS), String.join(",", NEEDED_COMMANDS));
         variables.put(variableOf("autopurge.purgeInterval"), "24");
+        ElectionDefaults.limits().forEach((key, ticks) -> {
+            if (!hasVariable(variableOf(key))) {
+                variables.put(variableOf(key), ticks);
+            }
+        });
+        if (value(ElectionDefaults.CONNECT_LIMIT) == null) {
+            variables.merge(ZooKeeper.EXTRA, " " + ElectionDefaults.CONNECT_LIMIT + "=5", String::concat);
+        }
         settings.options().sorted(OPTION).forEach((key, value) -> {
             String name = variableOf(key);
             variables.put(name, name.equals(ZooKeeper.EXTRA) ? variables.get(name) + " " + key + "=" + value : value);
@@ -61,6 +69,10 @@ record ZooKeeperConfig(Settings settings) {
             variables.put(jvmVariable(), String.join(" ", flags));
         }
         return variables;
+    }
+
+    private boolean hasVariable(String name) {
+        return settings.envSettings().stream().anyMatch(call -> call.get().name().equals(name));
     }
 
     /** ZooKeeper turns each unknown key of {@code zoo.cfg} into a system property. */

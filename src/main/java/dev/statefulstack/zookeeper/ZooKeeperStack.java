@@ -163,7 +163,7 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> implem
                                 + " start-foreground")
                 .env("ZOO_DATA_LOG_DIR", logs)
                 // Readiness needs a quorum; liveness does not. A line end can cost an answer: see ZooKeeper.health.
-                .readiness(Probe.exec("sh", "-c", "printf srvr | nc localhost " + tls.probePort() + " | grep -q Mode:"))
+                .readiness(Probe.exec("sh", "-c", "printf srvr | nc localhost " + tls.probePort() + " | grep -q Mode:").failures(ElectionDefaults.READINESS_FAILURES))
                 .liveness(Probe.exec("sh", "-c", "printf ruok | nc localhost " + tls.probePort() + " | grep -q imok")
                         .failures(6));
         for (Map.Entry<String, String> variable : config.variables().entrySet()) {
@@ -207,7 +207,7 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> implem
         BootstrapGate gate = new BootstrapGate(
                 "[[ -d ${ZOO_DATA_DIR:-/data}/version-2 ]]",
                 "client",
-                "echo srvr | timeout 5 nc localhost " + tls.probePort() + " | grep -q Mode:",
+                "printf srvr | timeout 5 nc localhost " + tls.probePort() + " | grep -q Mode:",
                 true);
         return gate.applyTo(members).withCertificates(tls.userCertificates());
     }
