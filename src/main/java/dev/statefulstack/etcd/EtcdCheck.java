@@ -61,7 +61,7 @@ final class EtcdCheck implements ManifestCheck {
                     CORRUPTION,
                     "args",
                     "the members never compare their data",
-                    "set --corrupt-check-time=10m; before etcd 3.6, --experimental-corrupt-check-time=10m");
+                    "set --feature-gates=CompactHashCheck=true; before etcd 3.6, --experimental-compact-hash-check-enabled=true");
         }
         if (server.replicas() > 1) {
             members(server, configuration);

@@ -15,7 +15,7 @@ final class EtcdConfig {
     static final Option<KeyValue> OPTION = Option.of("config");
 
     private static final String GATES = "feature-gates";
-    private static final String INITIAL_CHECK_GATE = "InitialCorruptCheck=";
+    private static final String COMPACTION_CHECK = "experimental-compact-hash-check-enabled";
     private static final String INITIAL_CHECK = "experimental-initial-corrupt-check";
     private static final String INTERVAL = "corrupt-check-time";
     private static final String FORMER_INTERVAL = "experimental-" + INTERVAL;
@@ -25,8 +25,9 @@ final class EtcdConfig {
     static List<String> flags(Settings settings) {
         Map<String, String> flags = corruptionChecks(settings);
         settings.options().sorted(OPTION).forEach((key, value) -> {
-            boolean addsGates = key.equals(GATES) && flags.containsKey(GATES) && !value.contains(INITIAL_CHECK_GATE);
-            flags.put(key, addsGates ? flags.get(GATES) + "," + value : value);
+            String own = key.equals(GATES) ? flags.get(GATES) : null;
+boolean addsGates = own != null && !value.contains(own.replace("true", ""));
+            flags.put(key, addsGates ? own + "," + value : value);
         });
         return flags.entrySet().stream()
                 .map(flag -> "--" + flag.getKey() + "=" + flag.getValue())
@@ -34,7 +35,11 @@ final class EtcdConfig {
     }
 
     /**
-     * Each member compares its hash with its peers' at startup, and the leader compares all periodically. etcd exits on an unknown
+     * Members compare the hashes that compaction computes anyway. Until the stack is bootstrapped, empty members can form a second
+     * cluster, which the checks of the whole database notice at once. Those block a member's writes while it reads all its data, also
+     * when a peer restarts.
+     *
+     * <p>etcd exits on an unknown
      * flag and on an option that is set twice, so the flags are omitted if the version is unknown or the user set the option.
      * Source: etcd-io/etcd server/embed/config.go.
      */
@@ -46,10 +51,13 @@ final class EtcdConfig {
             return flags;
         }
         boolean hasGates = version.isAtLeast(Version.of(3, 6, 0));
-        if (!hasVariable(settings, GATES) && !isSet(settings, INITIAL_CHECK)) {
-            flags.put(hasGates ? GATES : INITIAL_CHECK, hasGates ? INITIAL_CHECK_GATE + "true" : "true");
-        }
-        if (!isSet(settings, INTERVAL) && !isSet(settings, FORMER_INTERVAL)) {
+        boolean isIncremental = EtcdStack.isBootstrapped(settings) && version.isAtLeast(Version.of(3, 5, 5));
+String former = isIncremental ? COMPACTION_CHECK : INITIAL_CHECK;
+String gate = isIncremental ? "CompactHashCheck=true" : "InitialCorruptCheck=true";
+if (!hasVariable(settings, GATES) && !isSet(settings, former)) {
+flags.put(hasGates ? GATES : former, hasGates ? gate : "true");
+}
+        if (!isIncremental && !isSet(settings, INTERVAL) && !isSet(settings, FORMER_INTERVAL)) {
             flags.put(hasGates ? INTERVAL : FORMER_INTERVAL, "10m");
         }
         return flags;

@@ -227,7 +227,11 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
         return rules;
     }
 
-    private static long quota(Settings settings) {
+    static boolean isBootstrapped(Settings settings) {
+return Boolean.TRUE.equals(settings.options().find(BOOTSTRAPPED));
+}
+
+private static long quota(Settings settings) {
         String explicit = settings.options().find(QUOTA_SIZE);
         Long bytes = Quantities.parseBytes(explicit == null ? settings.storageSize() : explicit);
         long size = bytes == null ? MAX_QUOTA : bytes;
@@ -264,7 +268,7 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
                 .arg("--advertise-client-urls=", Peers.self(mode.clientSchemes().get(0) + client))
                 .arg("--initial-cluster=", Peers.all("{name}=" + peer))
                 .arg("--initial-cluster-state="
-                        + (Boolean.TRUE.equals(settings.options().find(BOOTSTRAPPED)) ? "existing" : "new"))
+                        + (isBootstrapped(settings) ? "existing" : "new"))
                 .arg("--initial-cluster-token=" + settings.target().namespace() + "-" + settings.name())
                 .arg("--listen-metrics-urls=", Peers.self("http://0.0.0.0:{port:etcd-metrics}"))
                 .arg("--quota-backend-bytes=" + quota(settings))

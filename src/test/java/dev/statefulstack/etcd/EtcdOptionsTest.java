@@ -43,4 +43,13 @@ class EtcdOptionsTest {
         String stored = applied.replace(kind, kind + "status: {readyReplicas: " + ready + "}\n");
         return Changes.between(Snapshot.ofCluster(List.of(stored)), Snapshot.ofText("etcd.yaml", now.yaml()));
     }
+
+    @Test
+    void aBootstrappedClusterNeverHashesItsWholeDatabase() {
+        assertThat(ETCD.bootstrapped().yaml()).contains("--feature-gates=CompactHashCheck=true").doesNotContainIgnoringCase("corrupt");
+        assertThat(ETCD.bootstrapped().image("quay.io/coreos/etcd:v3.5.21").yaml())
+                .contains("--experimental-compact-hash-check-enabled=true").doesNotContainIgnoringCase("corrupt");
+        assertThat(ETCD.bootstrapped().config("feature-gates", "InitialCorruptCheck=true").yaml())
+                .contains("CompactHashCheck=true,InitialCorruptCheck=true");
+    }
 }
