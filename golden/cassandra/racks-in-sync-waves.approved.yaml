@@ -698,6 +698,8 @@ spec:
             # Four segments of the commit log.
             if [ $((blocks * size >> 20)) -ge 128 ]; then
               echo "The server stopped after a write error, and the volume has room: restarting"
+              # A shutdown that hangs skips its own flush.
+              timeout 120 nodetool flush || true
               kill "$server"
               break
             fi
@@ -830,7 +832,7 @@ spec:
             - bash
             - -c
             - "[[ -e /var/lib/cassandra/bootstrap-gate/waiting ]] || : <>\"/dev/tcp/$POD_IP/7000\""
-          failureThreshold: 360
+          failureThreshold: 8640
           periodSeconds: 10
           timeoutSeconds: 5
       volumes:
@@ -1064,6 +1066,8 @@ spec:
             # Four segments of the commit log.
             if [ $((blocks * size >> 20)) -ge 128 ]; then
               echo "The server stopped after a write error, and the volume has room: restarting"
+              # A shutdown that hangs skips its own flush.
+              timeout 120 nodetool flush || true
               kill "$server"
               break
             fi
@@ -1196,7 +1200,7 @@ spec:
             - bash
             - -c
             - "[[ -e /var/lib/cassandra/bootstrap-gate/waiting ]] || : <>\"/dev/tcp/$POD_IP/7000\""
-          failureThreshold: 360
+          failureThreshold: 8640
           periodSeconds: 10
           timeoutSeconds: 5
       volumes:
@@ -1430,6 +1434,8 @@ spec:
             # Four segments of the commit log.
             if [ $((blocks * size >> 20)) -ge 128 ]; then
               echo "The server stopped after a write error, and the volume has room: restarting"
+              # A shutdown that hangs skips its own flush.
+              timeout 120 nodetool flush || true
               kill "$server"
               break
             fi
@@ -1562,7 +1568,7 @@ spec:
             - bash
             - -c
             - "[[ -e /var/lib/cassandra/bootstrap-gate/waiting ]] || : <>\"/dev/tcp/$POD_IP/7000\""
-          failureThreshold: 360
+          failureThreshold: 8640
           periodSeconds: 10
           timeoutSeconds: 5
       volumes:
@@ -1796,6 +1802,8 @@ spec:
             # Four segments of the commit log.
             if [ $((blocks * size >> 20)) -ge 128 ]; then
               echo "The server stopped after a write error, and the volume has room: restarting"
+              # A shutdown that hangs skips its own flush.
+              timeout 120 nodetool flush || true
               kill "$server"
               break
             fi
@@ -1928,7 +1936,7 @@ spec:
             - bash
             - -c
             - "[[ -e /var/lib/cassandra/bootstrap-gate/waiting ]] || : <>\"/dev/tcp/$POD_IP/7000\""
-          failureThreshold: 360
+          failureThreshold: 8640
           periodSeconds: 10
           timeoutSeconds: 5
       volumes:

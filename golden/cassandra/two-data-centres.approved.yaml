@@ -699,6 +699,8 @@ spec:
             # Four segments of the commit log.
             if [ $((blocks * size >> 20)) -ge 128 ]; then
               echo "The server stopped after a write error, and the volume has room: restarting"
+              # A shutdown that hangs skips its own flush.
+              timeout 120 nodetool flush || true
               kill "$server"
               break
             fi
@@ -831,7 +833,7 @@ spec:
             - bash
             - -c
             - "[[ -e /var/lib/cassandra/bootstrap-gate/waiting ]] || : <>\"/dev/tcp/$POD_IP/7000\""
-          failureThreshold: 360
+          failureThreshold: 8640
           periodSeconds: 10
           timeoutSeconds: 5
       volumes:
@@ -1064,6 +1066,8 @@ spec:
             # Four segments of the commit log.
             if [ $((blocks * size >> 20)) -ge 128 ]; then
               echo "The server stopped after a write error, and the volume has room: restarting"
+              # A shutdown that hangs skips its own flush.
+              timeout 120 nodetool flush || true
               kill "$server"
               break
             fi
@@ -1196,7 +1200,7 @@ spec:
             - bash
             - -c
             - "[[ -e /var/lib/cassandra/bootstrap-gate/waiting ]] || : <>\"/dev/tcp/$POD_IP/7000\""
-          failureThreshold: 360
+          failureThreshold: 8640
           periodSeconds: 10
           timeoutSeconds: 5
       volumes:
@@ -1429,6 +1433,8 @@ spec:
             # Four segments of the commit log.
             if [ $((blocks * size >> 20)) -ge 128 ]; then
               echo "The server stopped after a write error, and the volume has room: restarting"
+              # A shutdown that hangs skips its own flush.
+              timeout 120 nodetool flush || true
               kill "$server"
               break
             fi
@@ -1561,7 +1567,7 @@ spec:
             - bash
             - -c
             - "[[ -e /var/lib/cassandra/bootstrap-gate/waiting ]] || : <>\"/dev/tcp/$POD_IP/7000\""
-          failureThreshold: 360
+          failureThreshold: 8640
           periodSeconds: 10
           timeoutSeconds: 5
       volumes:
@@ -1794,6 +1800,8 @@ spec:
             # Four segments of the commit log.
             if [ $((blocks * size >> 20)) -ge 128 ]; then
               echo "The server stopped after a write error, and the volume has room: restarting"
+              # A shutdown that hangs skips its own flush.
+              timeout 120 nodetool flush || true
               kill "$server"
               break
             fi
@@ -1926,7 +1934,7 @@ spec:
             - bash
             - -c
             - "[[ -e /var/lib/cassandra/bootstrap-gate/waiting ]] || : <>\"/dev/tcp/$POD_IP/7000\""
-          failureThreshold: 360
+          failureThreshold: 8640
           periodSeconds: 10
           timeoutSeconds: 5
       volumes:
@@ -2159,6 +2167,8 @@ spec:
             # Four segments of the commit log.
             if [ $((blocks * size >> 20)) -ge 128 ]; then
               echo "The server stopped after a write error, and the volume has room: restarting"
+              # A shutdown that hangs skips its own flush.
+              timeout 120 nodetool flush || true
               kill "$server"
               break
             fi
@@ -2291,7 +2301,7 @@ spec:
             - bash
             - -c
             - "[[ -e /var/lib/cassandra/bootstrap-gate/waiting ]] || : <>\"/dev/tcp/$POD_IP/7000\""
-          failureThreshold: 360
+          failureThreshold: 8640
           periodSeconds: 10
           timeoutSeconds: 5
       volumes:
@@ -2524,6 +2534,8 @@ spec:
             # Four segments of the commit log.
             if [ $((blocks * size >> 20)) -ge 128 ]; then
               echo "The server stopped after a write error, and the volume has room: restarting"
+              # A shutdown that hangs skips its own flush.
+              timeout 120 nodetool flush || true
               kill "$server"
               break
             fi
@@ -2656,7 +2668,7 @@ spec:
             - bash
             - -c
             - "[[ -e /var/lib/cassandra/bootstrap-gate/waiting ]] || : <>\"/dev/tcp/$POD_IP/7000\""
-          failureThreshold: 360
+          failureThreshold: 8640
           periodSeconds: 10
           timeoutSeconds: 5
       volumes:

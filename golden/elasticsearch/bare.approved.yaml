@@ -566,6 +566,12 @@ spec:
           value: "false"
         - name: ES_JAVA_OPTS
           value: -Xms2048m -Xmx2048m -Xlog:disable -Xlog:all=warning:stderr:utctime,level,tags -Xlog:gc*:file=/usr/share/elasticsearch/logs/gc.log:utctime,level,tags:filecount=3,filesize=10m -XX:-HeapDumpOnOutOfMemoryError -Des.networkaddress.cache.ttl=1 -Des.networkaddress.cache.negative.ttl=1
+        - name: transport.tcp.keep_count
+          value: "4"
+        - name: transport.tcp.keep_idle
+          value: "5"
+        - name: transport.tcp.keep_interval
+          value: "2"
         resources:
           limits:
             memory: 4Gi
@@ -621,7 +627,7 @@ spec:
           readOnlyRootFilesystem: true
         startupProbe:
           terminationGracePeriodSeconds: 120
-          failureThreshold: 180
+          failureThreshold: 8640
           periodSeconds: 10
           tcpSocket:
             port: transport

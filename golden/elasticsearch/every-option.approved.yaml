@@ -657,6 +657,12 @@ spec:
           value: "true"
         - name: indices.memory.index_buffer_size
           value: 20%
+        - name: transport.tcp.keep_count
+          value: "4"
+        - name: transport.tcp.keep_idle
+          value: "5"
+        - name: transport.tcp.keep_interval
+          value: "2"
         - name: TZ
           value: UTC
         - name: node.attr.pod
@@ -707,7 +713,7 @@ spec:
             - ALL
           readOnlyRootFilesystem: true
         startupProbe:
-          failureThreshold: 180
+          failureThreshold: 8640
           periodSeconds: 10
           tcpSocket:
             port: transport
@@ -944,6 +950,12 @@ spec:
           value: "true"
         - name: indices.memory.index_buffer_size
           value: 20%
+        - name: transport.tcp.keep_count
+          value: "4"
+        - name: transport.tcp.keep_idle
+          value: "5"
+        - name: transport.tcp.keep_interval
+          value: "2"
         - name: TZ
           value: UTC
         - name: node.attr.pod
@@ -1017,7 +1029,7 @@ spec:
           readOnlyRootFilesystem: true
         startupProbe:
           terminationGracePeriodSeconds: 120
-          failureThreshold: 60
+          failureThreshold: 8640
           periodSeconds: 10
           tcpSocket:
             port: transport

@@ -592,6 +592,12 @@ spec:
           value: "false"
         - name: ES_JAVA_OPTS
           value: -Xms1024m -Xmx1024m -Xlog:disable -Xlog:all=warning:stderr:utctime,level,tags -Xlog:gc*:file=/usr/share/elasticsearch/logs/gc.log:utctime,level,tags:filecount=3,filesize=10m -XX:-HeapDumpOnOutOfMemoryError -Des.networkaddress.cache.ttl=1 -Des.networkaddress.cache.negative.ttl=1 -XX:-UseBASE64Intrinsics
+        - name: transport.tcp.keep_count
+          value: "4"
+        - name: transport.tcp.keep_idle
+          value: "5"
+        - name: transport.tcp.keep_interval
+          value: "2"
         resources:
           limits:
             memory: 2Gi
@@ -625,7 +631,7 @@ spec:
             - ALL
           readOnlyRootFilesystem: true
         startupProbe:
-          failureThreshold: 180
+          failureThreshold: 8640
           periodSeconds: 10
           tcpSocket:
             port: transport
@@ -811,6 +817,12 @@ spec:
           value: "false"
         - name: ES_JAVA_OPTS
           value: -Xms2048m -Xmx2048m -Xlog:disable -Xlog:all=warning:stderr:utctime,level,tags -Xlog:gc*:file=/usr/share/elasticsearch/logs/gc.log:utctime,level,tags:filecount=3,filesize=10m -XX:-HeapDumpOnOutOfMemoryError -Des.networkaddress.cache.ttl=1 -Des.networkaddress.cache.negative.ttl=1 -XX:-UseBASE64Intrinsics
+        - name: transport.tcp.keep_count
+          value: "4"
+        - name: transport.tcp.keep_idle
+          value: "5"
+        - name: transport.tcp.keep_interval
+          value: "2"
         resources:
           limits:
             memory: 4Gi
@@ -866,7 +878,7 @@ spec:
           readOnlyRootFilesystem: true
         startupProbe:
           terminationGracePeriodSeconds: 120
-          failureThreshold: 60
+          failureThreshold: 8640
           periodSeconds: 10
           tcpSocket:
             port: transport

@@ -327,7 +327,7 @@ spec:
           readOnlyRootFilesystem: true
         startupProbe:
           terminationGracePeriodSeconds: 120
-          failureThreshold: 60
+          failureThreshold: 8640
           periodSeconds: 10
           tcpSocket:
             port: transport

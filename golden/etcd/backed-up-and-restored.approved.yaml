@@ -858,6 +858,8 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
+        - name: GOMEMLIMIT
+          value: 768MiB
         resources:
           limits:
             memory: 1Gi
@@ -919,6 +921,8 @@ spec:
         - --auto-compaction-retention=1h
         - --feature-gates=InitialCorruptCheck=true
         - --corrupt-check-time=10m
+        - --snapshot-count=1024
+        - --snapshot-catchup-entries=1024
         ports:
         - name: etcd-client
           protocol: TCP
@@ -934,6 +938,8 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
+        - name: GOMEMLIMIT
+          value: 768MiB
         resources:
           limits:
             memory: 1Gi
@@ -989,7 +995,7 @@ spec:
             - ALL
           readOnlyRootFilesystem: true
         startupProbe:
-          failureThreshold: 90
+          failureThreshold: 8640
           httpGet:
             port: etcd-metrics
             path: /readyz

@@ -104,8 +104,9 @@ spec:
         - --quota-backend-bytes=17179869184
         - --auto-compaction-mode=periodic
         - --auto-compaction-retention=30m
-        - --feature-gates=InitialCorruptCheck=true
-        - --corrupt-check-time=10m
+        - --feature-gates=CompactHashCheck=true
+        - --snapshot-count=1024
+        - --snapshot-catchup-entries=1024
         ports:
         - name: etcd-client
           protocol: TCP
@@ -121,6 +122,8 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
+        - name: GOMEMLIMIT
+          value: 768MiB
         resources:
           limits:
             memory: 1Gi
@@ -152,7 +155,7 @@ spec:
             - ALL
           readOnlyRootFilesystem: true
         startupProbe:
-          failureThreshold: 90
+          failureThreshold: 8640
           httpGet:
             port: etcd-metrics
             path: /readyz

@@ -112,8 +112,9 @@ spec:
         - --quota-backend-bytes=5368709120
         - --auto-compaction-mode=periodic
         - --auto-compaction-retention=1h
-        - --feature-gates=InitialCorruptCheck=true
-        - --corrupt-check-time=10m
+        - --feature-gates=CompactHashCheck=true
+        - --snapshot-count=1024
+        - --snapshot-catchup-entries=1024
         ports:
         - name: etcd-client
           protocol: TCP
@@ -129,6 +130,8 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
+        - name: GOMEMLIMIT
+          value: 768MiB
         resources:
           limits:
             memory: 1Gi
@@ -160,7 +163,7 @@ spec:
             - ALL
           readOnlyRootFilesystem: true
         startupProbe:
-          failureThreshold: 90
+          failureThreshold: 8640
           httpGet:
             port: etcd-metrics
             path: /readyz

@@ -424,6 +424,8 @@ spec:
         - --auto-compaction-retention=1h
         - --feature-gates=InitialCorruptCheck=true
         - --corrupt-check-time=10m
+        - --snapshot-count=1024
+        - --snapshot-catchup-entries=1024
         - --cert-file=/etc/statefulstack/tls/tls.crt
         - --key-file=/etc/statefulstack/tls/tls.key
         - --peer-cert-file=/etc/statefulstack/members-tls/tls.crt
@@ -446,6 +448,8 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
+        - name: GOMEMLIMIT
+          value: 768MiB
         - name: ETCDCTL_CACERT
           value: /etc/statefulstack/tls/ca.crt
         - name: ETCDCTL_USER
@@ -494,7 +498,7 @@ spec:
             - ALL
           readOnlyRootFilesystem: true
         startupProbe:
-          failureThreshold: 90
+          failureThreshold: 8640
           httpGet:
             port: etcd-metrics
             path: /readyz

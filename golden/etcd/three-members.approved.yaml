@@ -106,6 +106,8 @@ spec:
         - --auto-compaction-retention=1h
         - --feature-gates=InitialCorruptCheck=true
         - --corrupt-check-time=10m
+        - --snapshot-count=1024
+        - --snapshot-catchup-entries=1024
         ports:
         - name: etcd-client
           protocol: TCP
@@ -121,6 +123,8 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
+        - name: GOMEMLIMIT
+          value: 768MiB
         resources:
           limits:
             memory: 1Gi
@@ -152,7 +156,7 @@ spec:
             - ALL
           readOnlyRootFilesystem: true
         startupProbe:
-          failureThreshold: 90
+          failureThreshold: 8640
           httpGet:
             port: etcd-metrics
             path: /readyz

@@ -670,7 +670,7 @@ spec:
           readOnlyRootFilesystem: true
         startupProbe:
           terminationGracePeriodSeconds: 120
-          failureThreshold: 180
+          failureThreshold: 8640
           periodSeconds: 10
           tcpSocket:
             port: controller
@@ -937,7 +937,7 @@ spec:
           readOnlyRootFilesystem: true
         startupProbe:
           terminationGracePeriodSeconds: 120
-          failureThreshold: 180
+          failureThreshold: 8640
           periodSeconds: 10
           tcpSocket:
             port: kafka

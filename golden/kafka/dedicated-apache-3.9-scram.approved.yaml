@@ -656,7 +656,7 @@ spec:
           readOnlyRootFilesystem: true
         startupProbe:
           terminationGracePeriodSeconds: 120
-          failureThreshold: 180
+          failureThreshold: 8640
           periodSeconds: 10
           tcpSocket:
             port: controller
@@ -886,7 +886,7 @@ spec:
           readOnlyRootFilesystem: true
         startupProbe:
           terminationGracePeriodSeconds: 120
-          failureThreshold: 180
+          failureThreshold: 8640
           periodSeconds: 10
           tcpSocket:
             port: kafka

@@ -648,7 +648,7 @@ spec:
           readOnlyRootFilesystem: true
         startupProbe:
           terminationGracePeriodSeconds: 120
-          failureThreshold: 180
+          failureThreshold: 8640
           periodSeconds: 10
           tcpSocket:
             port: controller
@@ -876,7 +876,7 @@ spec:
           readOnlyRootFilesystem: true
         startupProbe:
           terminationGracePeriodSeconds: 120
-          failureThreshold: 180
+          failureThreshold: 8640
           periodSeconds: 10
           tcpSocket:
             port: kafka

@@ -1590,7 +1590,7 @@ spec:
           readOnlyRootFilesystem: true
         startupProbe:
           terminationGracePeriodSeconds: 120
-          failureThreshold: 180
+          failureThreshold: 8640
           periodSeconds: 10
           tcpSocket:
             port: controller
@@ -1903,7 +1903,7 @@ spec:
           readOnlyRootFilesystem: true
         startupProbe:
           terminationGracePeriodSeconds: 120
-          failureThreshold: 180
+          failureThreshold: 8640
           periodSeconds: 10
           tcpSocket:
             port: kafka

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: valkey-config-4254644e44
+  name: valkey-config-82ac1c18aa
   namespace: production
   labels:
     app.kubernetes.io/instance: valkey
@@ -20,7 +20,7 @@ data:
     # A restart repairs the latter, which Sentinel overlooks for replicas that it has not heard of.
     . /etc/valkey/lib.sh
     info=$(ask 127.0.0.1 6379 info replication | tr -d '\r')
-    [ -n "$info" ] || exit 1
+    case $info in *role:*) ;; *) exec sh /etc/valkey/responds.sh 6379 ;; esac
     find_primary 2 || exit 0
     follows=$(echo "$info" | field master_host)
     [ "${follows:-$SELF}" = "$primary" ]
@@ -255,6 +255,13 @@ data:
       fail "its lag behind the primary $(own master_host) is unknown"
     fi
     [ $((written - applied)) -le 1048576 ] || behind $((written - applied)) "it is applying the primary's writes"
+  etc.valkey.responds.sh: |
+    # shellcheck shell=sh
+    # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
+    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    reply=$(timeout 8 valkey-cli -h 127.0.0.1 -p "$1" ping 2>&1)
+    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
   etc.valkey.start.sh: |
     # Starts the server in the role that two Sentinels know. A pod never decides its role alone: that is how two primaries come about.
     # An empty server becomes the primary only after all others have answered that they are empty: it would delete their data.
@@ -328,6 +335,15 @@ data:
       fi
     }
 
+    # A primary from older manifests has upstream's limits, which cut off this replica's resync under writes.
+    # Its maxmemory is 60% of its memory, so a fifth of that is the share that the current manifests give to the buffer.
+    raise_buffer_of_primary() {
+      ask "$primary" 6379 config get client-output-buffer-limit | grep -qE '(slave|replica) 268435456 67108864 60' || return 0
+      limit=$(ask "$primary" 6379 info memory | field maxmemory)
+      limit=$((${limit:-0} / 5))
+      ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
+    }
+
     may_start=may_start_with_data waited=0 priority='' yield_until=''
     if [ -e "$marker" ] || ! $has_disk || ! { exists /data/*/*.manifest || exists /data/*.rdb; }; then
       may_start=may_start_empty
@@ -337,6 +353,7 @@ data:
     until sleep 1 && find_primary 2 && $may_start; do :; done
 
     echo "the primary is $primary"
+    [ "$primary" = "$SELF" ] || ! true || raise_buffer_of_primary
     [ "$primary" = "$SELF" ] || set -- --replicaof "$primary" 6379
     [ -z "$priority" ] || set -- "$@" --replica-priority "$priority"
     sh /etc/valkey/candidate.sh $$ &
@@ -379,7 +396,10 @@ data:
     protected-mode no
     save ""
     appendonly yes
-    maxmemory 644245094
+    maxmemory 663900652
+    maxclients 10000
+    client-output-buffer-limit replica 268435456 0 0
+    repl-backlog-size 16777216
     shutdown-on-sigterm force
     repl-diskless-sync-delay 0
     min-replicas-to-write 1
@@ -405,7 +425,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: valkey-sentinel-config-38823177f2
+  name: valkey-sentinel-config-bfc4ee33e5
   namespace: production
   labels:
     app.kubernetes.io/instance: valkey
@@ -421,8 +441,7 @@ metadata:
 data:
   etc.valkey.alive.sh: |
     # Alive: the Sentinel answers, or DNS does not. Sentinel blocks while it resolves names, and a restart does not help.
-    . /etc/valkey/lib.sh
-    [ "$(ask 127.0.0.1 26379 ping)" = PONG ] || ! timeout 3 getent hosts "${SELF#*.}" >/dev/null
+    sh /etc/valkey/responds.sh 26379 || ! timeout 3 getent hosts "${SELF#*.}" >/dev/null
   etc.valkey.lib.sh: |
     # For the other scripts. $SELF is this pod's name in DNS, and the password is in REDISCLI_AUTH, where valkey-cli reads it.
     sentinels='valkey-sentinel-0.valkey-sentinel-headless.production.svc.cluster.local valkey-sentinel-1.valkey-sentinel-headless.production.svc.cluster.local valkey-sentinel-2.valkey-sentinel-headless.production.svc.cluster.local'
@@ -462,6 +481,13 @@ data:
 
     # is_empty HOST: whether its bootstrap gate answers. A stale DNS record may lead to that of another pod.
     is_empty() { ask "$1" 24680 config get dbfilename | grep -qxF "empty-${1%%.*}"; }
+  etc.valkey.responds.sh: |
+    # shellcheck shell=sh
+    # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
+    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    reply=$(timeout 8 valkey-cli -h 127.0.0.1 -p "$1" ping 2>&1)
+    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
   etc.valkey.sentinel.sh: |
     # Starts a Sentinel. It writes what it learns into its own configuration file, so that file is on the volume.
     set -eu
@@ -489,6 +515,7 @@ data:
     exec valkey-server $file --sentinel - <<END
     port 26379
     dir /data
+    maxclients 10649
     sentinel resolve-hostnames yes
     sentinel announce-hostnames yes
     requirepass '$REDISCLI_AUTH'
@@ -676,7 +703,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "4254644e44cb10b8a46813840d05e620b2fdcd3b82d3b83b220c6589dd09e8cd"
+        statefulstack.dev/config-checksum: "82ac1c18aa13079f2de63d933b846769ff20207ee53d6d5c5f7b26bbedbed361"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -710,10 +737,10 @@ spec:
           value: timeout:1 attempts:2
         resources:
           limits:
-            memory: 1Gi
+            memory: 2Gi
           requests:
             cpu: 500m
-            memory: 1Gi
+            memory: 2Gi
         volumeMounts:
         - name: data
           mountPath: /data
@@ -721,6 +748,10 @@ spec:
           readOnly: true
           mountPath: /etc/valkey/valkey.conf
           subPath: etc.valkey.valkey.conf
+        - name: config
+          readOnly: true
+          mountPath: /etc/valkey/responds.sh
+          subPath: etc.valkey.responds.sh
         - name: config
           readOnly: true
           mountPath: /etc/valkey/aof.sh
@@ -767,14 +798,14 @@ spec:
             - /etc/valkey/alive.sh
           failureThreshold: 6
           periodSeconds: 10
-          timeoutSeconds: 10
+          timeoutSeconds: 15
         readinessProbe:
           exec:
             command:
             - sh
             - -c
             - |
-              timeout 2 valkey-cli ping | grep -q . || exit 1
+              sh /etc/valkey/responds.sh 6379 || exit 1
               # Each container gets a new /dev, so an older marker is from before a restart.
               [ /dev/shm/caught-up -nt /dev ] && exit
               lag=$(sh /etc/valkey/ready.sh 2>&1)
@@ -803,14 +834,15 @@ spec:
           exec:
             command:
             - sh
-            - /etc/valkey/alive.sh
-          failureThreshold: 120
+            - /etc/valkey/responds.sh
+            - "6379"
+          failureThreshold: 17280
           periodSeconds: 5
-          timeoutSeconds: 10
+          timeoutSeconds: 15
       volumes:
       - name: config
         configMap:
-          name: valkey-config-4254644e44
+          name: valkey-config-82ac1c18aa
       - name: members
         configMap:
           name: valkey-members
@@ -1001,7 +1033,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "38823177f2ecfc27feb48b084de16697bfde1c30ad1178d696797066868a824f"
+        statefulstack.dev/config-checksum: bfc4ee33e595c1584dbe17b01c67bf61d58fe7d27745a24c3ccc69e931e1204f
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1032,10 +1064,10 @@ spec:
           value: timeout:1 attempts:2
         resources:
           limits:
-            memory: 64Mi
+            memory: 128Mi
           requests:
             cpu: 100m
-            memory: 64Mi
+            memory: 128Mi
         volumeMounts:
         - name: data
           mountPath: /data
@@ -1047,6 +1079,10 @@ spec:
           readOnly: true
           mountPath: /etc/valkey/sentinel.sh
           subPath: etc.valkey.sentinel.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/valkey/responds.sh
+          subPath: etc.valkey.responds.sh
         - name: config
           readOnly: true
           mountPath: /etc/valkey/alive.sh
@@ -1061,7 +1097,7 @@ spec:
             - /etc/valkey/alive.sh
           failureThreshold: 6
           periodSeconds: 10
-          timeoutSeconds: 10
+          timeoutSeconds: 15
         readinessProbe:
           exec:
             command:
@@ -1081,7 +1117,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: valkey-sentinel-config-38823177f2
+          name: valkey-sentinel-config-bfc4ee33e5
       - name: members
         configMap:
           name: valkey-members

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-a7adcac70a
+  name: cache-config-713bc4f5f4
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -73,8 +73,16 @@ data:
     protected-mode no
     save ""
     appendonly yes
-    maxmemory 644245094
+    maxmemory 663900652
+    maxclients 10000
     shutdown-on-sigterm force
+  etc.redis.responds.sh: |
+    # shellcheck shell=sh
+    # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
+    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    reply=$(timeout 8 redis-cli -h 127.0.0.1 -p "$1" ping 2>&1)
+    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
 ---
 apiVersion: v1
 kind: Service
@@ -155,7 +163,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: a7adcac70aa58b696490da184091272d0c39d8f76d5ab19c4104f117b01d075c
+        statefulstack.dev/config-checksum: "713bc4f5f4faba89f216b1851f9b993be5a7cdc7984f86af0beaa2425c25836d"
     spec:
       terminationGracePeriodSeconds: 30
       automountServiceAccountToken: false
@@ -189,10 +197,10 @@ spec:
               key: password
         resources:
           limits:
-            memory: 1Gi
+            memory: 2Gi
           requests:
             cpu: 500m
-            memory: 1Gi
+            memory: 2Gi
         volumeMounts:
         - name: data
           mountPath: /data
@@ -202,17 +210,21 @@ spec:
           subPath: etc.redis.redis.conf
         - name: config
           readOnly: true
+          mountPath: /etc/redis/responds.sh
+          subPath: etc.redis.responds.sh
+        - name: config
+          readOnly: true
           mountPath: /etc/redis/aof.sh
           subPath: etc.redis.aof.sh
         livenessProbe:
           exec:
             command:
             - sh
-            - -c
-            - "[ \"$(redis-cli ping)\" = PONG ]"
+            - /etc/redis/responds.sh
+            - "6379"
           failureThreshold: 6
           periodSeconds: 10
-          timeoutSeconds: 5
+          timeoutSeconds: 15
         readinessProbe:
           exec:
             command:
@@ -235,13 +247,13 @@ spec:
             - sh
             - -c
             - "[ \"$(redis-cli ping)\" = PONG ]"
-          failureThreshold: 120
+          failureThreshold: 17280
           periodSeconds: 5
           timeoutSeconds: 5
       volumes:
       - name: config
         configMap:
-          name: cache-config-a7adcac70a
+          name: cache-config-713bc4f5f4
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch

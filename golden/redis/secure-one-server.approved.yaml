@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-36eb4d56fc
+  name: cache-config-f59e8b6ce9
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -120,7 +120,8 @@ data:
     protected-mode no
     save ""
     appendonly yes
-    maxmemory 644245094
+    maxmemory 663900652
+    maxclients 10000
     shutdown-on-sigterm force
   etc.redis.reload.sh: |
     # shellcheck shell=sh
@@ -147,6 +148,13 @@ data:
       [ "$mounted" = "$served" ] || ! reload || served=$mounted
     done &
     exec "$@"
+  etc.redis.responds.sh: |
+    # shellcheck shell=sh
+    # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
+    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    reply=$(timeout 8 redis-cli --tls --cacert /etc/redis/tls/ca.crt -h 127.0.0.1 -p "$1" ping 2>&1)
+    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
   etc.redis.single.sh: |
     # shellcheck shell=sh
     # single.sh SERVER...: runs a single server with its credentials on standard input, where no list of processes shows them.
@@ -275,7 +283,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: "36eb4d56fc5133115e91c942b0989a5c5e89339274b45b00cc480c06f9c8ed95"
+        statefulstack.dev/config-checksum: f59e8b6ce978ec7670ec74724a3190b2b7a740020e37f8f7aff4f532d8d9e4b9
     spec:
       terminationGracePeriodSeconds: 30
       automountServiceAccountToken: false
@@ -313,10 +321,10 @@ spec:
               key: password
         resources:
           limits:
-            memory: 1Gi
+            memory: 2Gi
           requests:
             cpu: 500m
-            memory: 1Gi
+            memory: 2Gi
         volumeMounts:
         - name: data
           mountPath: /data
@@ -324,6 +332,10 @@ spec:
           readOnly: true
           mountPath: /etc/redis/redis.conf
           subPath: etc.redis.redis.conf
+        - name: config
+          readOnly: true
+          mountPath: /etc/redis/responds.sh
+          subPath: etc.redis.responds.sh
         - name: config
           readOnly: true
           mountPath: /etc/redis/aof.sh
@@ -368,11 +380,11 @@ spec:
           exec:
             command:
             - sh
-            - -c
-            - "[ \"$(redis-cli --tls --cacert /etc/redis/tls/ca.crt ping)\" = PONG ]"
+            - /etc/redis/responds.sh
+            - "6379"
           failureThreshold: 6
           periodSeconds: 10
-          timeoutSeconds: 5
+          timeoutSeconds: 15
         readinessProbe:
           exec:
             command:
@@ -395,13 +407,13 @@ spec:
             - sh
             - -c
             - "[ \"$(redis-cli --tls --cacert /etc/redis/tls/ca.crt ping)\" = PONG ]"
-          failureThreshold: 120
+          failureThreshold: 17280
           periodSeconds: 5
           timeoutSeconds: 5
       volumes:
       - name: config
         configMap:
-          name: cache-config-36eb4d56fc
+          name: cache-config-f59e8b6ce9
       - name: secret-etc-redis-tls
         secret:
           secretName: cache-tls

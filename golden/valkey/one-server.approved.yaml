@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-af265905dc
+  name: cache-config-58233ea2bb
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -67,13 +67,21 @@ data:
     done
     rewrite_after_errors &
     exec "$@"
+  etc.valkey.responds.sh: |
+    # shellcheck shell=sh
+    # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
+    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    reply=$(timeout 8 valkey-cli -h 127.0.0.1 -p "$1" ping 2>&1)
+    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
   etc.valkey.valkey.conf: |
     port 6379
     dir /data
     protected-mode no
     save ""
     appendonly yes
-    maxmemory 644245094
+    maxmemory 663900652
+    maxclients 10000
     shutdown-on-sigterm force
 ---
 apiVersion: v1
@@ -155,7 +163,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: af265905dca6a64ca32a81cc306497a5f8694b9fee3c45880e0b45269c13fd05
+        statefulstack.dev/config-checksum: "58233ea2bb376f36daae38c8cbb0f4a1000655aaa1d194afb95d53cacc3b60b5"
     spec:
       terminationGracePeriodSeconds: 30
       automountServiceAccountToken: false
@@ -189,10 +197,10 @@ spec:
               key: password
         resources:
           limits:
-            memory: 1Gi
+            memory: 2Gi
           requests:
             cpu: 500m
-            memory: 1Gi
+            memory: 2Gi
         volumeMounts:
         - name: data
           mountPath: /data
@@ -202,17 +210,21 @@ spec:
           subPath: etc.valkey.valkey.conf
         - name: config
           readOnly: true
+          mountPath: /etc/valkey/responds.sh
+          subPath: etc.valkey.responds.sh
+        - name: config
+          readOnly: true
           mountPath: /etc/valkey/aof.sh
           subPath: etc.valkey.aof.sh
         livenessProbe:
           exec:
             command:
             - sh
-            - -c
-            - "[ \"$(valkey-cli ping)\" = PONG ]"
+            - /etc/valkey/responds.sh
+            - "6379"
           failureThreshold: 6
           periodSeconds: 10
-          timeoutSeconds: 5
+          timeoutSeconds: 15
         readinessProbe:
           exec:
             command:
@@ -235,13 +247,13 @@ spec:
             - sh
             - -c
             - "[ \"$(valkey-cli ping)\" = PONG ]"
-          failureThreshold: 120
+          failureThreshold: 17280
           periodSeconds: 5
           timeoutSeconds: 5
       volumes:
       - name: config
         configMap:
-          name: cache-config-af265905dc
+          name: cache-config-58233ea2bb
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: sessions-config-3694304f70
+  name: sessions-config-ff5951d65b
   namespace: platform
   labels:
     app.kubernetes.io/instance: sessions
@@ -20,7 +20,7 @@ data:
     # A restart repairs the latter, which Sentinel overlooks for replicas that it has not heard of.
     . /etc/valkey/lib.sh
     info=$(ask 127.0.0.1 6379 info replication | tr -d '\r')
-    [ -n "$info" ] || exit 1
+    case $info in *role:*) ;; *) exec sh /etc/valkey/responds.sh 6379 ;; esac
     find_primary 2 || exit 0
     follows=$(echo "$info" | field master_host)
     [ "${follows:-$SELF}" = "$primary" ]
@@ -261,6 +261,13 @@ data:
       fail "its lag behind the primary $(own master_host) is unknown"
     fi
     [ $((written - applied)) -le 1048576 ] || behind $((written - applied)) "it is applying the primary's writes"
+  etc.valkey.responds.sh: |
+    # shellcheck shell=sh
+    # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
+    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    reply=$(timeout 8 redis-cli --tls --cacert /etc/valkey/tls/ca.crt -h 127.0.0.1 -p "$1" ping 2>&1)
+    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
   etc.valkey.start.sh: |
     # Starts the server in the role that two Sentinels know. A pod never decides its role alone: that is how two primaries come about.
     # An empty server becomes the primary only after all others have answered that they are empty: it would delete their data.
@@ -334,6 +341,15 @@ data:
       fi
     }
 
+    # A primary from older manifests has upstream's limits, which cut off this replica's resync under writes.
+    # Its maxmemory is 60% of its memory, so a fifth of that is the share that the current manifests give to the buffer.
+    raise_buffer_of_primary() {
+      ask "$primary" 6379 config get client-output-buffer-limit | grep -qE '(slave|replica) 268435456 67108864 60' || return 0
+      limit=$(ask "$primary" 6379 info memory | field maxmemory)
+      limit=$((${limit:-0} / 5))
+      ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
+    }
+
     may_start=may_start_with_data waited=0 priority='' yield_until=''
     if [ -e "$marker" ] || ! $has_disk || ! { exists /data/*/*.manifest || exists /data/*.rdb; }; then
       may_start=may_start_empty
@@ -343,6 +359,7 @@ data:
     until sleep 1 && find_primary 2 && $may_start; do :; done
 
     echo "the primary is $primary"
+    [ "$primary" = "$SELF" ] || ! true || raise_buffer_of_primary
     [ "$primary" = "$SELF" ] || set -- --replicaof "$primary" 6379
     [ -z "$priority" ] || set -- "$@" --replica-priority "$priority"
     sh /etc/valkey/candidate.sh $$ &
@@ -391,12 +408,14 @@ data:
     protected-mode no
     save ""
     appendonly yes
-    maxmemory 5153960755
+    maxmemory 3418048430
+    maxclients 2000
+    client-output-buffer-limit replica 1073741824 0 0
+    repl-backlog-size 67108864
     shutdown-on-sigterm force
     repl-diskless-sync-delay 0
     min-replicas-to-write 1
     min-replicas-max-lag 5
-    maxclients 2000
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -485,7 +504,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: sessions-sentinel-config-b072e8a9e1
+  name: sessions-sentinel-config-88e1349adf
   namespace: platform
   labels:
     app.kubernetes.io/instance: sessions
@@ -501,8 +520,7 @@ metadata:
 data:
   etc.valkey.alive.sh: |
     # Alive: the Sentinel answers, or DNS does not. Sentinel blocks while it resolves names, and a restart does not help.
-    . /etc/valkey/lib.sh
-    [ "$(ask 127.0.0.1 26379 ping)" = PONG ] || ! timeout 3 getent hosts "${SELF#*.}" >/dev/null
+    sh /etc/valkey/responds.sh 26379 || ! timeout 3 getent hosts "${SELF#*.}" >/dev/null
   etc.valkey.lib.sh: |
     # For the other scripts. $SELF is this pod's name in DNS, and the password is in REDISCLI_AUTH, where redis-cli reads it.
     sentinels='sessions-sentinel-0.sessions-sentinel-headless.platform.svc.cluster.local sessions-sentinel-1.sessions-sentinel-headless.platform.svc.cluster.local sessions-sentinel-2.sessions-sentinel-headless.platform.svc.cluster.local'
@@ -542,6 +560,13 @@ data:
 
     # is_empty HOST: whether its bootstrap gate answers. A stale DNS record may lead to that of another pod.
     is_empty() { ask "$1" 24680 config get dbfilename | grep -qxF "empty-${1%%.*}"; }
+  etc.valkey.responds.sh: |
+    # shellcheck shell=sh
+    # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
+    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    reply=$(timeout 8 redis-cli --tls --cacert /etc/valkey/tls/ca.crt -h 127.0.0.1 -p "$1" ping 2>&1)
+    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
   etc.valkey.sentinel.sh: |
     # Starts a Sentinel. It writes what it learns into its own configuration file, so that file is on the volume.
     set -eu
@@ -575,6 +600,7 @@ data:
     tls-auth-clients no
     tls-replication yes
     dir /data
+    maxclients 2218
     sentinel resolve-hostnames yes
     sentinel announce-hostnames yes
     requirepass '$REDISCLI_AUTH'
@@ -748,7 +774,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "3694304f70e1d81bc9a9feaeb341b26fedb6385e29993cbf5a1abc6bc16bfe83"
+        statefulstack.dev/config-checksum: ff5951d65be91ca8b048a13fe12b79c2683c385a838424feec06b5ab075865b0
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -793,6 +819,10 @@ spec:
           readOnly: true
           mountPath: /etc/valkey/valkey.conf
           subPath: etc.valkey.valkey.conf
+        - name: config
+          readOnly: true
+          mountPath: /etc/valkey/responds.sh
+          subPath: etc.valkey.responds.sh
         - name: config
           readOnly: true
           mountPath: /etc/valkey/aof.sh
@@ -842,14 +872,14 @@ spec:
             - /etc/valkey/alive.sh
           failureThreshold: 6
           periodSeconds: 10
-          timeoutSeconds: 10
+          timeoutSeconds: 15
         readinessProbe:
           exec:
             command:
             - sh
             - -c
             - |
-              timeout 2 redis-cli --tls --cacert /etc/valkey/tls/ca.crt ping | grep -q . || exit 1
+              sh /etc/valkey/responds.sh 6379 || exit 1
               # Each container gets a new /dev, so an older marker is from before a restart.
               [ /dev/shm/caught-up -nt /dev ] && exit
               lag=$(sh /etc/valkey/ready.sh 2>&1)
@@ -878,14 +908,15 @@ spec:
           exec:
             command:
             - sh
-            - /etc/valkey/alive.sh
-          failureThreshold: 120
+            - /etc/valkey/responds.sh
+            - "6379"
+          failureThreshold: 17280
           periodSeconds: 5
-          timeoutSeconds: 10
+          timeoutSeconds: 15
       volumes:
       - name: config
         configMap:
-          name: sessions-config-3694304f70
+          name: sessions-config-ff5951d65b
       - name: secret-etc-valkey-tls
         secret:
           secretName: sessions-tls
@@ -1218,7 +1249,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: b072e8a9e1213b955cb77ce2aeb5ab76b0f3351208df4fd8159a198426cd56c5
+        statefulstack.dev/config-checksum: "88e1349adf16017c7991a9070b0dd079ec5cbcc50b250b91ece621ac0ecf5244"
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1249,10 +1280,10 @@ spec:
           value: timeout:1 attempts:2
         resources:
           limits:
-            memory: 64Mi
+            memory: 128Mi
           requests:
             cpu: 100m
-            memory: 64Mi
+            memory: 128Mi
         volumeMounts:
         - name: data
           mountPath: /data
@@ -1264,6 +1295,10 @@ spec:
           readOnly: true
           mountPath: /etc/valkey/sentinel.sh
           subPath: etc.valkey.sentinel.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/valkey/responds.sh
+          subPath: etc.valkey.responds.sh
         - name: config
           readOnly: true
           mountPath: /etc/valkey/alive.sh
@@ -1281,7 +1316,7 @@ spec:
             - /etc/valkey/alive.sh
           failureThreshold: 6
           periodSeconds: 10
-          timeoutSeconds: 10
+          timeoutSeconds: 15
         readinessProbe:
           exec:
             command:
@@ -1301,7 +1336,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: sessions-sentinel-config-b072e8a9e1
+          name: sessions-sentinel-config-88e1349adf
       - name: secret-etc-valkey-tls
         secret:
           secretName: sessions-tls

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-c3ed0d8e31
+  name: cache-config-295bed1008
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -21,7 +21,7 @@ data:
     # A restart repairs the latter, which Sentinel overlooks for replicas that it has not heard of.
     . /etc/valkey/lib.sh
     info=$(ask 127.0.0.1 6379 info replication | tr -d '\r')
-    [ -n "$info" ] || exit 1
+    case $info in *role:*) ;; *) exec sh /etc/valkey/responds.sh 6379 ;; esac
     find_primary 2 || exit 0
     follows=$(echo "$info" | field master_host)
     [ "${follows:-$SELF}" = "$primary" ]
@@ -304,6 +304,13 @@ data:
       fail "its lag behind the primary $(own master_host) is unknown"
     fi
     [ $((written - applied)) -le 1048576 ] || behind $((written - applied)) "it is applying the primary's writes"
+  etc.valkey.responds.sh: |
+    # shellcheck shell=sh
+    # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
+    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    reply=$(timeout 8 valkey-cli --tls --cacert /etc/valkey/tls/ca.crt -h 127.0.0.1 -p "$1" ping 2>&1)
+    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
   etc.valkey.start.sh: |
     # Starts the server in the role that two Sentinels know. A pod never decides its role alone: that is how two primaries come about.
     # An empty server becomes the primary only after all others have answered that they are empty: it would delete their data.
@@ -377,6 +384,15 @@ data:
       fi
     }
 
+    # A primary from older manifests has upstream's limits, which cut off this replica's resync under writes.
+    # Its maxmemory is 60% of its memory, so a fifth of that is the share that the current manifests give to the buffer.
+    raise_buffer_of_primary() {
+      ask "$primary" 6379 config get client-output-buffer-limit | grep -qE '(slave|replica) 268435456 67108864 60' || return 0
+      limit=$(ask "$primary" 6379 info memory | field maxmemory)
+      limit=$((${limit:-0} / 5))
+      ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
+    }
+
     may_start=may_start_with_data waited=0 priority='' yield_until=''
     if [ -e "$marker" ] || ! $has_disk || ! { exists /data/*/*.manifest || exists /data/*.rdb; }; then
       may_start=may_start_empty
@@ -386,6 +402,7 @@ data:
     until sleep 1 && find_primary 2 && $may_start; do :; done
 
     echo "the primary is $primary"
+    [ "$primary" = "$SELF" ] || ! true || raise_buffer_of_primary
     [ "$primary" = "$SELF" ] || set -- --replicaof "$primary" 6379
     [ -z "$priority" ] || set -- "$@" --replica-priority "$priority"
     sh /etc/valkey/candidate.sh $$ &
@@ -473,7 +490,10 @@ data:
     protected-mode no
     save ""
     appendonly yes
-    maxmemory 644245094
+    maxmemory 663900652
+    maxclients 10000
+    client-output-buffer-limit replica 268435456 0 0
+    repl-backlog-size 16777216
     shutdown-on-sigterm force
     repl-diskless-sync-delay 0
     min-replicas-to-write 1
@@ -566,7 +586,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-9c4b51184c
+  name: cache-sentinel-config-1049c54dff
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -583,8 +603,7 @@ metadata:
 data:
   etc.valkey.alive.sh: |
     # Alive: the Sentinel answers, or DNS does not. Sentinel blocks while it resolves names, and a restart does not help.
-    . /etc/valkey/lib.sh
-    [ "$(ask 127.0.0.1 26379 ping)" = PONG ] || ! timeout 3 getent hosts "${SELF#*.}" >/dev/null
+    sh /etc/valkey/responds.sh 26379 || ! timeout 3 getent hosts "${SELF#*.}" >/dev/null
   etc.valkey.check-logins.sh: |
     # shellcheck shell=sh
     # Runs its arguments if the Secret of each login names a user of that login: NAME, or NAME.2 after a rotation.
@@ -665,6 +684,13 @@ data:
   etc.valkey.logins: |
     mailer
     orders
+  etc.valkey.responds.sh: |
+    # shellcheck shell=sh
+    # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
+    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    reply=$(timeout 8 valkey-cli --tls --cacert /etc/valkey/tls/ca.crt -h 127.0.0.1 -p "$1" ping 2>&1)
+    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
   etc.valkey.sentinel.sh: |
     # Starts a Sentinel. It writes what it learns into its own configuration file, so that file is on the volume.
     set -eu
@@ -699,6 +725,7 @@ data:
     tls-replication yes
     tls-auto-reload-interval 15
     dir /data
+    maxclients 2218
     sentinel resolve-hostnames yes
     sentinel announce-hostnames yes
     $ACL_USERS
@@ -982,7 +1009,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: c3ed0d8e31782cb915b796540bec3ee9038381019362f3e3c03ef91b3b56ac2d
+        statefulstack.dev/config-checksum: "295bed1008b5a6f0458748e30cee7e2fec27df0df7c80ad503c33b6d92aa0ffa"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1020,10 +1047,10 @@ spec:
           value: timeout:1 attempts:2
         resources:
           limits:
-            memory: 1Gi
+            memory: 2Gi
           requests:
             cpu: 500m
-            memory: 1Gi
+            memory: 2Gi
         volumeMounts:
         - name: data
           mountPath: /data
@@ -1031,6 +1058,10 @@ spec:
           readOnly: true
           mountPath: /etc/valkey/valkey.conf
           subPath: etc.valkey.valkey.conf
+        - name: config
+          readOnly: true
+          mountPath: /etc/valkey/responds.sh
+          subPath: etc.valkey.responds.sh
         - name: config
           readOnly: true
           mountPath: /etc/valkey/aof.sh
@@ -1108,14 +1139,14 @@ spec:
             - /etc/valkey/alive.sh
           failureThreshold: 6
           periodSeconds: 10
-          timeoutSeconds: 10
+          timeoutSeconds: 15
         readinessProbe:
           exec:
             command:
             - sh
             - -c
             - |
-              timeout 2 valkey-cli --tls --cacert /etc/valkey/tls/ca.crt ping | grep -q . || exit 1
+              sh /etc/valkey/responds.sh 6379 || exit 1
               # Each container gets a new /dev, so an older marker is from before a restart.
               [ /dev/shm/caught-up -nt /dev ] && exit
               lag=$(sh /etc/valkey/ready.sh 2>&1)
@@ -1144,14 +1175,15 @@ spec:
           exec:
             command:
             - sh
-            - /etc/valkey/alive.sh
-          failureThreshold: 120
+            - /etc/valkey/responds.sh
+            - "6379"
+          failureThreshold: 17280
           periodSeconds: 5
-          timeoutSeconds: 10
+          timeoutSeconds: 15
       volumes:
       - name: config
         configMap:
-          name: cache-config-c3ed0d8e31
+          name: cache-config-295bed1008
       - name: secret-etc-valkey-tls
         secret:
           secretName: cache-tls
@@ -1508,7 +1540,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "9c4b51184c98b7c7e2619049ac767de0f4f6cf8771118b9f1695c0019654b28b"
+        statefulstack.dev/config-checksum: "1049c54dff3fcb8c03fe6d7f8dc42f652fad1b8f4afb6b0424033fda26076898"
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1543,10 +1575,10 @@ spec:
           value: timeout:1 attempts:2
         resources:
           limits:
-            memory: 64Mi
+            memory: 128Mi
           requests:
             cpu: 100m
-            memory: 64Mi
+            memory: 128Mi
         volumeMounts:
         - name: data
           mountPath: /data
@@ -1558,6 +1590,10 @@ spec:
           readOnly: true
           mountPath: /etc/valkey/sentinel.sh
           subPath: etc.valkey.sentinel.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/valkey/responds.sh
+          subPath: etc.valkey.responds.sh
         - name: config
           readOnly: true
           mountPath: /etc/valkey/alive.sh
@@ -1600,7 +1636,7 @@ spec:
             - /etc/valkey/alive.sh
           failureThreshold: 6
           periodSeconds: 10
-          timeoutSeconds: 10
+          timeoutSeconds: 15
         readinessProbe:
           exec:
             command:
@@ -1620,7 +1656,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-sentinel-config-9c4b51184c
+          name: cache-sentinel-config-1049c54dff
       - name: secret-etc-valkey-tls
         secret:
           secretName: cache-tls

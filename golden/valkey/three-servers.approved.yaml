@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-6aca5fb2bf
+  name: cache-config-aa227b493a
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -20,7 +20,7 @@ data:
     # A restart repairs the latter, which Sentinel overlooks for replicas that it has not heard of.
     . /etc/valkey/lib.sh
     info=$(ask 127.0.0.1 6379 info replication | tr -d '\r')
-    [ -n "$info" ] || exit 1
+    case $info in *role:*) ;; *) exec sh /etc/valkey/responds.sh 6379 ;; esac
     find_primary 2 || exit 0
     follows=$(echo "$info" | field master_host)
     [ "${follows:-$SELF}" = "$primary" ]
@@ -255,6 +255,13 @@ data:
       fail "its lag behind the primary $(own master_host) is unknown"
     fi
     [ $((written - applied)) -le 1048576 ] || behind $((written - applied)) "it is applying the primary's writes"
+  etc.valkey.responds.sh: |
+    # shellcheck shell=sh
+    # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
+    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    reply=$(timeout 8 valkey-cli -h 127.0.0.1 -p "$1" ping 2>&1)
+    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
   etc.valkey.start.sh: |
     # Starts the server in the role that two Sentinels know. A pod never decides its role alone: that is how two primaries come about.
     # An empty server becomes the primary only after all others have answered that they are empty: it would delete their data.
@@ -328,6 +335,15 @@ data:
       fi
     }
 
+    # A primary from older manifests has upstream's limits, which cut off this replica's resync under writes.
+    # Its maxmemory is 60% of its memory, so a fifth of that is the share that the current manifests give to the buffer.
+    raise_buffer_of_primary() {
+      ask "$primary" 6379 config get client-output-buffer-limit | grep -qE '(slave|replica) 268435456 67108864 60' || return 0
+      limit=$(ask "$primary" 6379 info memory | field maxmemory)
+      limit=$((${limit:-0} / 5))
+      ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
+    }
+
     may_start=may_start_with_data waited=0 priority='' yield_until=''
     if [ -e "$marker" ] || ! $has_disk || ! { exists /data/*/*.manifest || exists /data/*.rdb; }; then
       may_start=may_start_empty
@@ -337,6 +353,7 @@ data:
     until sleep 1 && find_primary 2 && $may_start; do :; done
 
     echo "the primary is $primary"
+    [ "$primary" = "$SELF" ] || ! true || raise_buffer_of_primary
     [ "$primary" = "$SELF" ] || set -- --replicaof "$primary" 6379
     [ -z "$priority" ] || set -- "$@" --replica-priority "$priority"
     sh /etc/valkey/candidate.sh $$ &
@@ -379,7 +396,10 @@ data:
     protected-mode no
     save ""
     appendonly yes
-    maxmemory 644245094
+    maxmemory 663900652
+    maxclients 10000
+    client-output-buffer-limit replica 268435456 0 0
+    repl-backlog-size 16777216
     shutdown-on-sigterm force
     repl-diskless-sync-delay 0
     min-replicas-to-write 1
@@ -405,7 +425,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-159911513c
+  name: cache-sentinel-config-dc3cf38ac8
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -421,8 +441,7 @@ metadata:
 data:
   etc.valkey.alive.sh: |
     # Alive: the Sentinel answers, or DNS does not. Sentinel blocks while it resolves names, and a restart does not help.
-    . /etc/valkey/lib.sh
-    [ "$(ask 127.0.0.1 26379 ping)" = PONG ] || ! timeout 3 getent hosts "${SELF#*.}" >/dev/null
+    sh /etc/valkey/responds.sh 26379 || ! timeout 3 getent hosts "${SELF#*.}" >/dev/null
   etc.valkey.lib.sh: |
     # For the other scripts. $SELF is this pod's name in DNS, and the password is in REDISCLI_AUTH, where valkey-cli reads it.
     sentinels='cache-sentinel-0.cache-sentinel-headless.production.svc.cluster.local cache-sentinel-1.cache-sentinel-headless.production.svc.cluster.local cache-sentinel-2.cache-sentinel-headless.production.svc.cluster.local'
@@ -462,6 +481,13 @@ data:
 
     # is_empty HOST: whether its bootstrap gate answers. A stale DNS record may lead to that of another pod.
     is_empty() { ask "$1" 24680 config get dbfilename | grep -qxF "empty-${1%%.*}"; }
+  etc.valkey.responds.sh: |
+    # shellcheck shell=sh
+    # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
+    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    reply=$(timeout 8 valkey-cli -h 127.0.0.1 -p "$1" ping 2>&1)
+    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
   etc.valkey.sentinel.sh: |
     # Starts a Sentinel. It writes what it learns into its own configuration file, so that file is on the volume.
     set -eu
@@ -489,6 +515,7 @@ data:
     exec valkey-server $file --sentinel - <<END
     port 26379
     dir /data
+    maxclients 10649
     sentinel resolve-hostnames yes
     sentinel announce-hostnames yes
     requirepass '$REDISCLI_AUTH'
@@ -609,7 +636,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "6aca5fb2bfe0e2046dfaded6e5f591e65a803355c1745b2d62a571487ccb4cbd"
+        statefulstack.dev/config-checksum: aa227b493a6cb12ebd8def6685e1fe92bc471dc1fc44be4ca155dbd5a16a0048
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -643,10 +670,10 @@ spec:
           value: timeout:1 attempts:2
         resources:
           limits:
-            memory: 1Gi
+            memory: 2Gi
           requests:
             cpu: 500m
-            memory: 1Gi
+            memory: 2Gi
         volumeMounts:
         - name: data
           mountPath: /data
@@ -654,6 +681,10 @@ spec:
           readOnly: true
           mountPath: /etc/valkey/valkey.conf
           subPath: etc.valkey.valkey.conf
+        - name: config
+          readOnly: true
+          mountPath: /etc/valkey/responds.sh
+          subPath: etc.valkey.responds.sh
         - name: config
           readOnly: true
           mountPath: /etc/valkey/aof.sh
@@ -700,14 +731,14 @@ spec:
             - /etc/valkey/alive.sh
           failureThreshold: 6
           periodSeconds: 10
-          timeoutSeconds: 10
+          timeoutSeconds: 15
         readinessProbe:
           exec:
             command:
             - sh
             - -c
             - |
-              timeout 2 valkey-cli ping | grep -q . || exit 1
+              sh /etc/valkey/responds.sh 6379 || exit 1
               # Each container gets a new /dev, so an older marker is from before a restart.
               [ /dev/shm/caught-up -nt /dev ] && exit
               lag=$(sh /etc/valkey/ready.sh 2>&1)
@@ -736,14 +767,15 @@ spec:
           exec:
             command:
             - sh
-            - /etc/valkey/alive.sh
-          failureThreshold: 120
+            - /etc/valkey/responds.sh
+            - "6379"
+          failureThreshold: 17280
           periodSeconds: 5
-          timeoutSeconds: 10
+          timeoutSeconds: 15
       volumes:
       - name: config
         configMap:
-          name: cache-config-6aca5fb2bf
+          name: cache-config-aa227b493a
       - name: members
         configMap:
           name: cache-members
@@ -822,7 +854,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "159911513c9d61ff828b985b627bbb635438845da82c6c576a587377881fc86a"
+        statefulstack.dev/config-checksum: dc3cf38ac8ff302f7b4b696a0a258715456b4591a3540f25ff1ff94962e719b4
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -853,10 +885,10 @@ spec:
           value: timeout:1 attempts:2
         resources:
           limits:
-            memory: 64Mi
+            memory: 128Mi
           requests:
             cpu: 100m
-            memory: 64Mi
+            memory: 128Mi
         volumeMounts:
         - name: data
           mountPath: /data
@@ -868,6 +900,10 @@ spec:
           readOnly: true
           mountPath: /etc/valkey/sentinel.sh
           subPath: etc.valkey.sentinel.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/valkey/responds.sh
+          subPath: etc.valkey.responds.sh
         - name: config
           readOnly: true
           mountPath: /etc/valkey/alive.sh
@@ -882,7 +918,7 @@ spec:
             - /etc/valkey/alive.sh
           failureThreshold: 6
           periodSeconds: 10
-          timeoutSeconds: 10
+          timeoutSeconds: 15
         readinessProbe:
           exec:
             command:
@@ -902,7 +938,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-sentinel-config-159911513c
+          name: cache-sentinel-config-dc3cf38ac8
       - name: members
         configMap:
           name: cache-members

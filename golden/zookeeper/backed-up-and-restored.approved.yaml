@@ -226,7 +226,7 @@ data:
       [[ -d ${ZOO_DATA_DIR:-/data}/version-2 ]]
     }
     has_joined() {
-      echo srvr | timeout 5 nc localhost 2181 | grep -q Mode:
+      printf srvr | timeout 5 nc localhost 2181 | grep -q Mode:
     }
 ---
 apiVersion: v1
@@ -881,7 +881,7 @@ data:
       cp /conf/* "$staging/conf" 2>/dev/null || true
       printf '%s\n' "dataDir=$1/data" "dataLogDir=$1/log" clientPort=2181 clientPortAddress=127.0.0.1 admin.enableServer=false \
         >"$staging/conf/zoo.cfg"
-      start_server ZOOCFGDIR="$staging/conf" ZOO_LOG_DIR="$staging" ZK_SERVER_HEAP=1536 JMXDISABLE=true zkServer.sh start-foreground
+      start_server ZOOCFGDIR="$staging/conf" ZOO_LOG_DIR="$staging" ZK_SERVER_HEAP=1024 JMXDISABLE=true zkServer.sh start-foreground
       await_server is_serving
       wanted=$(cat "$staging/backup/zxid")
       found=$(status_of 2181 Zxid)
@@ -1069,13 +1069,19 @@ spec:
         - name: ZOO_DATA_LOG_DIR
           value: /data/log
         - name: ZOO_CFG_EXTRA
-          value: quorumListenOnAllIPs=true
+          value: quorumListenOnAllIPs=true connectToLearnerMasterLimit=5
         - name: ZOO_STANDALONE_ENABLED
           value: "false"
         - name: ZOO_4LW_COMMANDS_WHITELIST
           value: srvr,ruok,mntr
         - name: ZOO_AUTOPURGE_PURGEINTERVAL
-          value: "24"
+          value: "1"
+        - name: ZK_SERVER_HEAP
+          value: "1024"
+        - name: ZOO_INIT_LIMIT
+          value: "30"
+        - name: ZOO_SYNC_LIMIT
+          value: "5"
         - name: SERVER_JVMFLAGS
           value: -Dsun.net.inetaddr.ttl=1 -Dzookeeper.fastleader.maxNotificationInterval=1000 -Dzookeeper.txnLogSizeLimitInKb=32768 -Dzookeeper.preAllocSize=16384 -XX:-UseBASE64Intrinsics
         resources:
@@ -1167,13 +1173,19 @@ spec:
         - name: ZOO_DATA_LOG_DIR
           value: /data/log
         - name: ZOO_CFG_EXTRA
-          value: quorumListenOnAllIPs=true
+          value: quorumListenOnAllIPs=true connectToLearnerMasterLimit=5
         - name: ZOO_STANDALONE_ENABLED
           value: "false"
         - name: ZOO_4LW_COMMANDS_WHITELIST
           value: srvr,ruok,mntr
         - name: ZOO_AUTOPURGE_PURGEINTERVAL
-          value: "24"
+          value: "1"
+        - name: ZK_SERVER_HEAP
+          value: "1024"
+        - name: ZOO_INIT_LIMIT
+          value: "30"
+        - name: ZOO_SYNC_LIMIT
+          value: "5"
         - name: SERVER_JVMFLAGS
           value: -Dsun.net.inetaddr.ttl=1 -Dzookeeper.fastleader.maxNotificationInterval=1000 -Dzookeeper.txnLogSizeLimitInKb=32768 -Dzookeeper.preAllocSize=16384 -XX:-UseBASE64Intrinsics
         resources:
@@ -1239,7 +1251,7 @@ spec:
             - sh
             - -c
             - "printf srvr | nc localhost 2181 | grep -q Mode:"
-          failureThreshold: 3
+          failureThreshold: 9
           periodSeconds: 10
           timeoutSeconds: 5
         terminationMessagePolicy: FallbackToLogsOnError
@@ -1254,7 +1266,7 @@ spec:
             - sh
             - -c
             - printf ruok | nc localhost 2181 | grep -q imok
-          failureThreshold: 360
+          failureThreshold: 17280
           periodSeconds: 5
           timeoutSeconds: 5
       - name: backup-agent
@@ -1274,13 +1286,19 @@ spec:
         - name: ZOO_DATA_LOG_DIR
           value: /data/log
         - name: ZOO_CFG_EXTRA
-          value: quorumListenOnAllIPs=true
+          value: quorumListenOnAllIPs=true connectToLearnerMasterLimit=5
         - name: ZOO_STANDALONE_ENABLED
           value: "false"
         - name: ZOO_4LW_COMMANDS_WHITELIST
           value: srvr,ruok,mntr
         - name: ZOO_AUTOPURGE_PURGEINTERVAL
-          value: "24"
+          value: "1"
+        - name: ZK_SERVER_HEAP
+          value: "1024"
+        - name: ZOO_INIT_LIMIT
+          value: "30"
+        - name: ZOO_SYNC_LIMIT
+          value: "5"
         - name: SERVER_JVMFLAGS
           value: -Dsun.net.inetaddr.ttl=1 -Dzookeeper.fastleader.maxNotificationInterval=1000 -Dzookeeper.txnLogSizeLimitInKb=32768 -Dzookeeper.preAllocSize=16384 -XX:-UseBASE64Intrinsics
         resources:

@@ -226,7 +226,7 @@ data:
       [[ -d ${ZOO_DATA_DIR:-/data}/version-2 ]]
     }
     has_joined() {
-      echo srvr | timeout 5 nc localhost 2180 | grep -q Mode:
+      printf srvr | timeout 5 nc localhost 2180 | grep -q Mode:
     }
 ---
 apiVersion: v1
@@ -352,13 +352,19 @@ spec:
         - name: ZOO_DATA_LOG_DIR
           value: /data/log
         - name: ZOO_CFG_EXTRA
-          value: quorumListenOnAllIPs=true secureClientPort=2181 clientPort=2180 clientPortAddress=127.0.0.1 serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory client.certReload=true ssl.keyStore.location=/etc/statefulstack/tls/tls-combined.pem ssl.keyStore.type=PEM ssl.clientAuth=none
+          value: quorumListenOnAllIPs=true secureClientPort=2181 clientPort=2180 clientPortAddress=127.0.0.1 serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory client.certReload=true ssl.keyStore.location=/etc/statefulstack/tls/tls-combined.pem ssl.keyStore.type=PEM ssl.clientAuth=none connectToLearnerMasterLimit=5
         - name: ZOO_STANDALONE_ENABLED
           value: "false"
         - name: ZOO_4LW_COMMANDS_WHITELIST
           value: srvr,ruok,mntr
         - name: ZOO_AUTOPURGE_PURGEINTERVAL
-          value: "24"
+          value: "1"
+        - name: ZK_SERVER_HEAP
+          value: "1024"
+        - name: ZOO_INIT_LIMIT
+          value: "30"
+        - name: ZOO_SYNC_LIMIT
+          value: "5"
         - name: SERVER_JVMFLAGS
           value: -Dsun.net.inetaddr.ttl=1 -Dzookeeper.fastleader.maxNotificationInterval=1000 -Dzookeeper.txnLogSizeLimitInKb=32768 -Dzookeeper.preAllocSize=16384 -XX:-UseBASE64Intrinsics
         - name: CLIENT_JVMFLAGS
@@ -393,7 +399,7 @@ spec:
             - sh
             - -c
             - "printf srvr | nc localhost 2180 | grep -q Mode:"
-          failureThreshold: 3
+          failureThreshold: 9
           periodSeconds: 10
           timeoutSeconds: 5
         terminationMessagePolicy: FallbackToLogsOnError
@@ -408,7 +414,7 @@ spec:
             - sh
             - -c
             - printf ruok | nc localhost 2180 | grep -q imok
-          failureThreshold: 360
+          failureThreshold: 17280
           periodSeconds: 5
           timeoutSeconds: 5
       volumes:

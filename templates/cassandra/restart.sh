@@ -9,6 +9,8 @@ while kill -0 "$server" 2>/dev/null && sleep 10; do
   # Four segments of the commit log.
   if [ $((blocks * size >> 20)) -ge 128 ]; then
     echo "The server stopped after a write error, and the volume has room: restarting"
+    # A shutdown that hangs skips its own flush.
+    timeout 120 nodetool flush || true
     kill "$server"
     break
   fi

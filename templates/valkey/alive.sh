@@ -2,7 +2,7 @@
 # A restart repairs the latter, which Sentinel overlooks for replicas that it has not heard of.
 . @{folder}lib.sh
 info=$(ask 127.0.0.1 6379 info replication | tr -d '\r')
-[ -n "$info" ] || exit 1
+case $info in *role:*) ;; *) exec sh @{folder}responds.sh 6379 ;; esac
 find_primary 2 || exit 0
 follows=$(echo "$info" | field master_host)
 [ "${follows:-$SELF}" = "$primary" ]

@@ -1,3 +1,2 @@
 # Alive: the Sentinel answers, or DNS does not. Sentinel blocks while it resolves names, and a restart does not help.
-. @{folder}lib.sh
-[ "$(ask 127.0.0.1 26379 ping)" = PONG ] || ! timeout 3 getent hosts "${SELF#*.}" >/dev/null
+sh @{folder}responds.sh 26379 || ! timeout 3 getent hosts "${SELF#*.}" >/dev/null

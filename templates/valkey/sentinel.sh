@@ -23,6 +23,7 @@ sed -i '/^sentinel /!d' $file
 
 exec @{program}-server $file --sentinel - <<END
 @{tls}dir /data
+maxclients @{maxclients}
 sentinel resolve-hostnames yes
 sentinel announce-hostnames yes
 @{users}requirepass '$REDISCLI_AUTH'

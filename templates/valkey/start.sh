@@ -70,6 +70,15 @@ may_start_with_data() {
   fi
 }
 
+# A primary from older manifests has upstream's limits, which cut off this replica's resync under writes.
+# Its maxmemory is 60% of its memory, so a fifth of that is the share that the current manifests give to the buffer.
+raise_buffer_of_primary() {
+  ask "$primary" 6379 config get client-output-buffer-limit | grep -qE '(slave|replica) 268435456 67108864 60' || return 0
+  limit=$(ask "$primary" 6379 info memory | field maxmemory)
+  limit=$((${limit:-0} / 5))
+  ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
+}
+
 may_start=may_start_with_data waited=0 priority='' yield_until=''
 if [ -e "$marker" ] || ! $has_disk || ! { exists /data/*/*.manifest || exists /data/*.rdb; }; then
   may_start=may_start_empty
@@ -79,6 +88,7 @@ fi
 until sleep 1 && find_primary 2 && $may_start; do :; done
 
 echo "the primary is $primary"
+[ "$primary" = "$SELF" ] || ! @{raises-buffer} || raise_buffer_of_primary
 [ "$primary" = "$SELF" ] || set -- --replicaof "$primary" 6379
 [ -z "$priority" ] || set -- "$@" --replica-priority "$priority"
 sh @{folder}candidate.sh $$ &

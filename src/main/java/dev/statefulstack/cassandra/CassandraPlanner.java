@@ -213,7 +213,7 @@ final class CassandraPlanner {
         return new Lifecycle(
                 Lifecycle.Start.ORDERED,
                 new Lifecycle.Probes(
-                        internode.every(10).timeout(5).failures(360),
+                        Lifecycle.patient(internode),
                         readiness(center).every(10).timeout(60).failures(3),
                         internode.every(30).timeout(10).failures(6)),
                 new Lifecycle.Stop(GRACE, new Lifecycle.Run(List.of("nodetool", "drain"))),

@@ -87,7 +87,7 @@ public final class StuckPods {
     }
 
     private boolean isStuck(Document pod) {
-        if (isReady(pod) || Nodes.find(pod.root(), "metadata", "deletionTimestamp") != null) {
+        if (Workload.isReadyPod(pod) || Nodes.find(pod.root(), "metadata", "deletionTimestamp") != null) {
             return false;
         }
         boolean isOfCurrent = Workload.revisionOf(pod).equals(status("currentRevision"));
@@ -98,7 +98,7 @@ public final class StuckPods {
             return false;
         }
         // A pod of the last complete revision may only be starting, and must not get a template that fails elsewhere.
-        return !isOfCurrent || (fails(pod) && pods.stream().noneMatch(other -> isUpdated(other) && !isReady(other)));
+        return !isOfCurrent || (fails(pod) && pods.stream().noneMatch(other -> isUpdated(other) && !Workload.isReadyPod(other)));
     }
 
     private Action delete(List<Document> stuck, List<String> names) {
@@ -124,9 +124,7 @@ public final class StuckPods {
         return Nodes.text(stored.document().root(), "status", field);
     }
 
-    private static boolean isReady(Document pod) {
-        return hasCondition(pod, "Ready", "True");
-    }
+    
 
     private static boolean hasCondition(Document pod, String type, String status) {
         return Nodes.maps(pod.root(), "status", "conditions").stream()

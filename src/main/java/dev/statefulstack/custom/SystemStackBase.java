@@ -1,5 +1,6 @@
 package dev.statefulstack.custom;
 
+import dev.statefulstack.plan.Group;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.SystemComparison;
@@ -92,7 +93,13 @@ public abstract class SystemStackBase<S extends SystemStackBase<S>> extends Serv
         return new CustomStack(options, system.name(), PodRole.component(component), List.of());
     }
 
-    /** Returns the labels that distinguish the members from other pods. Bitnami's charts use the system's name as the component. */
+    @Override
+protected final @Nullable String helperName(Settings settings, Group group) {
+String name = group.identity().group();
+return name.equals(settings.name()) ? null : name.substring(settings.name().length() + 1);
+}
+
+/** Returns the labels that distinguish the members from other pods. Bitnami's charts use the system's name as the component. */
     protected PodRole role(Settings settings) {
         return settings.release() == null ? PodRole.ALL : PodRole.component(system.name());
     }

@@ -1,5 +1,6 @@
 package dev.statefulstack.elasticsearch;
 
+import java.util.stream.Stream;
 import dev.statefulstack.plan.BootstrapGate;
 import dev.statefulstack.plan.ClientNeeds;
 import dev.statefulstack.plan.ConfigData;
@@ -249,7 +250,7 @@ final class ElasticsearchPlanner {
     private Lifecycle lifecycle(Topology.NodeSet set) {
         return new Lifecycle(
                 Lifecycle.Start.PARALLEL,
-                new Lifecycle.Probes(Probe.tcp(TRANSPORT, 10, 5, 60), readiness(set), null),
+                new Lifecycle.Probes(Lifecycle.patient(Probe.tcp(TRANSPORT)), readiness(set), null),
                 set.isData() ? scripts.stop() : new Lifecycle.Stop(ShardScripts.SHUTDOWN_SECONDS, null),
                 set.isData() ? DATA_MIN_READY : 0);
     }
@@ -372,9 +373,17 @@ final class ElasticsearchPlanner {
         Map<String, String> config = new TreeMap<>();
         for (KeyValue line : settings.options().values(ElasticsearchOptions.CONFIG)) {
             config.put(line.key(), line.value());
-        }
-        return config;
-    }
+}
+boolean setsKeepalives = Stream.concat(config.keySet().stream(), settings.envSettings().stream().map(call -> call.get().name()))
+.anyMatch(key -> key.matches("(?i).*(transport|network)[._]tcp[._]keep_.*"));
+if (!setsKeepalives && !topology.singleNode()) {
+// A Kubernetes node that loses power closes no connection. These let the kernel do that after 13 s.
+config.put("transport.tcp.keep_idle", "5");
+config.put("transport.tcp.keep_interval", "2");
+config.put("transport.tcp.keep_count", "4");
+}
+return config;
+}
 
     static String clusterName(Settings settings) {
         String name = settings.options().find(ElasticsearchOptions.CLUSTER_NAME);

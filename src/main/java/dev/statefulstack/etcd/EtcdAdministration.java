@@ -1,5 +1,6 @@
 package dev.statefulstack.etcd;
 
+import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.health.Account;
@@ -38,7 +39,12 @@ final class EtcdAdministration implements Administration {
     }
 
     @Override
-    public String lagUnit() {
+    public List<Usage> usage(String answer) {
+return EtcdHealth.usage(answer);
+}
+
+@Override
+public String lagUnit() {
         return "entries";
     }
 

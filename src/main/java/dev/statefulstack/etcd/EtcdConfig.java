@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Computes the flags that the user can change: the corruption checks, and those of {@code config}. */
+/** Computes the flags that the user can change: the corruption checks, the size of the Raft log, and those of {@code config}. */
 final class EtcdConfig {
 
     static final Option<KeyValue> OPTION = Option.of("config");
@@ -24,6 +24,7 @@ final class EtcdConfig {
 
     static List<String> flags(Settings settings) {
         Map<String, String> flags = corruptionChecks(settings);
+flags.putAll(raftLog(settings));
         settings.options().sorted(OPTION).forEach((key, value) -> {
             String own = key.equals(GATES) ? flags.get(GATES) : null;
 boolean addsGates = own != null && !value.contains(own.replace("true", ""));
@@ -63,13 +64,24 @@ flags.put(hasGates ? GATES : former, hasGates ? gate : "true");
         return flags;
     }
 
-    private static boolean isSet(Settings settings, String key) {
+    private static Map<String, String> raftLog(Settings settings) {
+Map<String, String> flags = new LinkedHashMap<>();
+EtcdSizing sizing = new EtcdSizing(settings);
+flags.put(EtcdSizing.SNAPSHOT_COUNT, Long.toString(sizing.snapshotCount()));
+ImageReference image = settings.imageReference();
+Version version = image == null ? null : image.version();
+if (version != null && version.isAtLeast(Version.of(3, 6, 0))) {
+flags.put(EtcdSizing.CATCH_UP_ENTRIES, Long.toString(sizing.catchUpEntries()));
+}
+flags.keySet().removeIf(flag -> isSet(settings, flag) || isSet(settings, "experimental-" + flag));
+return flags;
+}
+
+private static boolean isSet(Settings settings, String key) {
         return hasVariable(settings, key) || settings.options().sorted(OPTION).containsKey(key);
     }
 
     static boolean hasVariable(Settings settings, String key) {
-        String name = Etcd.variable("--" + key);
-        return settings.envSettings().stream()
-                .anyMatch(variable -> variable.get().name().equals(name));
+        return settings.hasEnv(Etcd.variable("--" + key));
     }
 }

@@ -53,7 +53,8 @@ final class EtcdContract {
                 Size.inBytes("max-request-bytes"));
         contract.limits(
                 VOLUME, 50, "the WAL files and the database can fill the volume", new Size("max-wals", WAL_FILE_BYTES));
-        return contract;
+        contract.holds(new EtcdSizing(settings).fullServer());
+return contract;
     }
 
     private static void timeouts(ConfigContract contract, Settings settings) {

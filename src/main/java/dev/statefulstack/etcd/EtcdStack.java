@@ -1,5 +1,6 @@
 package dev.statefulstack.etcd;
 
+import dev.statefulstack.plan.Lifecycle;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
@@ -275,7 +276,7 @@ private static long quota(Settings settings) {
                 .arg("--auto-compaction-mode=periodic")
                 .arg("--auto-compaction-retention=" + settings.options().get(HISTORY))
                 // The client port is closed until there is a quorum; the metrics port responds earlier.
-                .startup(Probe.http("etcd-metrics", "/readyz").failures(90))
+                .startup(Lifecycle.patient(Probe.http("etcd-metrics", "/readyz")))
                 .readiness(Probe.http("etcd-metrics", "/readyz"))
                 .liveness(Probe.http("etcd-metrics", "/livez").failures(6));
         List<String> flags = new ArrayList<>(EtcdConfig.flags(settings));
@@ -283,8 +284,8 @@ private static long quota(Settings settings) {
         for (String flag : flags) {
             member = member.arg(flag);
         }
-        return member;
-    }
+        return settings.hasEnv(EtcdSizing.GO_LIMIT) ? member : member.env(EtcdSizing.GO_LIMIT, new EtcdSizing(settings).goLimit());
+}
 
     @Override
     protected Plan complete(Plan members, Settings settings) {

@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Fits the limits of Kafka's advisories to the declared message sizes, so that they refuse no record that is allowed uncompressed. */
+/**
+ * The brokers' settings that follow from the stack's size and content. The limits of Kafka's advisories follow the declared message sizes,
+ * so that they refuse no record that is allowed uncompressed.
+ */
 record BrokerLimits(Settings settings, Version version) {
     /** The largest record after decompression. Brokers and topics use the same key. */
     static final String DECOMPRESSED = "max.decompressed.message.bytes";
@@ -19,7 +22,12 @@ record BrokerLimits(Settings settings, Version version) {
     /** Kafka refuses a larger value, although it accepts one for a message's size. */
     private static final long MAX_DECOMPRESSED = Integer.MAX_VALUE - 8;
 
-    /** Returns the brokers' limits, without those that the user sets. */
+    /** After a crash, a broker does nothing but read its unflushed segments. */
+private static final String RECOVERY_THREADS = "num.recovery.threads.per.data.dir";
+
+private static final int DEFAULT_RECOVERY_THREADS = 2;
+
+/** Returns the brokers' limits, without those that the user sets. */
     Map<String, String> ofBrokers() {
         Map<String, String> config = new TreeMap<>();
         for (Advisory.Limit limit : new Advisories(KafkaImage.RELEASES, version).limits()) {
@@ -28,7 +36,11 @@ record BrokerLimits(Settings settings, Version version) {
                 config.put(limit.key(), Long.toString(Math.max(limit.value(), declared)));
             }
         }
-        return config;
+        
+if (settings.wholeCores() > DEFAULT_RECOVERY_THREADS && custom(RECOVERY_THREADS) == null) {
+config.put(RECOVERY_THREADS, Long.toString(settings.wholeCores()));
+}
+return config;
     }
 
     /** Raises the limit in a topic that allows larger messages. Unlike a higher limit of the brokers, that restarts no pod. */
@@ -40,7 +52,9 @@ record BrokerLimits(Settings settings, Version version) {
         }
     }
 
-    private static long size(@Nullable String value) {
+    
+
+private static long size(@Nullable String value) {
         return value == null ? 0 : Math.min(ConfigContract.number(value.strip(), 0), MAX_DECOMPRESSED);
     }
 

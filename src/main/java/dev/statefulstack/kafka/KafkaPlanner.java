@@ -318,12 +318,12 @@ final class KafkaPlanner {
 
     /**
      * The client port opens only after the broker has registered, caught up and been unfenced. That needs the quorum, so
-     * all pods must start in parallel. Log recovery after an unclean shutdown comes first and can take half an hour. The
+     * all pods must start in parallel. Log recovery after an unclean shutdown comes first and can take hours. The
      * other ports stay open without a quorum, so they are suitable for liveness only.
      */
     private Lifecycle lifecycle(NodeGroup nodes) {
         Lifecycle.Probes probes = new Lifecycle.Probes(
-                Probe.tcp(nodes.kind().isBroker() ? CLIENT : CONTROLLER, 10, 5, 180),
+                Lifecycle.patient(Probe.tcp(nodes.kind().isBroker() ? CLIENT : CONTROLLER)),
                 files.readiness(nodes),
                 Probe.tcp(nodes.kind().isController() ? CONTROLLER : INTERNAL, 10, 5, 6));
         return new Lifecycle(Lifecycle.Start.PARALLEL, probes, files.stop(), NodeFiles.MIN_READY);

@@ -842,7 +842,7 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
                 KafkaValidator.class,
                 ConfigValidator.class,
                 SecurityValidator.class,
-                TopicValidator.class,
+                TopicValidator.class, RetentionValidator.class,
                 CertificateLoginValidator.class,
                 QuotaValidator.class,
                 ReplicationValidator.class,

@@ -81,7 +81,8 @@ final class TopicValidator extends ChecksBase {
         for (Setting<KafkaOptions.TopicConfig> setting : settings.options().given(KafkaOptions.TOPIC_CONFIG)) {
             config(setting, setting.get());
         }
-        Set<String> logins = new HashSet<>();
+        new RetentionValidator(settings, report).run(declared);
+Set<String> logins = new HashSet<>();
         settings.security().logins().forEach(login -> logins.add(login.name()));
         for (Setting<Login> setting : settings.loginSettings()) {
             for (Grant grant : setting.get().grants()) {

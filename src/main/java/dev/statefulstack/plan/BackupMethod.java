@@ -39,7 +39,9 @@ public record BackupMethod(
         RESTORE_IN_SERVER,
         /** A Job restores, or completes the restore, when the servers run. */
         RESTORE_JOB,
-        /** The restore test starts a server, with the memory of a member. */
+        /** The backup Job's check loads each value whole, so it may need the memory of a member. */
+LARGE_VALUES,
+/** The restore test starts a server, with the memory of a member. */
         TEST_SERVER,
         /** The restore test gets a volume like a member's. */
         TEST_VOLUME

@@ -52,8 +52,7 @@ public record BootstrapGate(
     /** The prefix of the server's command. */
     public static final List<String> COMMAND = List.of("bash", DIRECTORY + "/gate.sh");
 
-    /** A pod in back-off cannot answer its peers. The kubelet resets the back-off of a container that has run for ten minutes. */
-    private static final int STARTUP_SECONDS = 1800;
+    
 
     private static final int STARTUP_PERIOD = 5;
 
@@ -179,7 +178,7 @@ public record BootstrapGate(
             startup = probes.liveness().every(STARTUP_PERIOD);
         }
         if (startup != null) {
-            startup = startup.failures(Math.max(startup.failures(), STARTUP_SECONDS / startup.period()));
+            startup = Lifecycle.patient(startup);
         }
         return new Lifecycle(
                 lifecycle.start(),

@@ -56,7 +56,11 @@ public record Container(
         return new Container(name, image, command, changed, resources, security);
     }
 
-    /** Returns a container that runs the step with this container's environment variables, resources and user. */
+    public Container withResources(Resources changed) {
+return new Container(name, image, command, env, changed, security);
+}
+
+/** Returns a container that runs the step with this container's environment variables, resources and user. */
     public Container running(Step step) {
         return new Container(
                 step.name(),

@@ -41,7 +41,11 @@ public record Group(
 
     /** The same group with other environment variables. */
     public Group withEnv(List<Env> env) {
-        return new Group(kind, identity, ports, container.withEnv(env), storage, lifecycle, zone, labels, wave);
+        return withContainer(container.withEnv(env));
+}
+
+public Group withContainer(Container other) {
+return new Group(kind, identity, ports, other, storage, lifecycle, zone, labels, wave);
     }
 
     /** The same group with other volumes. */

@@ -42,7 +42,12 @@ public record Lifecycle(
         return new Lifecycle(start, initContainers, probes, stop, minReady, all);
     }
 
-    /** Without init containers. */
+    /** Returns a startup probe that allows a day. A restart would begin the recovery or the loading of the data again. */
+public static Probe patient(Probe startup) {
+return startup.failures(24 * 3600 / startup.period());
+}
+
+/** Without init containers. */
     public Lifecycle(Start start, Probes probes, Stop stop, int minReady) {
         this(start, List.of(), probes, stop, minReady);
     }

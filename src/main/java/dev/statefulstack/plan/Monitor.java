@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import java.util.function.UnaryOperator;
 import dev.statefulstack.annotation.Internal;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -67,7 +68,12 @@ public record Monitor(
         ruleGroups = List.copyOf(ruleGroups);
     }
 
-    /** Returns whether Prometheus scrapes this port, whatever its role. */
+    Monitor withExporters(UnaryOperator<Task> change) {
+List<Exporter> changed = exporters.stream().map(each -> new Exporter(change.apply(each.pod()), each.port())).toList();
+return new Monitor(endpoints, changed, scrapers, labels, ruleGroups);
+}
+
+/** Returns whether Prometheus scrapes this port, whatever its role. */
     public boolean scrapes(Port port) {
         for (Endpoint endpoint : endpoints) {
             if (endpoint.target() == null && endpoint.port().equals(port.name())) {

@@ -51,7 +51,11 @@ public record Task(
         this(purpose, container, storage, reaches, schedule, false);
     }
 
-    /** The name of the Job: {@code kafka-scram-users}. */
+    public Task withContainer(Container other) {
+return new Task(purpose, other, storage, reaches, schedule, isBackup, deadline);
+}
+
+/** The name of the Job: {@code kafka-scram-users}. */
     public static String name(String stack, String purpose) {
         return purpose.equals(MAIN) ? stack : stack + "-" + purpose;
     }

@@ -1,5 +1,6 @@
 package dev.statefulstack.postgresql;
 
+import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.health.Account;
@@ -38,7 +39,12 @@ final class PostgreSqlAdministration implements Administration {
     }
 
     @Override
-    public String lagUnit() {
+    public List<Usage> usage(String answer) {
+return PostgreSqlSessions.usage(answer);
+}
+
+@Override
+public String lagUnit() {
         return "bytes";
     }
 

@@ -1,5 +1,6 @@
 package dev.statefulstack.postgresql;
 
+import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.internal.model.health.Fact;
 import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.model.manifest.Server;
@@ -12,7 +13,7 @@ import java.util.regex.Pattern;
 
 /** Queries a stack's member for free connection slots and blocked commits. Other deployments may require a password. */
 final class PostgreSqlSessions {
-    private static final Pattern ROW = Pattern.compile("(?m)^sessions\\|(-?\\d+)\\|(\\d+)$");
+    private static final Pattern ROW = Pattern.compile("(?m)^sessions\\|(-?\\d+)\\|(\\d+)(?:\\|(\\d+))?$");
 
     private PostgreSqlSessions() {}
 
@@ -29,7 +30,16 @@ final class PostgreSqlSessions {
                 PostgreSqlSessions::facts));
     }
 
-    static List<Fact> facts(String answer) {
+    static List<Usage> usage(String answer) {
+Matcher row = ROW.matcher(answer);
+if (!row.find() || row.group(3) == null) {
+return List.of();
+}
+long used = Long.parseLong(row.group(3));
+return List.of(new Usage(Usage.Resource.CONNECTIONS, used, used + Long.parseLong(row.group(1)), ".config(\"max_connections\", number)"));
+}
+
+static List<Fact> facts(String answer) {
         Matcher row = ROW.matcher(answer);
         boolean hasRow = row.find();
         List<Fact> facts = new ArrayList<>();

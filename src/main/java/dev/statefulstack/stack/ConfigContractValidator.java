@@ -1,5 +1,7 @@
 package dev.statefulstack.stack;
 
+import java.util.stream.Collectors;
+import java.util.Comparator;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.Quantities;
@@ -53,6 +55,7 @@ final class ConfigContractValidator extends ChecksBase {
             ConfigContractValidator validator = new ConfigContractValidator(server, settings, report, calls);
             calls.forEach(validator::checkDependencies);
             validator.contract.budgets.forEach(validator::checkBudget);
+validator.checkFullServer();
         }
     }
 
@@ -108,7 +111,23 @@ final class ConfigContractValidator extends ChecksBase {
         }
     }
 
-    /** Only a share of the heap is a size. A percentage of a volume fits any volume. */
+    private void checkFullServer() {
+double sum = contract.fullServer.stream().mapToDouble(part -> (double) part.bytes()).sum();
+double limit = (double) MemoryUse.limit(settings);
+if (sum <= limit) {
+return;
+}
+String parts = contract.fullServer.stream().filter(part -> part.bytes() > 0).map(part -> mebibytes((double) part.bytes()) + " for " + part.what()).collect(Collectors.joining(", "));
+contract.fullServer.stream()
+.sorted(Comparator.comparingLong(MemoryUse::bytes).reversed())
+.flatMap(part -> calls.stream().filter(call -> key(call).equals(part.what())))
+.findFirst()
+.ifPresent(largest -> add(TOO_LARGE, largest,
+"a full server can be OOM-killed, because it needs " + mebibytes(sum) + " and has " + mebibytes(limit) + ": " + parts,
+fix(largest, "lower the value, or raise .memory(size)")));
+}
+
+/** Only a share of the heap is a size. A percentage of a volume fits any volume. */
     private double bytes(String value, Size size, Capacity capacity) {
         return capacity == Capacity.HEAP && value.matches("\\d+(\\.\\d+)?%")
                 ? Double.parseDouble(value.replace("%", "")) * (double) bytes(capacity) / 100

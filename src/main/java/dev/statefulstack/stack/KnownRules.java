@@ -57,7 +57,10 @@ public final class KnownRules {
                 ChecksBase.class,
                 PeerRules.class,
                 PortRules.class));
-        rules.addAll(stack.rules());
+        if (stack instanceof BuiltInBase) {
+rules.addAll(Rule.in(ProbeValidator.class));
+}
+rules.addAll(stack.rules());
         for (ManifestCheck check : stack.checks()) {
             rules.addAll(check.rules());
         }

@@ -25,7 +25,7 @@ public record MemoryUse(String what, long bytes) {
     }
 
     /** Returns the largest {@code -Xmx} in the user's environment variables. */
-    static MemoryUse ofJavaOptions(Settings settings) {
+    public static MemoryUse ofJavaOptions(Settings settings) {
         long heap = 0;
         for (Setting<Env> variable : settings.envSettings()) {
             if (variable.get().source() instanceof Env.Text value) {

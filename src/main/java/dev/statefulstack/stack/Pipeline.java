@@ -49,14 +49,20 @@ record Pipeline(
             Allow.check(settings, KnownRules.allowableOn(stack), report);
         }
         if (hasUnusable(report.findings())) {
-            return new Pipeline(stack, Allow.filter(settings, report.findings()), null, List.of(), List.of(), null);
+            return withoutPlan(stack, settings, report);
         }
         Plan plan = stack.finish(ExtraEnv.addTo(stack.completePlan(settings), settings, report), settings);
         PrometheusSettings watcher = settings.prometheus();
         if (watcher != null) {
             plan = Monitored.plan(stack, plan, watcher, settings, report);
         }
-        ReleaseValidator.check(stack, settings, plan, report);
+        if (stack instanceof BuiltInBase<?> builtIn) {
+plan = new HelperResources(settings, report).applyTo(new MemberTimes(settings, report).applyTo(plan, builtIn), builtIn);
+if (settings.options().find(MemberTimes.STARTUP) != null && hasUnusable(report.findings())) {
+return withoutPlan(stack, settings, report);
+}
+}
+ReleaseValidator.check(stack, settings, plan, report);
         IssuerValidator.check(settings, plan, report);
         LoadBalancerValidator.check(settings, plan, report);
         ConfigContractValidator.check(stack, settings, report);
@@ -94,7 +100,11 @@ record Pipeline(
         return new Pipeline(stack, findings, plan, resources, documents, names);
     }
 
-    Manifests manifests() {
+    private static Pipeline withoutPlan(StackBase<?> stack, Settings settings, Report report) {
+return new Pipeline(stack, Allow.filter(settings, report.findings()), null, List.of(), List.of(), null);
+}
+
+Manifests manifests() {
         refuseErrors();
         return new Manifests(documents, findings, List.of(stack));
     }

@@ -32,9 +32,13 @@ final class ProbeValidator extends ChecksBase {
     private final List<Port> ports;
 
     ProbeValidator(Settings settings, Report report) {
-        super(settings, report);
+this(settings, report, settings.options().values(ProcessOptions.PORT));
+}
+
+ProbeValidator(Settings settings, Report report, List<Port> ports) {
+super(settings, report);
         this.options = settings.options();
-        this.ports = options.values(ProcessOptions.PORT);
+        this.ports = ports;
     }
 
     void run() {
@@ -47,7 +51,7 @@ final class ProbeValidator extends ChecksBase {
         }
     }
 
-    private void probe(Setting<Probe> setting, Probe probe) {
+    void probe(Setting<Probe> setting, Probe probe) {
         if (probe.period() < 1 || probe.timeout() < 1 || probe.failures() < 1) {
             add(
                     PROBE_TIMING,
@@ -78,7 +82,7 @@ final class ProbeValidator extends ChecksBase {
                     setting,
                     "there is no port '" + port + "'; the ports are "
                             + ports.stream().map(Port::name).toList(),
-                    "use one of them, or add .port(\"" + port + "\", number, Port.Role.PROBE)");
+                    options.setting(MemberTimes.STARTUP) != null ? "use one of them, or Probe.exec(...)" : "use one of them, or add .port(\"" + port + "\", number, Port.Role.PROBE)");
         }
         if (probe.action() instanceof Probe.Exec exec) {
             for (String word : exec.command()) {

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param <S> the concrete stack type, which each option returns
  */
 @CheckReturnValue
-public abstract class ServerBase<S extends ServerBase<S>> extends StackBase<S> {
+public abstract class ServerBase<S extends ServerBase<S>> extends BuiltInBase<S> {
     protected ServerBase(Options options) {
         super(options);
     }

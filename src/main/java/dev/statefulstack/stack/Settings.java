@@ -1,5 +1,7 @@
 package dev.statefulstack.stack;
 
+import java.math.BigDecimal;
+import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Rule;
@@ -223,7 +225,19 @@ public final class Settings {
                 memory);
     }
 
-    /** The size of each member's volume, of a system that always has one. */
+    /** Returns the members' CPU request, rounded down; 0 if it is invalid. */
+public long wholeCores() {
+CommonOptions.Cpu cpu = options.find(CommonOptions.CPU);
+BigDecimal cores = cpu == null ? null : Quantities.parse(cpu.request());
+return cores == null ? 0 : cores.longValue();
+}
+
+/** Returns the resources that the user has given to a helper. */
+public Optional<Resources> helperResources(String helper) {
+return options.values(HelperResources.OPTION).stream().filter(size -> size.helper().equals(helper)).findFirst().map(size -> new Resources(size.cpu(), null, size.memory()));
+}
+
+/** The size of each member's volume, of a system that always has one. */
     public String storageSize() {
         return options.get(CommonOptions.STORAGE).size();
     }
@@ -374,7 +388,12 @@ public final class Settings {
         return options.setting(CommonOptions.MEMORY);
     }
 
-    public List<Setting<Env>> envSettings() {
+    /** Returns whether the user sets this variable. */
+public boolean hasEnv(String name) {
+return envSettings().stream().anyMatch(call -> call.get().name().equals(name));
+}
+
+public List<Setting<Env>> envSettings() {
         return options.given(CommonOptions.ENV);
     }
 

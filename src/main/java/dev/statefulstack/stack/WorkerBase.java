@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 @CheckReturnValue
 @Internal
-public abstract class WorkerBase<S extends WorkerBase<S>> extends StackBase<S> {
+public abstract class WorkerBase<S extends WorkerBase<S>> extends BuiltInBase<S> {
     protected WorkerBase(Options options) {
         super(options.orElse(CommonOptions.REPLICAS, 2));
     }

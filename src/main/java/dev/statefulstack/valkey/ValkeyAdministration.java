@@ -1,5 +1,6 @@
 package dev.statefulstack.valkey;
 
+import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.ClientShell;
@@ -56,7 +57,12 @@ final class ValkeyAdministration implements Administration {
     }
 
     @Override
-    public String lagUnit() {
+    public List<Usage> usage(String answer) {
+return ValkeyHealth.usage(answer);
+}
+
+@Override
+public String lagUnit() {
         return "bytes";
     }
 

@@ -63,7 +63,7 @@ final class ValkeyCheck implements ManifestCheck {
                     MAXMEMORY,
                     "resources.limits.memory",
                     "the container has a memory limit, and maxmemory is not set",
-                    "set maxmemory to about 60% of the limit: a fork and the replication buffers need the rest");
+                    "set maxmemory to about 40% of the limit: a fork can copy all data, and replicas and clients need buffers");
         }
         ImageReference image = Workload.image(server.container());
         // Bitnami's images turn it on by default.

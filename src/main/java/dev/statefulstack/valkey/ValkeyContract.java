@@ -40,11 +40,7 @@ final class ValkeyContract {
             failover(contract, settings, files);
         }
         commands(contract, settings, files);
-        contract.limits(
-                MEMORY,
-                90,
-                "the container is OOM-killed before the server evicts keys or rejects writes",
-                Size.inBytes("maxmemory"));
+        contract.holds(new ValkeySizing(settings).fullServer());
         contract.limits(MEMORY, 50, "the backlog leaves little memory for data", Size.inBytes("repl-backlog-size"));
         if (settings.options().find(ValkeyStack.WITHOUT_DISK) == null) {
             contract.impairs(

@@ -41,7 +41,10 @@ final class ValkeyFiles {
     /** The script that makes Redis and older versions of Valkey serve a renewed certificate. */
     static final String RELOAD = "reload.sh";
 
-    /** The seconds between two checks of a secure stack for a renewed certificate. */
+    /** The script that tells a hung server from one that is only busy or full. */
+static final String RESPONDS = "responds.sh";
+
+/** The seconds between two checks of a secure stack for a renewed certificate. */
     static final int RELOAD_SECONDS = 15;
 
     /** The directory of the scripts and the configuration. */
@@ -144,7 +147,7 @@ final class ValkeyFiles {
                         system,
                         "program",
                         program,
-                        "has-disk",
+                        "raises-buffer", Boolean.toString(new ValkeySizing(settings).customBuffer() == null), "has-disk",
                         Boolean.toString(hasDisk),
                         "users",
                         users());
@@ -223,15 +226,19 @@ final class ValkeyFiles {
         return Template.load("valkey/aof.sh").fill("program", program, "tls", cliOptions());
     }
 
-    /** A script whose only parameter is the directory of the other scripts. */
+    String responds() {
+return Template.load("valkey/" + RESPONDS).fill("cli", program + "-cli" + cliOptions());
+}
+
+/** A script whose only parameter is the directory of the other scripts. */
     String script(String name) {
         return Template.load("valkey/" + name).fill("folder", folder);
     }
 
-    /** Any reply counts as serving, also LOADING in a later resync: Sentinels and proxies route the clients, not readiness. */
+    /** A server also serves in a later resync, and at maxclients: Sentinels and proxies route the clients, not readiness. */
     CatchUp catchUp() {
         return new CatchUp(
-                "timeout 2 " + program + "-cli" + cliOptions() + " ping | grep -q .", "sh " + path("ready.sh"));
+                "sh " + path(RESPONDS) + " 6379", "sh " + path("ready.sh"));
     }
 
     String beforeStop() {
@@ -249,7 +256,7 @@ final class ValkeyFiles {
                         settings.name(),
                         "users",
                         users(),
-                        "first",
+                        "maxclients", Long.toString(new ValkeySizing(settings).sentinelClients()), "first",
                         host(settings.name(), 0),
                         "tls",
                         mode.hasTls() ? listening(26379) + "\n" : "port 26379\n");
@@ -283,11 +290,7 @@ final class ValkeyFiles {
         // second later.
         lines.put("save", "\"\"");
         lines.put("appendonly", hasDisk ? "yes" : "no");
-        Long memory = Quantities.parseBytes(settings.resources().memory());
-        if (memory != null) {
-            // The rest is for copy-on-write during a fork, and for the output buffers of replicas and clients.
-            lines.put("maxmemory", Long.toString(memory * 6 / 10));
-        }
+        lines.putAll(new ValkeySizing(settings).directives());
         if (!hasDisk) {
             lines.put("maxmemory-policy", "allkeys-lru");
         }

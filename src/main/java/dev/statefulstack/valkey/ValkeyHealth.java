@@ -1,5 +1,6 @@
 package dev.statefulstack.valkey;
 
+import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.internal.model.health.Fact;
 import dev.statefulstack.internal.model.health.Role;
 import java.util.ArrayList;
@@ -61,15 +62,29 @@ final class ValkeyHealth {
             facts.add(Fact.degraded("it refuses writes, because no replica is in sync (min_slaves_good_slaves:0)"));
         }
         long limit = number(info, "maxmemory");
-        long used = number(info, "used_memory") - number(info, "mem_not_counted_for_evict");
+        long used = usedMemory(answer);
         if (isPrimary && limit > 0 && used > limit && "noeviction".equals(info.get("maxmemory_policy"))) {
             facts.add(Fact.cause("it refuses writes, because it has reached maxmemory (" + limit + " bytes)")
-                    .why("raise the memory, or set a maxmemory-policy that evicts keys"));
+                    .why("raise the memory, with .memory(size) in a stack, or set a maxmemory-policy that evicts keys"));
         }
         return facts;
     }
 
-    /** Returns a bound that shrinks while a replica loads its files, receives a copy of unknown size, and loads that. */
+    /** Returns the bytes that count against {@code maxmemory}. */
+static long usedMemory(String answer) {
+Map<String, String> info = fields(answer);
+return number(info, "used_memory") - number(info, "mem_not_counted_for_evict");
+}
+
+static List<Usage> usage(String answer) {
+Map<String, String> info = fields(answer);
+boolean evicts = !"noeviction".equals(info.get("maxmemory_policy"));
+return List.of(
+new Usage(Usage.Resource.MEMORY, usedMemory(answer), number(info, "maxmemory"), evicts ? "" : ".memory(size)"),
+new Usage(Usage.Resource.CONNECTIONS, number(info, "connected_clients"), number(info, "maxclients"), ".config(\"maxclients\", number)"));
+}
+
+/** Returns a bound that shrinks while a replica loads its files, receives a copy of unknown size, and loads that. */
     private static long bytesToLoad(Map<String, String> info) {
         long receiveAndLoad = 2 * number(info, "maxmemory");
         if (!"1".equals(info.get("loading"))) {

@@ -1,5 +1,6 @@
 package dev.statefulstack.valkey;
 
+import dev.statefulstack.plan.Lifecycle;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
@@ -92,12 +93,12 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
     /** Creates a Valkey stack named {@code name}, which is also the name of its StatefulSet and Sentinel's master name. */
     public static ValkeyStack named(String name) {
         return new ValkeyStack(
-                Valkey.SPEC, options(name, Valkey.VALKEY_RELEASES.defaultImage(), "10Gi", "500m", "1Gi"));
+                Valkey.SPEC, options(name, Valkey.VALKEY_RELEASES.defaultImage(), "10Gi", "500m", ValkeySizing.DEFAULT_MEMORY));
     }
 
     /** Creates the same stack with the Redis image. Labels, ports and files are named after Redis. */
     public static ValkeyStack redis(String name) {
-        return new ValkeyStack(Valkey.REDIS, options(name, REDIS_IMAGE, "10Gi", "500m", "1Gi"));
+        return new ValkeyStack(Valkey.REDIS, options(name, REDIS_IMAGE, "10Gi", "500m", ValkeySizing.DEFAULT_MEMORY));
     }
 
     /**
@@ -267,15 +268,14 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
 
     @Override
     protected MemoryUse memoryUse(Settings settings) {
-        return new MemoryUse("maxmemory", MemoryUse.limit(settings) * 6 / 10)
-                .orConfigured(settings.options().sorted(CONFIG).get("maxmemory"), 1, "[kmg]");
+        return new ValkeySizing(settings).data();
     }
 
     @Override
     protected DevelopmentShape development(DevelopmentShape shape) {
-        return shape.size("128Mi")
+        return shape.size("256Mi")
                 .reset(PROXY)
-                .resetKeys(CONFIG, "maxmemory|min-(replicas|slaves)-to-write|repl-backlog-size");
+                .resetKeys(CONFIG, "maxmemory|maxclients|client-output-buffer-limit|min-(replicas|slaves)-to-write|repl-backlog-size");
     }
 
     /** Servers, Sentinels and proxies require the same credentials. */
@@ -336,7 +336,8 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
         String tls = settings.security().tlsSecret();
         CustomStack common = pod.user(settings.user(999))
                 .readOnlyRoot()
-                .env("REDISCLI_AUTH", settings.security().adminPassword());
+                
+.env("REDISCLI_AUTH", settings.security().adminPassword());
         return tls == null ? common : common.secretFolder(files(settings).tls(), tls);
     }
 
@@ -344,19 +345,20 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
     protected CustomStack members(CustomStack members, Settings settings) {
         ValkeyFiles files = files(settings);
         CustomStack server =
-                common(members, settings).port(system.name(), 6379).file(files.settingsFile(), files.configuration());
+                common(members, settings).port(system.name(), 6379).file(files.settingsFile(), files.configuration()).file(files.path(ValkeyFiles.RESPONDS), files.responds());
         // Even without persistence, a replica writes the RDB of a full sync to a file first.
         boolean hasDisk = settings.options().find(WITHOUT_DISK) == null;
         server = hasDisk
                 ? server.data("/data").file(files.path("aof.sh"), files.aof())
                 : server.scratch("/data", settings.resources().memory());
-        if (settings.replicas() == 1) {
+        Probe responds = Probe.exec(SH, files.path(ValkeyFiles.RESPONDS), "6379").timeout(15);
+if (settings.replicas() == 1) {
             Probe ping =
                     Probe.exec(SH, "-c", "[ \"$(" + files.program + "-cli" + files.cliOptions() + " ping)\" = PONG ]");
             return withSingleCommand(server, settings, hasDisk)
-                    .startup(ping.every(5).failures(120))
+                    .startup(Lifecycle.patient(ping.every(5)))
                     .readiness(ping)
-                    .liveness(ping.failures(6));
+                    .liveness(responds.failures(6));
         }
         server = withSentinelSupport(server, settings)
                 .file(files.path("start.sh"), files.start())
@@ -368,13 +370,10 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
                 .file(files.path("alive.sh"), files.script("alive.sh"))
                 .file(files.path("before-stop.sh"), files.beforeStop());
         return files.withCommand(server, Role.SERVER, SH, files.path("start.sh"))
-                .startup(Probe.exec(SH, files.path("alive.sh"))
-                        .every(5)
-                        .timeout(10)
-                        .failures(120))
+                .startup(Lifecycle.patient(responds.every(5)))
                 .readiness(files.catchUp().probe(SH).every(5).timeout(10))
                 // Tolerates a minute of failures: Sentinel's own reconfiguration takes up to half of that.
-                .liveness(Probe.exec(SH, files.path("alive.sh")).timeout(10).failures(6))
+                .liveness(Probe.exec(SH, files.path("alive.sh")).timeout(15).failures(6))
                 .beforeStop(SH, files.path("before-stop.sh"))
                 .grace(60);
     }
@@ -452,15 +451,14 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
         ValkeyFiles files = files(settings);
         // Not a TCP probe: with TLS, a server logs an error for each connection without a handshake.
         Probe pong = Probe.exec(SH, "-c", ". " + files.path("lib.sh") + "; [ \"$(ask 127.0.0.1 26379 ping)\" = PONG ]");
-        CustomStack sentinel = withSentinelSupport(common(componentStack(settings, "sentinel"), settings), settings)
+        CustomStack sentinel = withSentinelSupport(common(componentStack(settings, ValkeySizing.SENTINEL), settings), settings)
                 .replicas(ValkeyFiles.SENTINELS)
                 .cpu("100m")
-                .memory("64Mi")
-                .port("sentinel", 26379)
-                .file(files.path("sentinel.sh"), files.sentinel())
+                .memory(new ValkeySizing(settings).sentinelMemory()).port("sentinel", 26379)
+                .file(files.path("sentinel.sh"), files.sentinel()).file(files.path(ValkeyFiles.RESPONDS), files.responds())
                 .file(files.path("alive.sh"), files.script("sentinel-alive.sh"))
                 .readiness(pong)
-                .liveness(Probe.exec(SH, files.path("alive.sh")).timeout(10).failures(6))
+                .liveness(Probe.exec(SH, files.path("alive.sh")).timeout(15).failures(6))
                 .grace(10);
         sentinel = files.withCommand(sentinel, Role.SENTINEL, SH, files.path("sentinel.sh"));
         return settings.options().find(WITHOUT_DISK) == null

@@ -17,9 +17,7 @@ final class ZooKeeperBackup {
     private ZooKeeperBackup() {}
 
     static BackupMethod method(Settings settings, Group servers) {
-        long megabytes = Objects.requireNonNull(
-                        Quantities.parseBytes(settings.resources().memory()))
-                >> 20;
+        
         String script = Template.load("zookeeper/backup.sh")
                 .fill(
                         "port",
@@ -27,7 +25,7 @@ final class ZooKeeperBackup {
                         "gate-port",
                         Integer.toString(BootstrapGate.PORT.number()),
                         "heap",
-                        Long.toString(megabytes * 3 / 4));
+                        Long.toString(new ZooKeeperSizing(settings).heapOfRestoreTest()));
         Storage tmp = new Storage(List.of(), List.of(new Storage.Scratch("tmp", "/tmp", "64Mi", false)));
         return new BackupMethod(
                 "zookeeper",

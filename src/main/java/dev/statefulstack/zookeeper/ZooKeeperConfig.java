@@ -50,9 +50,13 @@ record ZooKeeperConfig(Settings settings) {
         variables.put(ZooKeeper.EXTRA, String.join(" ", computedLines()));
         variables.put("ZOO_STANDALONE_ENABLED", "false");
         variables.put(variableOf(COMMANDS), String.join(",", NEEDED_COMMANDS));
-        variables.put(variableOf("autopurge.purgeInterval"), "24");
+        // The shortest interval: a busy server writes many snapshots in an hour.
+variables.put(variableOf("autopurge.purgeInterval"), "1");
+if (!settings.hasEnv(ZooKeeperSizing.HEAP)) {
+variables.put(ZooKeeperSizing.HEAP, Long.toString(new ZooKeeperSizing(settings).defaultHeap()));
+}
         ElectionDefaults.limits().forEach((key, ticks) -> {
-            if (!hasVariable(variableOf(key))) {
+            if (!settings.hasEnv(variableOf(key))) {
                 variables.put(variableOf(key), ticks);
             }
         });
@@ -71,9 +75,7 @@ record ZooKeeperConfig(Settings settings) {
         return variables;
     }
 
-    private boolean hasVariable(String name) {
-        return settings.envSettings().stream().anyMatch(call -> call.get().name().equals(name));
-    }
+    
 
     /** ZooKeeper turns each unknown key of {@code zoo.cfg} into a system property. */
     private boolean setsProperty(String name) {

@@ -118,15 +118,7 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> implem
 
     @Override
     protected MemoryUse memoryUse(Settings settings) {
-        // The default of zkEnv.sh.
-        MemoryUse heap = MemoryUse.ofHeap(1000L << 20);
-        for (Setting<Env> variable : settings.envSettings()) {
-            if (variable.get().name().equals("ZK_SERVER_HEAP")) {
-                heap = heap.orConfigured(
-                        variable.get().source() instanceof Env.Text value ? value.text() : "", 1 << 20, "");
-            }
-        }
-        return heap;
+        return new ZooKeeperSizing(settings).heap();
     }
 
     @Override

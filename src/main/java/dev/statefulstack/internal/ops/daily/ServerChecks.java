@@ -1,5 +1,7 @@
 package dev.statefulstack.internal.ops.daily;
 
+import java.util.EnumMap;
+import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.model.health.Fact;
@@ -141,8 +143,20 @@ final class ServerChecks {
             findings.unseen.add(
                     "no member reports the " + (name.isUnknown() ? "role" : "lag") + " of " + member.name());
         }
-        return new StackStatus.Member(member, name, lag, disk(member, answers, findings));
-    }
+        return new StackStatus.Member(member, name, lag, disk(member, answers, findings), usage(member, answers));
+}
+
+/** A check without an answer is reported as unknown elsewhere. */
+private List<Usage> usage(LiveStack.Member member, Answers answers) {
+Administration system = stack.administration();
+Map<Usage.Resource, Usage> found = new EnumMap<>(Usage.Resource.class);
+for (Answers.Query query : health) {
+if (system != null && query.member().name().equals(member.name()) && answers.to(query).isGiven()) {
+system.usage(answers.to(query).text()).stream().filter(usage -> usage.limit() > 0).forEach(usage -> found.putIfAbsent(usage.resource(), usage));
+}
+}
+return List.copyOf(found.values());
+}
 
     private boolean hasRoles() {
         return stack.administration() != null && stack.administration().leader() != Administration.Leader.NONE;

@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.ops.daily;
 
+import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.ops.live.LiveStack;
@@ -96,8 +97,9 @@ final class StatusText {
                     Integer.toString(member.restarts()),
                     member.node().isEmpty() ? "-" : member.node()));
         }
-        return table(rows);
-    }
+        String usage = stack.usage().stream().map(Usage::text).collect(Collectors.joining(", "));
+return table(rows) + (usage.isEmpty() ? "" : "\nused: " + usage + "\n");
+}
 
     /** Only bytes have a unit here, because the others do not fit. */
     private static String lag(long amount, String unit) {

@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.ops.doctor;
 
+import java.time.Duration;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -216,7 +217,7 @@ record Pod(Document document) {
                 .allMatch(each -> Nodes.text(each, "started").equals("true"));
     }
 
-    /** How long the startup probe of a starting container allows; 0 for a pod that has started. */
+    /** How long the startup probe of a starting container allows, but a start of over 30 minutes is worth a look. 0 for a pod that has started. */
     long secondsToStart() {
         long longest = 0;
         for (MapNode status : Nodes.maps(document.root(), "status", "containerStatuses")) {
@@ -233,7 +234,7 @@ record Pod(Document document) {
                 }
             }
         }
-        return longest;
+        return Math.min(longest, Duration.ofMinutes(30).toSeconds());
     }
 
     MapNode condition(String type) {

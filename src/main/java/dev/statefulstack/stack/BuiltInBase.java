@@ -1,0 +1,53 @@
+package dev.statefulstack.stack;
+
+import com.google.errorprone.annotations.CheckReturnValue;
+import dev.statefulstack.plan.Group;
+import org.jspecify.annotations.Nullable;
+import dev.statefulstack.plan.Probe;
+/**
+ * The options for the start, the stop and the helpers of all built-in systems, including Kafka Connect.
+ *
+ * @param <S> the concrete stack type, which each option returns
+ */
+@CheckReturnValue
+public abstract class BuiltInBase<S extends BuiltInBase<S>> extends StackBase<S> {
+
+    BuiltInBase(Options options) {
+        super(options);
+    }
+
+    /** Returns the name of a group of helpers, such as {@code sentinel}; null for members. */
+    protected @Nullable String helperName(Settings settings, Group group) {
+        return null;
+    }
+
+    /** Replaces the members' startup probe, which restarts a member that has not started in time. */
+    public S startup(Probe probe) {
+        return set(MemberTimes.STARTUP, probe);
+    }
+
+    /** Undoes {@link #startup}. */
+    public S withoutStartup() {
+        return unset(MemberTimes.STARTUP);
+    }
+
+    /** Sets the members' termination grace period: the seconds for the handover and the shutdown, before a member is killed. */
+    public S grace(int seconds) {
+        return set(MemberTimes.GRACE, seconds);
+    }
+
+    /**
+     * Sets the CPU request and the memory of one kind of helper: a sidecar, an exporter, a Job, or Valkey's Sentinels or proxies.
+     *
+     * @param helper such as {@code backup}, {@code backup-agent}, {@code metrics} or {@code sentinel}
+     */
+    public S helperResources(String helper, String cpu, String memory) {
+        boolean isComplete = helper != null && cpu != null && memory != null;
+        return put(HelperResources.OPTION, isComplete ? new HelperResources.Size(helper, cpu, memory) : null, helper, cpu, memory);
+    }
+
+    /** Undoes {@link #helperResources} for one helper. */
+    public S withoutHelperResources(String helper) {
+        return unset(HelperResources.OPTION, helper, "withoutHelperResources");
+    }
+}
