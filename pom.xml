@@ -879,6 +879,7 @@
                 <include>dev/statefulstack/stack/Manifests.java</include>
                 <include>dev/statefulstack/stack/ProcessBase.java</include>
                 <include>dev/statefulstack/stack/Requirement.java</include>
+                <include>dev/statefulstack/stack/BuiltInBase.java</include>
                 <include>dev/statefulstack/stack/ServerBase.java</include>
                 <include>dev/statefulstack/stack/StackBase.java</include>
                 <include>dev/statefulstack/stack/StackProvider.java</include>

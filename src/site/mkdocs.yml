@@ -74,6 +74,7 @@ nav:
       - Create Secrets: create-secrets.md
       - Apply changes with apply: apply.md
       - Rollouts: rollouts.md
+      - Sizing: sizing.md
       - Unfinished operations: operations.md
       - Set up CI: ci.md
       - Deliver with Argo CD or Flux: gitops.md

@@ -85,29 +85,13 @@ class LostNodeNodesTest {
         check(TestedSystem.ETCD);
     }
 
-    /** The settings of elasticsearch.md, with which the kernel notices the loss first. */
-    @Test
-    @Tag("extended")
-    void elasticsearchWithKeepalives() throws IOException {
-        check(
-                TestedSystem.ELASTICSEARCH,
-                Budget.FAILURE,
-                StatefulStack.elasticsearch("db")
-                        .memory("2Gi")
-                        .config("transport.tcp.keep_idle", "5")
-                        .config("transport.tcp.keep_interval", "2")
-                        .config("transport.tcp.keep_count", "4"));
-    }
+    
 
     private static void check(TestedSystem system) throws IOException {
-        boolean waitsForTimeouts = system.isOneOf(TestedSystem.RABBITMQ, TestedSystem.ELASTICSEARCH);
-        check(system, waitsForTimeouts ? Budget.SILENT_PEER : Budget.FAILURE, system.durableStack());
-    }
-
-    private static void check(TestedSystem system, Budget budget, ServerBase<?> stack) throws IOException {
+        Budget budget = system.isOneOf(TestedSystem.RABBITMQ) ? Budget.SILENT_PEER : Budget.FAILURE;
         try (Scenario scenario = RunningStack.newScenario(system, "lost")) {
             RunningStack running = new RunningStack(scenario, system);
-            running.start(stack, Environment::secure);
+            running.start(system.durableStack(), Environment::secure);
             String node = scenario.kubectl("get pod " + leader(scenario) + " -o jsonpath={.spec.nodeName}");
             scenario.stage("the application leaves the node", () -> {
                 scenario.kubectl("cordon " + node);

@@ -1,5 +1,6 @@
 package dev.statefulstack.sweep;
 
+import dev.statefulstack.valkey.ValkeyStack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
@@ -158,7 +159,23 @@ class PreconditionsTest {
         assertThat(cluster.witness.deleted).isEmpty();
     }
 
-    private void stopUpgradeAt(String call) {
+    @ParameterizedTest
+@CsvSource({"500, noeviction, true", "300, noeviction, false", "500, allkeys-lru, false", "500, volatile-lru, true"})
+void maxmemoryDoesNotFallBelowTheData(long mebibytes, String policy, boolean isRefused) {
+ValkeyStack cache = StatefulStack.valkey("cache").namespace("shop").replicas(3).config("maxmemory-policy", policy);
+procedure = Procedure.apply("", cache.yaml(), cache.memory("1Gi").yaml());
+cluster = procedure.start().copy();
+
+String output = resumeWith("valkey-cli info", answer -> answer.replace("1000", Long.toString(mebibytes << 20)));
+
+
+assertThat(output).contains("valkey-maxmemory-lowered", isRefused ? "holds 500Mi" : " applied");
+assertThat(cluster.store.objects.get("statefulset/cache").at("/spec/template/spec/containers/0/resources/limits/memory").asString()).isEqualTo(isRefused ? "2Gi" : "1Gi");
+String fixed = cache.memory("1Gi").config("maxmemory", "663900652").yaml();
+assertThat(Procedure.apply("", "", fixed).run(cluster, cluster).output()).contains(" applied");
+}
+
+private void stopUpgradeAt(String call) {
         PostgreSqlStack saved = DB.backup(Backup.toS3("s3://backups/shop", "s3"));
         stopAt(call, saved.image("timescale/timescaledb-ha:pg17.12-ts2.32.1-oss"), saved);
     }

@@ -19,27 +19,17 @@ class SentinelProbeTest {
     @CsvSource({
         "echo PONG, exit 0, true",
         "exit 124, exit 0, false",
+"echo Connection refused; exit 1, exit 0, false",
+"echo SSL_connect failed: certificate verify failed; exit 1, exit 0, false",
+"echo ERR max number of clients reached; exit 1, exit 0, true",
+"echo SSL_connect failed: Connection reset by peer; exit 1, exit 0, true",
         "exit 124, exit 2, true",
         "echo PONG, exit 2, true"
     })
     void aSentinelThatDoesNotAnswerIsRestartedOnlyWhileDnsWorks(String sentinel, String dns, boolean isAlive)
             throws Exception {
         Files.writeString(
-                folder.resolve("lib.sh"),
-                Template.load("valkey/lib.sh")
-                        .fill(
-                                "program",
-                                "valkey",
-                                "tls",
-                                "",
-                                "sentinels",
-                                "",
-                                "members",
-                                "",
-                                "name",
-                                "cache",
-                                "gate-port",
-                                "24680"));
+                folder.resolve("responds.sh"), Template.load("valkey/responds.sh").fill("cli", "valkey-cli"));
         program("valkey-cli", sentinel);
         program("getent", dns);
         ProcessBuilder probe = new ProcessBuilder(

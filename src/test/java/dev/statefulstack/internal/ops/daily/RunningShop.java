@@ -222,6 +222,6 @@ final class RunningShop implements Kube {
                     ? "master0:name=cache,status=ok\r\n"
                     : call.contains(" cache-1 ") ? PRIMARY : "role:slave\r\nmaster_link_status:up\r\n";
         }
-        return call.contains("kafka-metadata-quorum") ? QUORUM : "sessions|90|0\ndescribed\nchecked\n";
+        return call.contains("kafka-metadata-quorum") ? QUORUM : "sessions|85|0|12\ndescribed\nchecked\n";
     }
 }
