@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: valkey-config-82ac1c18aa
+  name: valkey-config-71f99c995b
   namespace: production
   labels:
     app.kubernetes.io/instance: valkey
@@ -258,9 +258,9 @@ data:
   etc.valkey.responds.sh: |
     # shellcheck shell=sh
     # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
-    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    # At maxclients, it closes the connection, with TLS even without a reply. The CLI then fails, or dies of SIGPIPE (141).
     reply=$(timeout 8 valkey-cli -h 127.0.0.1 -p "$1" ping 2>&1)
-    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $? in 0 | 1 | 141) ;; *) echo "${reply:-no reply within 8 s}" && exit 1 ;; esac
     case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
   etc.valkey.start.sh: |
     # Starts the server in the role that two Sentinels know. A pod never decides its role alone: that is how two primaries come about.
@@ -425,7 +425,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: valkey-sentinel-config-bfc4ee33e5
+  name: valkey-sentinel-config-64a2e7c1ff
   namespace: production
   labels:
     app.kubernetes.io/instance: valkey
@@ -484,9 +484,9 @@ data:
   etc.valkey.responds.sh: |
     # shellcheck shell=sh
     # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
-    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    # At maxclients, it closes the connection, with TLS even without a reply. The CLI then fails, or dies of SIGPIPE (141).
     reply=$(timeout 8 valkey-cli -h 127.0.0.1 -p "$1" ping 2>&1)
-    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $? in 0 | 1 | 141) ;; *) echo "${reply:-no reply within 8 s}" && exit 1 ;; esac
     case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
   etc.valkey.sentinel.sh: |
     # Starts a Sentinel. It writes what it learns into its own configuration file, so that file is on the volume.
@@ -703,7 +703,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "82ac1c18aa13079f2de63d933b846769ff20207ee53d6d5c5f7b26bbedbed361"
+        statefulstack.dev/config-checksum: "71f99c995b7df75c624d2613967ad829609c47130bc935570aea8be856dff259"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -842,7 +842,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: valkey-config-82ac1c18aa
+          name: valkey-config-71f99c995b
       - name: members
         configMap:
           name: valkey-members
@@ -1033,7 +1033,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: bfc4ee33e595c1584dbe17b01c67bf61d58fe7d27745a24c3ccc69e931e1204f
+        statefulstack.dev/config-checksum: "64a2e7c1ff402ba74a81dd0945202a74f68ee7cb0a59f5e33003f5db43cf1ff2"
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1117,7 +1117,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: valkey-sentinel-config-bfc4ee33e5
+          name: valkey-sentinel-config-64a2e7c1ff
       - name: members
         configMap:
           name: valkey-members

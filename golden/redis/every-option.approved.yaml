@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-c2d0f8127a
+  name: cache-config-bd23facad9
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -284,9 +284,9 @@ data:
   etc.redis.responds.sh: |
     # shellcheck shell=sh
     # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
-    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    # At maxclients, it closes the connection, with TLS even without a reply. The CLI then fails, or dies of SIGPIPE (141).
     reply=$(timeout 8 redis-cli --tls --cacert /etc/redis/tls/ca.crt -h 127.0.0.1 -p "$1" ping 2>&1)
-    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $? in 0 | 1 | 141) ;; *) echo "${reply:-no reply within 8 s}" && exit 1 ;; esac
     case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
   etc.redis.start.sh: |
     # Starts the server in the role that two Sentinels know. A pod never decides its role alone: that is how two primaries come about.
@@ -502,7 +502,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-a3d32cd43e
+  name: cache-sentinel-config-652911c9d9
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -561,9 +561,9 @@ data:
   etc.redis.responds.sh: |
     # shellcheck shell=sh
     # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
-    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    # At maxclients, it closes the connection, with TLS even without a reply. The CLI then fails, or dies of SIGPIPE (141).
     reply=$(timeout 8 redis-cli --tls --cacert /etc/redis/tls/ca.crt -h 127.0.0.1 -p "$1" ping 2>&1)
-    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $? in 0 | 1 | 141) ;; *) echo "${reply:-no reply within 8 s}" && exit 1 ;; esac
     case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
   etc.redis.sentinel.sh: |
     # Starts a Sentinel. It writes what it learns into its own configuration file, so that file is on the volume.
@@ -772,7 +772,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: c2d0f8127a25f64a657759527dad9452eceae8295409e19d789bbe2ae2c92fb4
+        statefulstack.dev/config-checksum: bd23facad94323e1882187aa5e695ec822cec676ac3ca0577f24d7e0b583777a
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -914,7 +914,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-c2d0f8127a
+          name: cache-config-bd23facad9
       - name: secret-etc-redis-tls
         secret:
           secretName: cache-tls
@@ -1246,7 +1246,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: a3d32cd43eebc5cd55cd7ca2e7f5077bb474103dcbd30b7e3a92430fcd86aef7
+        statefulstack.dev/config-checksum: "652911c9d91672e2833fd88ba939eeea6447e456bb64a13ccb56aabd71e3e605"
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1333,7 +1333,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-sentinel-config-a3d32cd43e
+          name: cache-sentinel-config-652911c9d9
       - name: secret-etc-redis-tls
         secret:
           secretName: cache-tls

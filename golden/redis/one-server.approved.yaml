@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-713bc4f5f4
+  name: cache-config-e0062979cf
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -79,9 +79,9 @@ data:
   etc.redis.responds.sh: |
     # shellcheck shell=sh
     # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
-    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    # At maxclients, it closes the connection, with TLS even without a reply. The CLI then fails, or dies of SIGPIPE (141).
     reply=$(timeout 8 redis-cli -h 127.0.0.1 -p "$1" ping 2>&1)
-    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $? in 0 | 1 | 141) ;; *) echo "${reply:-no reply within 8 s}" && exit 1 ;; esac
     case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
 ---
 apiVersion: v1
@@ -163,7 +163,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: "713bc4f5f4faba89f216b1851f9b993be5a7cdc7984f86af0beaa2425c25836d"
+        statefulstack.dev/config-checksum: e0062979cf45b6ce6b9718b6161ab39f52d032d5eb6656271fd995459fa04e67
     spec:
       terminationGracePeriodSeconds: 30
       automountServiceAccountToken: false
@@ -253,7 +253,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-713bc4f5f4
+          name: cache-config-e0062979cf
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-f59e8b6ce9
+  name: cache-config-9335f95dc1
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -151,9 +151,9 @@ data:
   etc.redis.responds.sh: |
     # shellcheck shell=sh
     # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
-    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    # At maxclients, it closes the connection, with TLS even without a reply. The CLI then fails, or dies of SIGPIPE (141).
     reply=$(timeout 8 redis-cli --tls --cacert /etc/redis/tls/ca.crt -h 127.0.0.1 -p "$1" ping 2>&1)
-    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $? in 0 | 1 | 141) ;; *) echo "${reply:-no reply within 8 s}" && exit 1 ;; esac
     case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
   etc.redis.single.sh: |
     # shellcheck shell=sh
@@ -283,7 +283,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: f59e8b6ce978ec7670ec74724a3190b2b7a740020e37f8f7aff4f532d8d9e4b9
+        statefulstack.dev/config-checksum: "9335f95dc14c27fe6f1fb2473e2ce7cd25150806ecbb9e3e1299ab740f88eee5"
     spec:
       terminationGracePeriodSeconds: 30
       automountServiceAccountToken: false
@@ -413,7 +413,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-f59e8b6ce9
+          name: cache-config-9335f95dc1
       - name: secret-etc-redis-tls
         secret:
           secretName: cache-tls

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-e8a536b9a2
+  name: cache-config-be928101a4
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -272,9 +272,9 @@ data:
   etc.redis.responds.sh: |
     # shellcheck shell=sh
     # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
-    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    # At maxclients, it closes the connection, with TLS even without a reply. The CLI then fails, or dies of SIGPIPE (141).
     reply=$(timeout 8 redis-cli -h 127.0.0.1 -p "$1" ping 2>&1)
-    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $? in 0 | 1 | 141) ;; *) echo "${reply:-no reply within 8 s}" && exit 1 ;; esac
     case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
   etc.redis.start.sh: |
     # Starts the server in the role that two Sentinels know. A pod never decides its role alone: that is how two primaries come about.
@@ -425,7 +425,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-e727e656ff
+  name: cache-sentinel-config-d6e5d1c705
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -484,9 +484,9 @@ data:
   etc.redis.responds.sh: |
     # shellcheck shell=sh
     # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
-    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    # At maxclients, it closes the connection, with TLS even without a reply. The CLI then fails, or dies of SIGPIPE (141).
     reply=$(timeout 8 redis-cli -h 127.0.0.1 -p "$1" ping 2>&1)
-    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $? in 0 | 1 | 141) ;; *) echo "${reply:-no reply within 8 s}" && exit 1 ;; esac
     case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
   etc.redis.sentinel.sh: |
     # Starts a Sentinel. It writes what it learns into its own configuration file, so that file is on the volume.
@@ -636,7 +636,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: e8a536b9a2e4e6751ba0390ee4b1f3b85fe0981568f9b9b0654ee286bae05b1c
+        statefulstack.dev/config-checksum: be928101a49b50a5a5a91355c4f04116ed7710f91b85ec19ac3d3c2977dbf630
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -775,7 +775,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-e8a536b9a2
+          name: cache-config-be928101a4
       - name: members
         configMap:
           name: cache-members
@@ -854,7 +854,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: e727e656ffebfe758bc6ba40b2d1a39ff7535ad3493a2e0280a8650bd37eada4
+        statefulstack.dev/config-checksum: d6e5d1c705a402542f7857d8c7d52519e19038247d72af505936fed91fa224a9
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -938,7 +938,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-sentinel-config-e727e656ff
+          name: cache-sentinel-config-d6e5d1c705
       - name: members
         configMap:
           name: cache-members

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-aa227b493a
+  name: cache-config-af0dc76e9e
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -258,9 +258,9 @@ data:
   etc.valkey.responds.sh: |
     # shellcheck shell=sh
     # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
-    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    # At maxclients, it closes the connection, with TLS even without a reply. The CLI then fails, or dies of SIGPIPE (141).
     reply=$(timeout 8 valkey-cli -h 127.0.0.1 -p "$1" ping 2>&1)
-    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $? in 0 | 1 | 141) ;; *) echo "${reply:-no reply within 8 s}" && exit 1 ;; esac
     case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
   etc.valkey.start.sh: |
     # Starts the server in the role that two Sentinels know. A pod never decides its role alone: that is how two primaries come about.
@@ -425,7 +425,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-dc3cf38ac8
+  name: cache-sentinel-config-a1fb3e42b0
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -484,9 +484,9 @@ data:
   etc.valkey.responds.sh: |
     # shellcheck shell=sh
     # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
-    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    # At maxclients, it closes the connection, with TLS even without a reply. The CLI then fails, or dies of SIGPIPE (141).
     reply=$(timeout 8 valkey-cli -h 127.0.0.1 -p "$1" ping 2>&1)
-    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $? in 0 | 1 | 141) ;; *) echo "${reply:-no reply within 8 s}" && exit 1 ;; esac
     case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
   etc.valkey.sentinel.sh: |
     # Starts a Sentinel. It writes what it learns into its own configuration file, so that file is on the volume.
@@ -1297,7 +1297,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: aa227b493a6cb12ebd8def6685e1fe92bc471dc1fc44be4ca155dbd5a16a0048
+        statefulstack.dev/config-checksum: af0dc76e9ea2644dd210710d56ebc29381e34145ba28b236950e6bd35bee0bfc
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1624,7 +1624,7 @@ spec:
           sizeLimit: 64Mi
       - name: config
         configMap:
-          name: cache-config-aa227b493a
+          name: cache-config-af0dc76e9e
       - name: members
         configMap:
           name: cache-members
@@ -1730,7 +1730,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: dc3cf38ac8ff302f7b4b696a0a258715456b4591a3540f25ff1ff94962e719b4
+        statefulstack.dev/config-checksum: a1fb3e42b028cc9391272b6e8af18c8dee550cdb0fc699503454da0cf59a360b
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1814,7 +1814,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-sentinel-config-dc3cf38ac8
+          name: cache-sentinel-config-a1fb3e42b0
       - name: members
         configMap:
           name: cache-members
@@ -1868,7 +1868,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: cache-first-backup-c24af26c
+  name: cache-first-backup-81c8a10e
   namespace: production
   labels:
     app.kubernetes.io/instance: cache

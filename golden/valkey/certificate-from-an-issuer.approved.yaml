@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-8e4efac268
+  name: cache-config-b9f0e9bc9d
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -265,9 +265,9 @@ data:
   etc.valkey.responds.sh: |
     # shellcheck shell=sh
     # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
-    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    # At maxclients, it closes the connection, with TLS even without a reply. The CLI then fails, or dies of SIGPIPE (141).
     reply=$(timeout 8 valkey-cli --tls --cacert /etc/valkey/tls/ca.crt -h 127.0.0.1 -p "$1" ping 2>&1)
-    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $? in 0 | 1 | 141) ;; *) echo "${reply:-no reply within 8 s}" && exit 1 ;; esac
     case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
   etc.valkey.start.sh: |
     # Starts the server in the role that two Sentinels know. A pod never decides its role alone: that is how two primaries come about.
@@ -439,7 +439,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-5c4e7da9da
+  name: cache-sentinel-config-58cccb3654
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -498,9 +498,9 @@ data:
   etc.valkey.responds.sh: |
     # shellcheck shell=sh
     # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
-    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    # At maxclients, it closes the connection, with TLS even without a reply. The CLI then fails, or dies of SIGPIPE (141).
     reply=$(timeout 8 valkey-cli --tls --cacert /etc/valkey/tls/ca.crt -h 127.0.0.1 -p "$1" ping 2>&1)
-    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $? in 0 | 1 | 141) ;; *) echo "${reply:-no reply within 8 s}" && exit 1 ;; esac
     case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
   etc.valkey.sentinel.sh: |
     # Starts a Sentinel. It writes what it learns into its own configuration file, so that file is on the volume.
@@ -698,7 +698,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "8e4efac268a87ab356d240eb36c6a4c5fc32e5e2478792ee522fd1dd8c192c50"
+        statefulstack.dev/config-checksum: b9f0e9bc9ddc2696c305e1b3f36a4a87f4fcba881b6a2e2bc6df12d7dc594eab
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -840,7 +840,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-8e4efac268
+          name: cache-config-b9f0e9bc9d
       - name: secret-etc-valkey-tls
         secret:
           secretName: cache-tls
@@ -922,7 +922,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "5c4e7da9dabeb9f7d9ba104621b325063e90487c4ac783dd8e37ea0d814427ce"
+        statefulstack.dev/config-checksum: "58cccb3654c4595acab87d83b9ce61b4ac1f7f2b527b39273376fa7a23c32d9d"
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1009,7 +1009,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-sentinel-config-5c4e7da9da
+          name: cache-sentinel-config-58cccb3654
       - name: secret-etc-valkey-tls
         secret:
           secretName: cache-tls

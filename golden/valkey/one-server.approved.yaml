@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-58233ea2bb
+  name: cache-config-60699ae0d3
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -70,9 +70,9 @@ data:
   etc.valkey.responds.sh: |
     # shellcheck shell=sh
     # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
-    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    # At maxclients, it closes the connection, with TLS even without a reply. The CLI then fails, or dies of SIGPIPE (141).
     reply=$(timeout 8 valkey-cli -h 127.0.0.1 -p "$1" ping 2>&1)
-    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $? in 0 | 1 | 141) ;; *) echo "${reply:-no reply within 8 s}" && exit 1 ;; esac
     case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
   etc.valkey.valkey.conf: |
     port 6379
@@ -163,7 +163,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "58233ea2bb376f36daae38c8cbb0f4a1000655aaa1d194afb95d53cacc3b60b5"
+        statefulstack.dev/config-checksum: "60699ae0d3a3b0a60d3531079d34ac19692346028706630ff16aab323edb12e1"
     spec:
       terminationGracePeriodSeconds: 30
       automountServiceAccountToken: false
@@ -253,7 +253,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-58233ea2bb
+          name: cache-config-60699ae0d3
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: sessions-config-ff5951d65b
+  name: sessions-config-6051a8557f
   namespace: platform
   labels:
     app.kubernetes.io/instance: sessions
@@ -264,9 +264,9 @@ data:
   etc.valkey.responds.sh: |
     # shellcheck shell=sh
     # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
-    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    # At maxclients, it closes the connection, with TLS even without a reply. The CLI then fails, or dies of SIGPIPE (141).
     reply=$(timeout 8 redis-cli --tls --cacert /etc/valkey/tls/ca.crt -h 127.0.0.1 -p "$1" ping 2>&1)
-    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $? in 0 | 1 | 141) ;; *) echo "${reply:-no reply within 8 s}" && exit 1 ;; esac
     case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
   etc.valkey.start.sh: |
     # Starts the server in the role that two Sentinels know. A pod never decides its role alone: that is how two primaries come about.
@@ -504,7 +504,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: sessions-sentinel-config-88e1349adf
+  name: sessions-sentinel-config-7902cda6f4
   namespace: platform
   labels:
     app.kubernetes.io/instance: sessions
@@ -563,9 +563,9 @@ data:
   etc.valkey.responds.sh: |
     # shellcheck shell=sh
     # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
-    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    # At maxclients, it closes the connection, with TLS even without a reply. The CLI then fails, or dies of SIGPIPE (141).
     reply=$(timeout 8 redis-cli --tls --cacert /etc/valkey/tls/ca.crt -h 127.0.0.1 -p "$1" ping 2>&1)
-    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $? in 0 | 1 | 141) ;; *) echo "${reply:-no reply within 8 s}" && exit 1 ;; esac
     case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
   etc.valkey.sentinel.sh: |
     # Starts a Sentinel. It writes what it learns into its own configuration file, so that file is on the volume.
@@ -774,7 +774,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: ff5951d65be91ca8b048a13fe12b79c2683c385a838424feec06b5ab075865b0
+        statefulstack.dev/config-checksum: "6051a8557f7233352aee93004082b6b7af7e0728411e62ecbe827199e1a14eff"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -916,7 +916,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: sessions-config-ff5951d65b
+          name: sessions-config-6051a8557f
       - name: secret-etc-valkey-tls
         secret:
           secretName: sessions-tls
@@ -1249,7 +1249,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "88e1349adf16017c7991a9070b0dd079ec5cbcc50b250b91ece621ac0ecf5244"
+        statefulstack.dev/config-checksum: "7902cda6f4fb00d051743f73625fb25c00f36e0682c184ab1018d7c453bae85e"
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1336,7 +1336,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: sessions-sentinel-config-88e1349adf
+          name: sessions-sentinel-config-7902cda6f4
       - name: secret-etc-valkey-tls
         secret:
           secretName: sessions-tls

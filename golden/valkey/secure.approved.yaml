@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-295bed1008
+  name: cache-config-de12b007e8
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -307,9 +307,9 @@ data:
   etc.valkey.responds.sh: |
     # shellcheck shell=sh
     # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
-    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    # At maxclients, it closes the connection, with TLS even without a reply. The CLI then fails, or dies of SIGPIPE (141).
     reply=$(timeout 8 valkey-cli --tls --cacert /etc/valkey/tls/ca.crt -h 127.0.0.1 -p "$1" ping 2>&1)
-    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $? in 0 | 1 | 141) ;; *) echo "${reply:-no reply within 8 s}" && exit 1 ;; esac
     case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
   etc.valkey.start.sh: |
     # Starts the server in the role that two Sentinels know. A pod never decides its role alone: that is how two primaries come about.
@@ -586,7 +586,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-1049c54dff
+  name: cache-sentinel-config-fffc53d22a
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -687,9 +687,9 @@ data:
   etc.valkey.responds.sh: |
     # shellcheck shell=sh
     # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
-    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    # At maxclients, it closes the connection, with TLS even without a reply. The CLI then fails, or dies of SIGPIPE (141).
     reply=$(timeout 8 valkey-cli --tls --cacert /etc/valkey/tls/ca.crt -h 127.0.0.1 -p "$1" ping 2>&1)
-    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $? in 0 | 1 | 141) ;; *) echo "${reply:-no reply within 8 s}" && exit 1 ;; esac
     case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
   etc.valkey.sentinel.sh: |
     # Starts a Sentinel. It writes what it learns into its own configuration file, so that file is on the volume.
@@ -1009,7 +1009,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "295bed1008b5a6f0458748e30cee7e2fec27df0df7c80ad503c33b6d92aa0ffa"
+        statefulstack.dev/config-checksum: de12b007e893529adb751f20dcaf072a0f3c6575325cf424b6b2e6e5672db969
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1183,7 +1183,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-295bed1008
+          name: cache-config-de12b007e8
       - name: secret-etc-valkey-tls
         secret:
           secretName: cache-tls
@@ -1540,7 +1540,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "1049c54dff3fcb8c03fe6d7f8dc42f652fad1b8f4afb6b0424033fda26076898"
+        statefulstack.dev/config-checksum: fffc53d22a5678d6f36b5641149a692ab060d8fe75f68a5afaecff482129e530
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1656,7 +1656,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-sentinel-config-1049c54dff
+          name: cache-sentinel-config-fffc53d22a
       - name: secret-etc-valkey-tls
         secret:
           secretName: cache-tls

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-bc22c25bc5
+  name: cache-config-5be55f9477
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -206,9 +206,9 @@ data:
   etc.valkey.responds.sh: |
     # shellcheck shell=sh
     # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
-    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    # At maxclients, it closes the connection, with TLS even without a reply. The CLI then fails, or dies of SIGPIPE (141).
     reply=$(timeout 8 valkey-cli -h 127.0.0.1 -p "$1" ping 2>&1)
-    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $? in 0 | 1 | 141) ;; *) echo "${reply:-no reply within 8 s}" && exit 1 ;; esac
     case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
   etc.valkey.start.sh: |
     # Starts the server in the role that two Sentinels know. A pod never decides its role alone: that is how two primaries come about.
@@ -372,7 +372,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-dc3cf38ac8
+  name: cache-sentinel-config-a1fb3e42b0
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -431,9 +431,9 @@ data:
   etc.valkey.responds.sh: |
     # shellcheck shell=sh
     # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
-    # At maxclients, a TLS port closes the connection without a reply, so only known failures count.
+    # At maxclients, it closes the connection, with TLS even without a reply. The CLI then fails, or dies of SIGPIPE (141).
     reply=$(timeout 8 valkey-cli -h 127.0.0.1 -p "$1" ping 2>&1)
-    [ $? -le 1 ] || { echo "no reply within 8 s: $reply" && exit 1; }
+    case $? in 0 | 1 | 141) ;; *) echo "${reply:-no reply within 8 s}" && exit 1 ;; esac
     case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
   etc.valkey.sentinel.sh: |
     # Starts a Sentinel. It writes what it learns into its own configuration file, so that file is on the volume.
@@ -583,7 +583,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: bc22c25bc50a832706e5385d0317b0a096fe9fdd0d04f5aaf0276c2cb15718b6
+        statefulstack.dev/config-checksum: "5be55f947731979a9e8841aa23f0eeffc60c287d3e2aa9ee3e76e43196a54e62"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -722,7 +722,7 @@ spec:
           sizeLimit: 2Gi
       - name: config
         configMap:
-          name: cache-config-bc22c25bc5
+          name: cache-config-5be55f9477
       - name: members
         configMap:
           name: cache-members
@@ -790,7 +790,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: dc3cf38ac8ff302f7b4b696a0a258715456b4591a3540f25ff1ff94962e719b4
+        statefulstack.dev/config-checksum: a1fb3e42b028cc9391272b6e8af18c8dee550cdb0fc699503454da0cf59a360b
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -878,7 +878,7 @@ spec:
           sizeLimit: 1Gi
       - name: config
         configMap:
-          name: cache-sentinel-config-dc3cf38ac8
+          name: cache-sentinel-config-a1fb3e42b0
       - name: members
         configMap:
           name: cache-members

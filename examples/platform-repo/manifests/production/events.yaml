@@ -676,7 +676,7 @@ spec:
           readOnlyRootFilesystem: true
         startupProbe:
           terminationGracePeriodSeconds: 120
-          failureThreshold: 180
+          failureThreshold: 8640
           periodSeconds: 10
           tcpSocket:
             port: kafka

@@ -635,6 +635,8 @@ spec:
             # Four segments of the commit log.
             if [ $((blocks * size >> 20)) -ge 128 ]; then
               echo "The server stopped after a write error, and the volume has room: restarting"
+              # A shutdown that hangs skips its own flush.
+              timeout 120 nodetool flush || true
               kill "$server"
               break
             fi
@@ -767,7 +769,7 @@ spec:
             - bash
             - -c
             - "[[ -e /var/lib/cassandra/bootstrap-gate/waiting ]] || : <>\"/dev/tcp/$POD_IP/7000\""
-          failureThreshold: 360
+          failureThreshold: 8640
           periodSeconds: 10
           timeoutSeconds: 5
       volumes:

@@ -326,7 +326,7 @@ public final class Fabric8Baseline {
                 .endTcpSocket()
                 .withPeriodSeconds(10)
                 .withTimeoutSeconds(5)
-                .withFailureThreshold(180)
+                .withFailureThreshold(8640)
                 .withTerminationGracePeriodSeconds(120L)
                 .endStartupProbe()
                 .withNewReadinessProbe()

@@ -291,7 +291,7 @@ class KafkaTenFailuresTest {
                 boolean serves = !set.getMetadata().getName().equals("kafka-controller");
                 assertThat(kafka.getStartupProbe().getTcpSocket().getPort().getStrVal())
                         .isEqualTo(serves ? "kafka" : "controller");
-                assertThat(kafka.getStartupProbe().getFailureThreshold()).isEqualTo(180);
+                assertThat(kafka.getStartupProbe().getFailureThreshold()).isEqualTo(8640);
                 assertThat(kafka.getLivenessProbe().getTcpSocket().getPort().getStrVal())
                         .isNotEqualTo("kafka");
                 assertThat(kafka.getReadinessProbe().getExec().getCommand().get(2))

@@ -19,6 +19,7 @@ class SentinelProbeTest {
     @CsvSource({
         "echo PONG, exit 0, true",
         "exit 124, exit 0, false",
+"exit 141, exit 0, true",
 "echo Connection refused; exit 1, exit 0, false",
 "echo SSL_connect failed: certificate verify failed; exit 1, exit 0, false",
 "echo ERR max number of clients reached; exit 1, exit 0, true",
