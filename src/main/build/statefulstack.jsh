@@ -42,6 +42,7 @@ import dev.statefulstack.plan.Prometheus;
 import dev.statefulstack.plan.Toleration;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.ApplicationBase;
+import dev.statefulstack.stack.BuiltInBase;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.LoadBalancer;

@@ -28,6 +28,7 @@ limit: ["2", 4000m, "16", "2.5"]
 memory.request: [1Gi, 2G, "2147483648"]
 memory.limit: [4Gi, 8Gi, "9e9"]
 cpu: [500m, "1"]
+helper: [backup, backup-agent, metrics, reconcile, sentinel]
 memory: [2Gi, 4Gi, 8Gi, 16Gi, 6G, "8589934592", "9e9", 1.5Gi, 100Gi]
 
 time: [1h, 30m, 24h]

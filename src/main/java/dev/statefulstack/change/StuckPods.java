@@ -98,7 +98,8 @@ public final class StuckPods {
             return false;
         }
         // A pod of the last complete revision may only be starting, and must not get a template that fails elsewhere.
-        return !isOfCurrent || (fails(pod) && pods.stream().noneMatch(other -> isUpdated(other) && !Workload.isReadyPod(other)));
+        return !isOfCurrent
+                || (fails(pod) && pods.stream().noneMatch(other -> isUpdated(other) && !Workload.isReadyPod(other)));
     }
 
     private Action delete(List<Document> stuck, List<String> names) {
@@ -123,8 +124,6 @@ public final class StuckPods {
     private String status(String field) {
         return Nodes.text(stored.document().root(), "status", field);
     }
-
-    
 
     private static boolean hasCondition(Document pod, String type, String status) {
         return Nodes.maps(pod.root(), "status", "conditions").stream()

@@ -1,6 +1,5 @@
 package dev.statefulstack.custom;
 
-import dev.statefulstack.plan.Group;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.SystemComparison;
@@ -9,6 +8,7 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.rules.QuorumRules;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.systems.system.SystemSpec;
+import dev.statefulstack.plan.Group;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.PodRole;
@@ -94,12 +94,14 @@ public abstract class SystemStackBase<S extends SystemStackBase<S>> extends Serv
     }
 
     @Override
-protected final @Nullable String helperName(Settings settings, Group group) {
-String name = group.identity().group();
-return name.equals(settings.name()) ? null : name.substring(settings.name().length() + 1);
-}
+    protected final @Nullable String helperName(Settings settings, Group group) {
+        String name = group.identity().group();
+        return name.equals(settings.name())
+                ? null
+                : name.substring(settings.name().length() + 1);
+    }
 
-/** Returns the labels that distinguish the members from other pods. Bitnami's charts use the system's name as the component. */
+    /** Returns the labels that distinguish the members from other pods. Bitnami's charts use the system's name as the component. */
     protected PodRole role(Settings settings) {
         return settings.release() == null ? PodRole.ALL : PodRole.component(system.name());
     }

@@ -1,6 +1,5 @@
 package dev.statefulstack.elasticsearch;
 
-import java.util.stream.Stream;
 import dev.statefulstack.plan.BootstrapGate;
 import dev.statefulstack.plan.ClientNeeds;
 import dev.statefulstack.plan.ConfigData;
@@ -29,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the plan of a cluster. */
@@ -373,17 +373,19 @@ final class ElasticsearchPlanner {
         Map<String, String> config = new TreeMap<>();
         for (KeyValue line : settings.options().values(ElasticsearchOptions.CONFIG)) {
             config.put(line.key(), line.value());
-}
-boolean setsKeepalives = Stream.concat(config.keySet().stream(), settings.envSettings().stream().map(call -> call.get().name()))
-.anyMatch(key -> key.matches("(?i).*(transport|network)[._]tcp[._]keep_.*"));
-if (!setsKeepalives && !topology.singleNode()) {
-// A Kubernetes node that loses power closes no connection. These let the kernel do that after 13 s.
-config.put("transport.tcp.keep_idle", "5");
-config.put("transport.tcp.keep_interval", "2");
-config.put("transport.tcp.keep_count", "4");
-}
-return config;
-}
+        }
+        boolean setsKeepalives = Stream.concat(
+                        config.keySet().stream(),
+                        settings.envSettings().stream().map(call -> call.get().name()))
+                .anyMatch(key -> key.matches("(?i).*(transport|network)[._]tcp[._]keep_.*"));
+        if (!setsKeepalives && !topology.singleNode()) {
+            // A Kubernetes node that loses power closes no connection. These let the kernel do that after 13 s.
+            config.put("transport.tcp.keep_idle", "5");
+            config.put("transport.tcp.keep_interval", "2");
+            config.put("transport.tcp.keep_count", "4");
+        }
+        return config;
+    }
 
     static String clusterName(Settings settings) {
         String name = settings.options().find(ElasticsearchOptions.CLUSTER_NAME);

@@ -1,6 +1,5 @@
 package dev.statefulstack.etcd;
 
-import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.health.Account;
@@ -11,6 +10,7 @@ import dev.statefulstack.internal.model.health.Handover;
 import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.RoleCheck;
+import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -40,11 +40,11 @@ final class EtcdAdministration implements Administration {
 
     @Override
     public List<Usage> usage(String answer) {
-return EtcdHealth.usage(answer);
-}
+        return EtcdHealth.usage(answer);
+    }
 
-@Override
-public String lagUnit() {
+    @Override
+    public String lagUnit() {
         return "entries";
     }
 

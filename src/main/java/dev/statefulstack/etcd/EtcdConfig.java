@@ -24,10 +24,10 @@ final class EtcdConfig {
 
     static List<String> flags(Settings settings) {
         Map<String, String> flags = corruptionChecks(settings);
-flags.putAll(raftLog(settings));
+        flags.putAll(raftLog(settings));
         settings.options().sorted(OPTION).forEach((key, value) -> {
             String own = key.equals(GATES) ? flags.get(GATES) : null;
-boolean addsGates = own != null && !value.contains(own.replace("true", ""));
+            boolean addsGates = own != null && !value.contains(own.replace("true", ""));
             flags.put(key, addsGates ? own + "," + value : value);
         });
         return flags.entrySet().stream()
@@ -53,11 +53,11 @@ boolean addsGates = own != null && !value.contains(own.replace("true", ""));
         }
         boolean hasGates = version.isAtLeast(Version.of(3, 6, 0));
         boolean isIncremental = EtcdStack.isBootstrapped(settings) && version.isAtLeast(Version.of(3, 5, 5));
-String former = isIncremental ? COMPACTION_CHECK : INITIAL_CHECK;
-String gate = isIncremental ? "CompactHashCheck=true" : "InitialCorruptCheck=true";
-if (!hasVariable(settings, GATES) && !isSet(settings, former)) {
-flags.put(hasGates ? GATES : former, hasGates ? gate : "true");
-}
+        String former = isIncremental ? COMPACTION_CHECK : INITIAL_CHECK;
+        String gate = isIncremental ? "CompactHashCheck=true" : "InitialCorruptCheck=true";
+        if (!hasVariable(settings, GATES) && !isSet(settings, former)) {
+            flags.put(hasGates ? GATES : former, hasGates ? gate : "true");
+        }
         if (!isIncremental && !isSet(settings, INTERVAL) && !isSet(settings, FORMER_INTERVAL)) {
             flags.put(hasGates ? INTERVAL : FORMER_INTERVAL, "10m");
         }
@@ -65,19 +65,19 @@ flags.put(hasGates ? GATES : former, hasGates ? gate : "true");
     }
 
     private static Map<String, String> raftLog(Settings settings) {
-Map<String, String> flags = new LinkedHashMap<>();
-EtcdSizing sizing = new EtcdSizing(settings);
-flags.put(EtcdSizing.SNAPSHOT_COUNT, Long.toString(sizing.snapshotCount()));
-ImageReference image = settings.imageReference();
-Version version = image == null ? null : image.version();
-if (version != null && version.isAtLeast(Version.of(3, 6, 0))) {
-flags.put(EtcdSizing.CATCH_UP_ENTRIES, Long.toString(sizing.catchUpEntries()));
-}
-flags.keySet().removeIf(flag -> isSet(settings, flag) || isSet(settings, "experimental-" + flag));
-return flags;
-}
+        Map<String, String> flags = new LinkedHashMap<>();
+        EtcdSizing sizing = new EtcdSizing(settings);
+        flags.put(EtcdSizing.SNAPSHOT_COUNT, Long.toString(sizing.snapshotCount()));
+        ImageReference image = settings.imageReference();
+        Version version = image == null ? null : image.version();
+        if (version != null && version.isAtLeast(Version.of(3, 6, 0))) {
+            flags.put(EtcdSizing.CATCH_UP_ENTRIES, Long.toString(sizing.catchUpEntries()));
+        }
+        flags.keySet().removeIf(flag -> isSet(settings, flag) || isSet(settings, "experimental-" + flag));
+        return flags;
+    }
 
-private static boolean isSet(Settings settings, String key) {
+    private static boolean isSet(Settings settings, String key) {
         return hasVariable(settings, key) || settings.options().sorted(OPTION).containsKey(key);
     }
 

@@ -54,7 +54,7 @@ final class EtcdContract {
         contract.limits(
                 VOLUME, 50, "the WAL files and the database can fill the volume", new Size("max-wals", WAL_FILE_BYTES));
         contract.holds(new EtcdSizing(settings).fullServer());
-return contract;
+        return contract;
     }
 
     private static void timeouts(ConfigContract contract, Settings settings) {

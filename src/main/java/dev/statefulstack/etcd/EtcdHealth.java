@@ -1,10 +1,10 @@
 package dev.statefulstack.etcd;
 
-import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.internal.model.health.Fact;
 import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.model.health.LogMessage;
 import dev.statefulstack.internal.model.health.Role;
+import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.ArrayList;
@@ -127,11 +127,17 @@ final class EtcdHealth {
     }
 
     /** etcd reports its quota from 3.6 on. The status of the whole cluster is about other members too. */
-static List<Usage> usage(String status) {
-return status.indexOf("\"Status\"") != status.lastIndexOf("\"Status\"") ? List.of() : List.of(new Usage(Usage.Resource.QUOTA, number(status, "dbSize"), number(status, "dbSizeQuota"), ".quota(size) and .storage(size)"));
-}
+    static List<Usage> usage(String status) {
+        return status.indexOf("\"Status\"") != status.lastIndexOf("\"Status\"")
+                ? List.of()
+                : List.of(new Usage(
+                        Usage.Resource.QUOTA,
+                        number(status, "dbSize"),
+                        number(status, "dbSizeQuota"),
+                        ".quota(size) and .storage(size)"));
+    }
 
-/** Member IDs are unsigned, and do not fit into a long. */
+    /** Member IDs are unsigned, and do not fit into a long. */
     static List<Role> role(String status) {
         Matcher id = Pattern.compile("\"member_id\":(\\d+)").matcher(status);
         if (!id.find()) {

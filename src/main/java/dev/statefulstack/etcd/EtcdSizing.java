@@ -1,8 +1,9 @@
 package dev.statefulstack.etcd;
 
-import java.util.List;
 import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Settings;
+import java.util.List;
+
 /**
  * Divides a member's memory. etcd limits its Raft log by entries, and not by bytes. It keeps the last entries for followers that lag,
  * and reads all since the last snapshot when it starts. The database is mapped, so the kernel can reclaim its pages.
@@ -32,10 +33,14 @@ record EtcdSizing(Settings settings) {
     }
 
     List<MemoryUse> fullServer() {
-        return List.of(entries(SNAPSHOT_COUNT, snapshotCount()), entries(CATCH_UP_ENTRIES, catchUpEntries()), new MemoryUse("the process", 64L << 20));
+        return List.of(
+                entries(SNAPSHOT_COUNT, snapshotCount()),
+                entries(CATCH_UP_ENTRIES, catchUpEntries()),
+                new MemoryUse("the process", 64L << 20));
     }
 
     private MemoryUse entries(String flag, long byDefault) {
-        return new MemoryUse(flag, byDefault * ENTRY_BYTES).orConfigured(settings.options().sorted(EtcdConfig.OPTION).get(flag), ENTRY_BYTES, "");
+        return new MemoryUse(flag, byDefault * ENTRY_BYTES)
+                .orConfigured(settings.options().sorted(EtcdConfig.OPTION).get(flag), ENTRY_BYTES, "");
     }
 }

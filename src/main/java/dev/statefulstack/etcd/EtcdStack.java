@@ -1,6 +1,5 @@
 package dev.statefulstack.etcd;
 
-import dev.statefulstack.plan.Lifecycle;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
@@ -17,6 +16,7 @@ import dev.statefulstack.plan.ClientNeeds;
 import dev.statefulstack.plan.Connection;
 import dev.statefulstack.plan.DesiredState;
 import dev.statefulstack.plan.Encryption;
+import dev.statefulstack.plan.Lifecycle;
 import dev.statefulstack.plan.Peers;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
@@ -229,10 +229,10 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
     }
 
     static boolean isBootstrapped(Settings settings) {
-return Boolean.TRUE.equals(settings.options().find(BOOTSTRAPPED));
-}
+        return Boolean.TRUE.equals(settings.options().find(BOOTSTRAPPED));
+    }
 
-private static long quota(Settings settings) {
+    private static long quota(Settings settings) {
         String explicit = settings.options().find(QUOTA_SIZE);
         Long bytes = Quantities.parseBytes(explicit == null ? settings.storageSize() : explicit);
         long size = bytes == null ? MAX_QUOTA : bytes;
@@ -268,8 +268,7 @@ private static long quota(Settings settings) {
                 .arg("--initial-advertise-peer-urls=", Peers.self(peer))
                 .arg("--advertise-client-urls=", Peers.self(mode.clientSchemes().get(0) + client))
                 .arg("--initial-cluster=", Peers.all("{name}=" + peer))
-                .arg("--initial-cluster-state="
-                        + (isBootstrapped(settings) ? "existing" : "new"))
+                .arg("--initial-cluster-state=" + (isBootstrapped(settings) ? "existing" : "new"))
                 .arg("--initial-cluster-token=" + settings.target().namespace() + "-" + settings.name())
                 .arg("--listen-metrics-urls=", Peers.self("http://0.0.0.0:{port:etcd-metrics}"))
                 .arg("--quota-backend-bytes=" + quota(settings))
@@ -284,8 +283,10 @@ private static long quota(Settings settings) {
         for (String flag : flags) {
             member = member.arg(flag);
         }
-        return settings.hasEnv(EtcdSizing.GO_LIMIT) ? member : member.env(EtcdSizing.GO_LIMIT, new EtcdSizing(settings).goLimit());
-}
+        return settings.hasEnv(EtcdSizing.GO_LIMIT)
+                ? member
+                : member.env(EtcdSizing.GO_LIMIT, new EtcdSizing(settings).goLimit());
+    }
 
     @Override
     protected Plan complete(Plan members, Settings settings) {

@@ -23,11 +23,11 @@ record BrokerLimits(Settings settings, Version version) {
     private static final long MAX_DECOMPRESSED = Integer.MAX_VALUE - 8;
 
     /** After a crash, a broker does nothing but read its unflushed segments. */
-private static final String RECOVERY_THREADS = "num.recovery.threads.per.data.dir";
+    private static final String RECOVERY_THREADS = "num.recovery.threads.per.data.dir";
 
-private static final int DEFAULT_RECOVERY_THREADS = 2;
+    private static final int DEFAULT_RECOVERY_THREADS = 2;
 
-/** Returns the brokers' limits, without those that the user sets. */
+    /** Returns the brokers' limits, without those that the user sets. */
     Map<String, String> ofBrokers() {
         Map<String, String> config = new TreeMap<>();
         for (Advisory.Limit limit : new Advisories(KafkaImage.RELEASES, version).limits()) {
@@ -36,11 +36,11 @@ private static final int DEFAULT_RECOVERY_THREADS = 2;
                 config.put(limit.key(), Long.toString(Math.max(limit.value(), declared)));
             }
         }
-        
-if (settings.wholeCores() > DEFAULT_RECOVERY_THREADS && custom(RECOVERY_THREADS) == null) {
-config.put(RECOVERY_THREADS, Long.toString(settings.wholeCores()));
-}
-return config;
+
+        if (settings.wholeCores() > DEFAULT_RECOVERY_THREADS && custom(RECOVERY_THREADS) == null) {
+            config.put(RECOVERY_THREADS, Long.toString(settings.wholeCores()));
+        }
+        return config;
     }
 
     /** Raises the limit in a topic that allows larger messages. Unlike a higher limit of the brokers, that restarts no pod. */
@@ -52,9 +52,7 @@ return config;
         }
     }
 
-    
-
-private static long size(@Nullable String value) {
+    private static long size(@Nullable String value) {
         return value == null ? 0 : Math.min(ConfigContract.number(value.strip(), 0), MAX_DECOMPRESSED);
     }
 

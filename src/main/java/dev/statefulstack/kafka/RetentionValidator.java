@@ -1,14 +1,15 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.stack.ChecksBase;
-import dev.statefulstack.stack.ConfigContract;
-import java.util.Map;
-import java.util.Objects;
-import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.stack.ChecksBase;
+import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
+import java.util.Map;
+import java.util.Objects;
+
 /** Checks that the declared topics fit the brokers' volumes when they have reached their {@code retention.bytes}. */
 final class RetentionValidator extends ChecksBase {
     private static final Rule TOO_LARGE = Rule.warning(
@@ -23,13 +24,15 @@ final class RetentionValidator extends ChecksBase {
 
     RetentionValidator(Settings settings, Report report) {
         super(settings, report);
-brokers = settings.options().sorted(KafkaOptions.CONFIG);
+        brokers = settings.options().sorted(KafkaOptions.CONFIG);
     }
 
     void run(Declarations declared) {
         Setting<?> storage = settings.storageSetting();
         Long volume = storage == null || storage.value() == null ? null : Quantities.parseBytes(settings.storageSize());
-        if (volume == null || declared.topics().isEmpty() || settings.options().find(KafkaOptions.SMALL_TOPICS) != null) {
+        if (volume == null
+                || declared.topics().isEmpty()
+                || settings.options().find(KafkaOptions.SMALL_TOPICS) != null) {
             return;
         }
         Replication defaults = Replication.of(settings);
@@ -38,7 +41,8 @@ brokers = settings.options().sorted(KafkaOptions.CONFIG);
         double sum = 0;
         for (Setting<KafkaOptions.Topic> call : settings.options().given(KafkaOptions.TOPIC)) {
             KafkaOptions.Topic topic = call.get();
-            double replicas = (double) topic.partitions() * Objects.requireNonNullElse(topic.factor(), defaults.factor());
+            double replicas =
+                    (double) topic.partitions() * Objects.requireNonNullElse(topic.factor(), defaults.factor());
             double onBroker = replicas / Math.max(1, defaults.brokers());
             double bytes = (double) bytesOfReplica(declared.config(topic.name()));
             sum += onBroker * bytes;
@@ -50,16 +54,22 @@ brokers = settings.options().sorted(KafkaOptions.CONFIG);
         }
         double needed = Math.max(sum, most);
         if (needed > (double) volume * USABLE) {
-            add(TOO_LARGE, largest,
-                    "the topics can keep " + gibibytes(needed) + " on a broker, this one " + gibibytes(most) + ", and the volume has " + settings.storageSize(),
-                    "call .storage(\"" + gibibytes(needed / USABLE) + "\"), add brokers, or lower retention.bytes and segment.bytes with .topicConfig");
+            add(
+                    TOO_LARGE,
+                    largest,
+                    "the topics can keep " + gibibytes(needed) + " on a broker, this one " + gibibytes(most)
+                            + ", and the volume has " + settings.storageSize(),
+                    "call .storage(\"" + gibibytes(needed / USABLE)
+                            + "\"), add brokers, or lower retention.bytes and segment.bytes with .topicConfig");
         }
     }
 
     /** Returns 0 unless a size limits the replica. Kafka deletes a segment only if the rest still has {@code retention.bytes}. */
     private long bytesOfReplica(Map<String, String> topic) {
         long retained = ConfigContract.number(setting(topic, TopicKeys.RETENTION_BYTES), 0);
-        boolean isLimited = retained > 0 && !setting(topic, TopicKeys.CLEANUP).equals("compact") && !"true".equals(topic.get("remote.storage.enable"));
+        boolean isLimited = retained > 0
+                && !setting(topic, TopicKeys.CLEANUP).equals("compact")
+                && !"true".equals(topic.get("remote.storage.enable"));
         return isLimited ? retained + ConfigContract.number(setting(topic, "segment.bytes"), DEFAULT_SEGMENT_BYTES) : 0;
     }
 

@@ -82,7 +82,7 @@ final class TopicValidator extends ChecksBase {
             config(setting, setting.get());
         }
         new RetentionValidator(settings, report).run(declared);
-Set<String> logins = new HashSet<>();
+        Set<String> logins = new HashSet<>();
         settings.security().logins().forEach(login -> logins.add(login.name()));
         for (Setting<Login> setting : settings.loginSettings()) {
             for (Grant grant : setting.get().grants()) {

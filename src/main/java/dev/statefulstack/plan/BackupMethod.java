@@ -40,8 +40,8 @@ public record BackupMethod(
         /** A Job restores, or completes the restore, when the servers run. */
         RESTORE_JOB,
         /** The backup Job's check loads each value whole, so it may need the memory of a member. */
-LARGE_VALUES,
-/** The restore test starts a server, with the memory of a member. */
+        LARGE_VALUES,
+        /** The restore test starts a server, with the memory of a member. */
         TEST_SERVER,
         /** The restore test gets a volume like a member's. */
         TEST_VOLUME

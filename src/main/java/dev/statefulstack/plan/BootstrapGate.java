@@ -52,8 +52,6 @@ public record BootstrapGate(
     /** The prefix of the server's command. */
     public static final List<String> COMMAND = List.of("bash", DIRECTORY + "/gate.sh");
 
-    
-
     private static final int STARTUP_PERIOD = 5;
 
     /** For a system whose empty members only have to start in order to recover. */

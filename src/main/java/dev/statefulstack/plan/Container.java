@@ -57,10 +57,10 @@ public record Container(
     }
 
     public Container withResources(Resources changed) {
-return new Container(name, image, command, env, changed, security);
-}
+        return new Container(name, image, command, env, changed, security);
+    }
 
-/** Returns a container that runs the step with this container's environment variables, resources and user. */
+    /** Returns a container that runs the step with this container's environment variables, resources and user. */
     public Container running(Step step) {
         return new Container(
                 step.name(),

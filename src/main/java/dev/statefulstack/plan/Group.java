@@ -42,10 +42,10 @@ public record Group(
     /** The same group with other environment variables. */
     public Group withEnv(List<Env> env) {
         return withContainer(container.withEnv(env));
-}
+    }
 
-public Group withContainer(Container other) {
-return new Group(kind, identity, ports, other, storage, lifecycle, zone, labels, wave);
+    public Group withContainer(Container other) {
+        return new Group(kind, identity, ports, other, storage, lifecycle, zone, labels, wave);
     }
 
     /** The same group with other volumes. */

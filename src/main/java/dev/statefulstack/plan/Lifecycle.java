@@ -43,11 +43,11 @@ public record Lifecycle(
     }
 
     /** Returns a startup probe that allows a day. A restart would begin the recovery or the loading of the data again. */
-public static Probe patient(Probe startup) {
-return startup.failures(24 * 3600 / startup.period());
-}
+    public static Probe patient(Probe startup) {
+        return startup.failures(24 * 3600 / startup.period());
+    }
 
-/** Without init containers. */
+    /** Without init containers. */
     public Lifecycle(Start start, Probes probes, Stop stop, int minReady) {
         this(start, List.of(), probes, stop, minReady);
     }

@@ -1,6 +1,5 @@
 package dev.statefulstack.plan;
 
-import java.util.function.UnaryOperator;
 import dev.statefulstack.annotation.Internal;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,11 +69,13 @@ public record Monitor(
     }
 
     Monitor withExporters(UnaryOperator<Task> change) {
-List<Exporter> changed = exporters.stream().map(each -> new Exporter(change.apply(each.pod()), each.port())).toList();
-return new Monitor(endpoints, changed, scrapers, labels, ruleGroups);
-}
+        List<Exporter> changed = exporters.stream()
+                .map(each -> new Exporter(change.apply(each.pod()), each.port()))
+                .toList();
+        return new Monitor(endpoints, changed, scrapers, labels, ruleGroups);
+    }
 
-/** Returns whether Prometheus scrapes this port, whatever its role. */
+    /** Returns whether Prometheus scrapes this port, whatever its role. */
     public boolean scrapes(Port port) {
         for (Endpoint endpoint : endpoints) {
             if (endpoint.target() == null && endpoint.port().equals(port.name())) {

@@ -1,9 +1,9 @@
 package dev.statefulstack.plan;
 
-import java.util.function.UnaryOperator;
 import dev.statefulstack.annotation.Internal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The complete, computed description of a stack, between its options and its Kubernetes objects. Unrelated to the command {@code plan}. */
@@ -102,13 +102,22 @@ public record Plan(TargetCluster target, Labels labels, Placement placement, Pro
     }
 
     /** Returns a copy with each exporter's pod changed. */
-public Plan withExporters(UnaryOperator<Task> change) {
-List<Monitor> monitors = parts.monitors().stream().map(monitor -> monitor.withExporters(change)).toList();
-Parts with = new Parts(groups(), parts.services(), parts.safeguards(), parts.configMaps(), parts.tasks(), monitors, parts.certificates());
-return new Plan(target, labels, placement, protection, with);
-}
+    public Plan withExporters(UnaryOperator<Task> change) {
+        List<Monitor> monitors = parts.monitors().stream()
+                .map(monitor -> monitor.withExporters(change))
+                .toList();
+        Parts with = new Parts(
+                groups(),
+                parts.services(),
+                parts.safeguards(),
+                parts.configMaps(),
+                parts.tasks(),
+                monitors,
+                parts.certificates());
+        return new Plan(target, labels, placement, protection, with);
+    }
 
-/** Returns the number of members that the role covers. */
+    /** Returns the number of members that the role covers. */
     public int members(PodRole role) {
         int members = 0;
         for (Group group : groups()) {

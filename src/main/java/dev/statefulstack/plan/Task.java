@@ -52,10 +52,10 @@ public record Task(
     }
 
     public Task withContainer(Container other) {
-return new Task(purpose, other, storage, reaches, schedule, isBackup, deadline);
-}
+        return new Task(purpose, other, storage, reaches, schedule, isBackup, deadline);
+    }
 
-/** The name of the Job: {@code kafka-scram-users}. */
+    /** The name of the Job: {@code kafka-scram-users}. */
     public static String name(String stack, String purpose) {
         return purpose.equals(MAIN) ? stack : stack + "-" + purpose;
     }

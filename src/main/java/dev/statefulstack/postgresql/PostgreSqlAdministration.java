@@ -1,6 +1,5 @@
 package dev.statefulstack.postgresql;
 
-import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.health.Account;
@@ -11,6 +10,7 @@ import dev.statefulstack.internal.model.health.Handover;
 import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.RoleCheck;
+import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Server;
@@ -40,11 +40,11 @@ final class PostgreSqlAdministration implements Administration {
 
     @Override
     public List<Usage> usage(String answer) {
-return PostgreSqlSessions.usage(answer);
-}
+        return PostgreSqlSessions.usage(answer);
+    }
 
-@Override
-public String lagUnit() {
+    @Override
+    public String lagUnit() {
         return "bytes";
     }
 

@@ -1,8 +1,8 @@
 package dev.statefulstack.postgresql;
 
-import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.internal.model.health.Fact;
 import dev.statefulstack.internal.model.health.HealthCheck;
+import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Template;
@@ -31,15 +31,19 @@ final class PostgreSqlSessions {
     }
 
     static List<Usage> usage(String answer) {
-Matcher row = ROW.matcher(answer);
-if (!row.find() || row.group(3) == null) {
-return List.of();
-}
-long used = Long.parseLong(row.group(3));
-return List.of(new Usage(Usage.Resource.CONNECTIONS, used, used + Long.parseLong(row.group(1)), ".config(\"max_connections\", number)"));
-}
+        Matcher row = ROW.matcher(answer);
+        if (!row.find() || row.group(3) == null) {
+            return List.of();
+        }
+        long used = Long.parseLong(row.group(3));
+        return List.of(new Usage(
+                Usage.Resource.CONNECTIONS,
+                used,
+                used + Long.parseLong(row.group(1)),
+                ".config(\"max_connections\", number)"));
+    }
 
-static List<Fact> facts(String answer) {
+    static List<Fact> facts(String answer) {
         Matcher row = ROW.matcher(answer);
         boolean hasRow = row.find();
         List<Fact> facts = new ArrayList<>();

@@ -37,7 +37,7 @@ final class RabbitMqConfig {
 
     private static final long MEBI = 1L << 20;
     private static final long GIBI = 1L << 30;
-private static final long DEFAULT_WAL_BYTES = 512 * MEBI;
+    private static final long DEFAULT_WAL_BYTES = 512 * MEBI;
 
     private final Settings settings;
     private final RabbitMqSecurityMode mode;
@@ -162,10 +162,11 @@ private static final long DEFAULT_WAL_BYTES = 512 * MEBI;
         Long memory = Quantities.parseBytes(settings.resources().memory());
         if (memory != null) {
             lines.put("total_memory_available_override_value", available(memory) / MEBI + "MiB");
-// Quorum queues keep their write-ahead log in memory too. Its default alone would raise a small node's memory alarm.
-if (memory / 4 < DEFAULT_WAL_BYTES) {
-lines.put("raft.wal_max_size_bytes", Long.toString(memory / 4));
-}
+            // Quorum queues keep their write-ahead log in memory too. Its default alone would raise a small node's
+            // memory alarm.
+            if (memory / 4 < DEFAULT_WAL_BYTES) {
+                lines.put("raft.wal_max_size_bytes", Long.toString(memory / 4));
+            }
         }
         Long disk = Quantities.parseBytes(settings.storageSize());
         // An absolute limit would take precedence over the user's relative one.

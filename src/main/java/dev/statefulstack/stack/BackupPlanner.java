@@ -132,8 +132,10 @@ final class BackupPlanner {
                         Quantities.larger(member.container().resources().memoryRequest(), OF_JOB.memory()),
                         Quantities.larger(member.container().resources().memory(), OF_JOB.memory()))
                 : OF_JOB;
-        Resources ofBackup = needs(BackupMethod.Need.LARGE_VALUES) ? new Resources(OF_JOB.cpu(), null, OF_JOB.memory(), ofTest.memory()) : OF_JOB;
-List<Env> ca = List.of(BackupFiles.KUBERNETES_CA);
+        Resources ofBackup = needs(BackupMethod.Need.LARGE_VALUES)
+                ? new Resources(OF_JOB.cpu(), null, OF_JOB.memory(), ofTest.memory())
+                : OF_JOB;
+        List<Env> ca = List.of(BackupFiles.KUBERNETES_CA);
         return List.of(
                 task(BackupPaths.FIRST_BACKUP, List.of("backup", "first"), ca, withDump, ofBackup, null),
                 task(BackupPaths.BACKUP, List.of("backup"), ca, withDump, ofBackup, backup.schedule(settings.minute())),

@@ -2,8 +2,9 @@ package dev.statefulstack.stack;
 
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.plan.Group;
-import org.jspecify.annotations.Nullable;
 import dev.statefulstack.plan.Probe;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The options for the start, the stop and the helpers of all built-in systems, including Kafka Connect.
  *
@@ -43,7 +44,12 @@ public abstract class BuiltInBase<S extends BuiltInBase<S>> extends StackBase<S>
      */
     public S helperResources(String helper, String cpu, String memory) {
         boolean isComplete = helper != null && cpu != null && memory != null;
-        return put(HelperResources.OPTION, isComplete ? new HelperResources.Size(helper, cpu, memory) : null, helper, cpu, memory);
+        return put(
+                HelperResources.OPTION,
+                isComplete ? new HelperResources.Size(helper, cpu, memory) : null,
+                helper,
+                cpu,
+                memory);
     }
 
     /** Undoes {@link #helperResources} for one helper. */

@@ -44,7 +44,7 @@ public final class ConfigContract {
     final List<Dependency> dependencies = new ArrayList<>();
     final List<Budget> budgets = new ArrayList<>();
     final List<MemoryUse> fullServer = new ArrayList<>();
-final String decimalUnits;
+    final String decimalUnits;
 
     /** Creates the contract of a server whose units are all powers of 1024. */
     public ConfigContract() {
@@ -85,11 +85,11 @@ final String decimalUnits;
     }
 
     /** Declares what a full server holds in memory, with the user's values. A part that a setting limits is named after that setting. */
-public void holds(List<MemoryUse> parts) {
-fullServer.addAll(parts);
-}
+    public void holds(List<MemoryUse> parts) {
+        fullServer.addAll(parts);
+    }
 
-public static Predicate<String> otherThan(String values) {
+    public static Predicate<String> otherThan(String values) {
         return matching(values).negate();
     }
 

@@ -1,7 +1,5 @@
 package dev.statefulstack.stack;
 
-import java.util.stream.Collectors;
-import java.util.Comparator;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.Quantities;
@@ -10,10 +8,12 @@ import dev.statefulstack.stack.ConfigContract.Capacity;
 import dev.statefulstack.stack.ConfigContract.Dependency;
 import dev.statefulstack.stack.ConfigContract.Size;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
 
 /** Checks the calls of {@code config} against the system's {@link ConfigContract}. It runs only with valid options. */
 final class ConfigContractValidator extends ChecksBase {
@@ -55,7 +55,7 @@ final class ConfigContractValidator extends ChecksBase {
             ConfigContractValidator validator = new ConfigContractValidator(server, settings, report, calls);
             calls.forEach(validator::checkDependencies);
             validator.contract.budgets.forEach(validator::checkBudget);
-validator.checkFullServer();
+            validator.checkFullServer();
         }
     }
 
@@ -112,22 +112,30 @@ validator.checkFullServer();
     }
 
     private void checkFullServer() {
-double sum = contract.fullServer.stream().mapToDouble(part -> (double) part.bytes()).sum();
-double limit = (double) MemoryUse.limit(settings);
-if (sum <= limit) {
-return;
-}
-String parts = contract.fullServer.stream().filter(part -> part.bytes() > 0).map(part -> mebibytes((double) part.bytes()) + " for " + part.what()).collect(Collectors.joining(", "));
-contract.fullServer.stream()
-.sorted(Comparator.comparingLong(MemoryUse::bytes).reversed())
-.flatMap(part -> calls.stream().filter(call -> key(call).equals(part.what())))
-.findFirst()
-.ifPresent(largest -> add(TOO_LARGE, largest,
-"a full server can be OOM-killed, because it needs " + mebibytes(sum) + " and has " + mebibytes(limit) + ": " + parts,
-fix(largest, "lower the value, or raise .memory(size)")));
-}
+        double sum = contract.fullServer.stream()
+                .mapToDouble(part -> (double) part.bytes())
+                .sum();
+        double limit = (double) MemoryUse.limit(settings);
+        if (sum <= limit) {
+            return;
+        }
+        String parts = contract.fullServer.stream()
+                .filter(part -> part.bytes() > 0)
+                .map(part -> mebibytes((double) part.bytes()) + " for " + part.what())
+                .collect(Collectors.joining(", "));
+        contract.fullServer.stream()
+                .sorted(Comparator.comparingLong(MemoryUse::bytes).reversed())
+                .flatMap(part -> calls.stream().filter(call -> key(call).equals(part.what())))
+                .findFirst()
+                .ifPresent(largest -> add(
+                        TOO_LARGE,
+                        largest,
+                        "a full server can be OOM-killed, because it needs " + mebibytes(sum) + " and has "
+                                + mebibytes(limit) + ": " + parts,
+                        fix(largest, "lower the value, or raise .memory(size)")));
+    }
 
-/** Only a share of the heap is a size. A percentage of a volume fits any volume. */
+    /** Only a share of the heap is a size. A percentage of a volume fits any volume. */
     private double bytes(String value, Size size, Capacity capacity) {
         return capacity == Capacity.HEAP && value.matches("\\d+(\\.\\d+)?%")
                 ? Double.parseDouble(value.replace("%", "")) * (double) bytes(capacity) / 100

@@ -1,19 +1,20 @@
 package dev.statefulstack.stack;
 
+import dev.statefulstack.check.Report;
 import dev.statefulstack.plan.BackupPaths;
 import dev.statefulstack.plan.Container;
 import dev.statefulstack.plan.DesiredState;
 import dev.statefulstack.plan.Group;
 import dev.statefulstack.plan.Lifecycle;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import dev.statefulstack.plan.Plan;
-import dev.statefulstack.check.Report;
 import dev.statefulstack.plan.Resources;
-import java.util.Set;
 import dev.statefulstack.plan.Sidecar;
 import dev.statefulstack.plan.Task;
+import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
 /** Applies {@code helperResources} to the sidecars, exporters, Jobs and helper pods of a finished plan. */
 final class HelperResources extends ChecksBase {
     static final Option<Size> OPTION = Option.of("helperResources");
@@ -31,12 +32,17 @@ final class HelperResources extends ChecksBase {
         if (calls.isEmpty()) {
             return plan;
         }
-        Plan sized = plan.withGroups(plan.groups().stream().map(group -> sized(group, stack.helperName(settings, group))).toList())
+        Plan sized = plan.withGroups(plan.groups().stream()
+                        .map(group -> sized(group, stack.helperName(settings, group)))
+                        .toList())
                 .withTasks(plan.parts().tasks().stream().map(this::sized).toList())
                 .withExporters(this::sized);
         for (Setting<Size> call : calls) {
             if (!helpers.contains(call.get().helper())) {
-                reportNoEffect(call, "the stack has no such helper", helpers.isEmpty() ? "remove the call" : "use one of " + String.join(", ", helpers));
+                reportNoEffect(
+                        call,
+                        "the stack has no such helper",
+                        helpers.isEmpty() ? "remove the call" : "use one of " + String.join(", ", helpers));
             }
         }
         return sized;
@@ -50,7 +56,8 @@ final class HelperResources extends ChecksBase {
         List<Sidecar> sidecars = old.sidecars().stream()
                 .map(each -> new Sidecar(each.step(), resources(each.step().name(), each.resources())))
                 .toList();
-        return group.withLifecycle(new Lifecycle(old.start(), old.initContainers(), old.probes(), old.stop(), old.minReady(), sidecars));
+        return group.withLifecycle(
+                new Lifecycle(old.start(), old.initContainers(), old.probes(), old.stop(), old.minReady(), sidecars));
     }
 
     /** A Job and the CronJob that repeats its work need the same resources. */

@@ -58,9 +58,9 @@ public final class KnownRules {
                 PeerRules.class,
                 PortRules.class));
         if (stack instanceof BuiltInBase) {
-rules.addAll(Rule.in(ProbeValidator.class));
-}
-rules.addAll(stack.rules());
+            rules.addAll(Rule.in(ProbeValidator.class));
+        }
+        rules.addAll(stack.rules());
         for (ManifestCheck check : stack.checks()) {
             rules.addAll(check.rules());
         }

@@ -1,14 +1,15 @@
 package dev.statefulstack.stack;
 
-import java.util.ArrayList;
+import dev.statefulstack.check.Report;
 import dev.statefulstack.plan.Group;
 import dev.statefulstack.plan.Lifecycle;
-import java.util.List;
-import java.util.Objects;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
-import dev.statefulstack.check.Report;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
 /** Applies {@code startup} and {@code grace} to the members of a built-in system. */
 final class MemberTimes extends ChecksBase {
     static final Option<Probe> STARTUP = Option.of("startup");
@@ -24,7 +25,9 @@ final class MemberTimes extends ChecksBase {
         if (startup == null && grace == null) {
             return plan;
         }
-        List<Group> members = plan.groups().stream().filter(group -> stack.helperName(settings, group) == null).toList();
+        List<Group> members = plan.groups().stream()
+                .filter(group -> stack.helperName(settings, group) == null)
+                .toList();
         if (startup != null) {
             new ProbeValidator(settings, report, commonPorts(members)).probe(startup, startup.get());
         }
@@ -40,16 +43,24 @@ final class MemberTimes extends ChecksBase {
     private static List<Port> commonPorts(List<Group> members) {
         List<Port> ports = new ArrayList<>(members.get(0).ports());
         for (Group group : members) {
-            ports.removeIf(port -> group.ports().stream().noneMatch(own -> own.name().equals(port.name())));
+            ports.removeIf(
+                    port -> group.ports().stream().noneMatch(own -> own.name().equals(port.name())));
         }
         return ports;
     }
 
     private void checkGrace(Setting<Integer> grace, List<Group> members) {
         new ProcessValidator(settings, report, Group.Kind.STATEFUL).seconds(grace);
-        int needed = members.stream().mapToInt(group -> group.lifecycle().stop().grace()).max().orElse(0);
+        int needed = members.stream()
+                .mapToInt(group -> group.lifecycle().stop().grace())
+                .max()
+                .orElse(0);
         if (grace.get() >= 0 && grace.get() < needed) {
-            add(ConfigContractValidator.IMPAIRS, grace, "a member can be killed before it has handed over and shut down", "use at least the default of " + needed + " seconds");
+            add(
+                    ConfigContractValidator.IMPAIRS,
+                    grace,
+                    "a member can be killed before it has handed over and shut down",
+                    "use at least the default of " + needed + " seconds");
         }
     }
 

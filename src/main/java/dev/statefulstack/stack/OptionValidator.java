@@ -261,10 +261,10 @@ final class OptionValidator extends ChecksBase {
             }
         }
         for (Setting<HelperResources.Size> helper : options.given(HelperResources.OPTION)) {
-cores(helper, helper.get().cpu(), true);
-bytes(helper, helper.get().memory(), "512Mi");
-}
-for (Setting<String> memory : options.given(CommonOptions.MEMORY)) {
+            cores(helper, helper.get().cpu(), true);
+            bytes(helper, helper.get().memory(), "512Mi");
+        }
+        for (Setting<String> memory : options.given(CommonOptions.MEMORY)) {
             bytes(memory, memory.get(), "4Gi");
         }
         for (Setting<CommonOptions.Cpu> cpu : options.given(CommonOptions.CPU)) {

@@ -57,12 +57,13 @@ record Pipeline(
             plan = Monitored.plan(stack, plan, watcher, settings, report);
         }
         if (stack instanceof BuiltInBase<?> builtIn) {
-plan = new HelperResources(settings, report).applyTo(new MemberTimes(settings, report).applyTo(plan, builtIn), builtIn);
-if (settings.options().find(MemberTimes.STARTUP) != null && hasUnusable(report.findings())) {
-return withoutPlan(stack, settings, report);
-}
-}
-ReleaseValidator.check(stack, settings, plan, report);
+            plan = new HelperResources(settings, report)
+                    .applyTo(new MemberTimes(settings, report).applyTo(plan, builtIn), builtIn);
+            if (settings.options().find(MemberTimes.STARTUP) != null && hasUnusable(report.findings())) {
+                return withoutPlan(stack, settings, report);
+            }
+        }
+        ReleaseValidator.check(stack, settings, plan, report);
         IssuerValidator.check(settings, plan, report);
         LoadBalancerValidator.check(settings, plan, report);
         ConfigContractValidator.check(stack, settings, report);
@@ -101,10 +102,10 @@ ReleaseValidator.check(stack, settings, plan, report);
     }
 
     private static Pipeline withoutPlan(StackBase<?> stack, Settings settings, Report report) {
-return new Pipeline(stack, Allow.filter(settings, report.findings()), null, List.of(), List.of(), null);
-}
+        return new Pipeline(stack, Allow.filter(settings, report.findings()), null, List.of(), List.of(), null);
+    }
 
-Manifests manifests() {
+    Manifests manifests() {
         refuseErrors();
         return new Manifests(documents, findings, List.of(stack));
     }

@@ -32,11 +32,11 @@ final class ProbeValidator extends ChecksBase {
     private final List<Port> ports;
 
     ProbeValidator(Settings settings, Report report) {
-this(settings, report, settings.options().values(ProcessOptions.PORT));
-}
+        this(settings, report, settings.options().values(ProcessOptions.PORT));
+    }
 
-ProbeValidator(Settings settings, Report report, List<Port> ports) {
-super(settings, report);
+    ProbeValidator(Settings settings, Report report, List<Port> ports) {
+        super(settings, report);
         this.options = settings.options();
         this.ports = ports;
     }
@@ -82,7 +82,9 @@ super(settings, report);
                     setting,
                     "there is no port '" + port + "'; the ports are "
                             + ports.stream().map(Port::name).toList(),
-                    options.setting(MemberTimes.STARTUP) != null ? "use one of them, or Probe.exec(...)" : "use one of them, or add .port(\"" + port + "\", number, Port.Role.PROBE)");
+                    options.setting(MemberTimes.STARTUP) != null
+                            ? "use one of them, or Probe.exec(...)"
+                            : "use one of them, or add .port(\"" + port + "\", number, Port.Role.PROBE)");
         }
         if (probe.action() instanceof Probe.Exec exec) {
             for (String word : exec.command()) {

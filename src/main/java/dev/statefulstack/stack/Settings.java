@@ -1,7 +1,5 @@
 package dev.statefulstack.stack;
 
-import java.math.BigDecimal;
-import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Rule;
@@ -24,6 +22,7 @@ import dev.statefulstack.plan.Placement;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.PrometheusSettings;
+import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.plan.Rbac;
 import dev.statefulstack.plan.Registries;
 import dev.statefulstack.plan.Resources;
@@ -34,6 +33,7 @@ import dev.statefulstack.plan.Security;
 import dev.statefulstack.plan.ServicePlan;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.TargetCluster;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -226,18 +226,21 @@ public final class Settings {
     }
 
     /** Returns the members' CPU request, rounded down; 0 if it is invalid. */
-public long wholeCores() {
-CommonOptions.Cpu cpu = options.find(CommonOptions.CPU);
-BigDecimal cores = cpu == null ? null : Quantities.parse(cpu.request());
-return cores == null ? 0 : cores.longValue();
-}
+    public long wholeCores() {
+        CommonOptions.Cpu cpu = options.find(CommonOptions.CPU);
+        BigDecimal cores = cpu == null ? null : Quantities.parse(cpu.request());
+        return cores == null ? 0 : cores.longValue();
+    }
 
-/** Returns the resources that the user has given to a helper. */
-public Optional<Resources> helperResources(String helper) {
-return options.values(HelperResources.OPTION).stream().filter(size -> size.helper().equals(helper)).findFirst().map(size -> new Resources(size.cpu(), null, size.memory()));
-}
+    /** Returns the resources that the user has given to a helper. */
+    public Optional<Resources> helperResources(String helper) {
+        return options.values(HelperResources.OPTION).stream()
+                .filter(size -> size.helper().equals(helper))
+                .findFirst()
+                .map(size -> new Resources(size.cpu(), null, size.memory()));
+    }
 
-/** The size of each member's volume, of a system that always has one. */
+    /** The size of each member's volume, of a system that always has one. */
     public String storageSize() {
         return options.get(CommonOptions.STORAGE).size();
     }
@@ -389,11 +392,11 @@ return options.values(HelperResources.OPTION).stream().filter(size -> size.helpe
     }
 
     /** Returns whether the user sets this variable. */
-public boolean hasEnv(String name) {
-return envSettings().stream().anyMatch(call -> call.get().name().equals(name));
-}
+    public boolean hasEnv(String name) {
+        return envSettings().stream().anyMatch(call -> call.get().name().equals(name));
+    }
 
-public List<Setting<Env>> envSettings() {
+    public List<Setting<Env>> envSettings() {
         return options.given(CommonOptions.ENV);
     }
 

@@ -1,21 +1,21 @@
 package dev.statefulstack.valkey;
 
-import dev.statefulstack.internal.model.action.Actions;
-import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.change.Effect;
-import dev.statefulstack.internal.model.health.HealthCheck;
-import java.util.List;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.action.Operation;
-import dev.statefulstack.internal.model.action.Preconditions;
 import dev.statefulstack.change.Remedy;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.change.Verdicts;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.change.Versions;
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.Console;
+import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.action.Preconditions;
+import dev.statefulstack.internal.model.health.HealthCheck;
+import dev.statefulstack.internal.model.manifest.Documents;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Server;
+import dev.statefulstack.internal.model.manifest.Workload;
+import java.util.List;
 
 /** Reports in {@code plan} that a stack's {@code maxmemory} falls, and keeps {@code apply} from lowering it below the data. */
 final class CapacityChange {
@@ -32,8 +32,14 @@ final class CapacityChange {
             long is = maxmemory(versions.after(), set.after());
             if (is > 0 && is < was) {
                 // The policies volatile-* evict only keys with an expiry, which may be too few.
-                boolean evicts = directive(versions.after(), set.after(), "maxmemory-policy").contains("allkeys-");
-                verdicts.add(Effect.AT_RISK, RULE, set.pair().spot("spec", "template"), "maxmemory " + mebibytes(was) + " -> " + mebibytes(is), remedy(set.before(), was, is, evicts));
+                boolean evicts = directive(versions.after(), set.after(), "maxmemory-policy")
+                        .contains("allkeys-");
+                verdicts.add(
+                        Effect.AT_RISK,
+                        RULE,
+                        set.pair().spot("spec", "template"),
+                        "maxmemory " + mebibytes(was) + " -> " + mebibytes(is),
+                        remedy(set.before(), was, is, evicts));
             }
         }
     }
@@ -42,9 +48,12 @@ final class CapacityChange {
         String fix = "raise .memory(size), or keep the former limit with .config(\"maxmemory\", \"" + was + "\")";
         String title = evicts
                 ? "The cache will evict the keys beyond " + mebibytes(is) + "."
-                : "Check that the servers hold less than " + mebibytes(is) + ". statefulstack status " + set.name() + " shows it, and apply checks it.";
+                : "Check that the servers hold less than " + mebibytes(is) + ". statefulstack status " + set.name()
+                        + " shows it, and apply checks it.";
         Remedy remedy = Remedy.fix(fix).before("lower-maxmemory:" + set.name(), title, List.of(Actions.notice()));
-        return evicts ? remedy : remedy.applyRequires(Preconditions.ofServers(set, console -> checkDataFits(console, set, is, fix)));
+        return evicts
+                ? remedy
+                : remedy.applyRequires(Preconditions.ofServers(set, console -> checkDataFits(console, set, is, fix)));
     }
 
     /** Asks only the ready servers: the change may be the rollback of a size that no Kubernetes node has, and it deletes no data. */
@@ -55,16 +64,21 @@ final class CapacityChange {
                 console.say("warning: " + pod + " is not ready, so the size of its data is unknown");
                 continue;
             }
-            long used = ValkeyHealth.usedMemory(console.ask(new Operation.Exec(pod, info.container(), info.program(), List.of()), "(?m)^role:"));
+            long used = ValkeyHealth.usedMemory(
+                    console.ask(new Operation.Exec(pod, info.container(), info.program(), List.of()), "(?m)^role:"));
             if (used > limit) {
-                throw console.failure(pod + " holds " + mebibytes(used) + ", so it would reject writes with a maxmemory of " + mebibytes(limit), fix);
+                throw console.failure(
+                        pod + " holds " + mebibytes(used) + ", so it would reject writes with a maxmemory of "
+                                + mebibytes(limit),
+                        fix);
             }
         }
     }
 
     /** Returns 0 if it is unknown or unlimited. */
     private static long maxmemory(Documents all, Workload set) {
-        return ValkeySizing.size(ValkeySizing.MAXMEMORY, 0, directive(all, set, ValkeySizing.MAXMEMORY)).bytes();
+        return ValkeySizing.size(ValkeySizing.MAXMEMORY, 0, directive(all, set, ValkeySizing.MAXMEMORY))
+                .bytes();
     }
 
     /** Returns a directive of a stack's configuration file; empty if there is none. */
@@ -74,7 +88,8 @@ final class CapacityChange {
             return "";
         }
         return all.configMapsOf(set).stream()
-                .flatMap(config -> Nodes.text(config.root(), "data", "etc." + system + "." + system + ".conf").lines())
+                .flatMap(config -> Nodes.text(config.root(), "data", "etc." + system + "." + system + ".conf")
+                        .lines())
                 .filter(line -> line.startsWith(name + " "))
                 .map(line -> line.substring(name.length()).strip())
                 .reduce("", (first, last) -> last);

@@ -1,6 +1,5 @@
 package dev.statefulstack.valkey;
 
-import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.ClientShell;
@@ -10,6 +9,7 @@ import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.health.RoleCheck;
+import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -58,11 +58,11 @@ final class ValkeyAdministration implements Administration {
 
     @Override
     public List<Usage> usage(String answer) {
-return ValkeyHealth.usage(answer);
-}
+        return ValkeyHealth.usage(answer);
+    }
 
-@Override
-public String lagUnit() {
+    @Override
+    public String lagUnit() {
         return "bytes";
     }
 

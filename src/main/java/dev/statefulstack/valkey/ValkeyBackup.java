@@ -70,7 +70,8 @@ final class ValkeyBackup {
                 settings.resources().memory(),
                 EnumSet.of(
                         BackupMethod.Need.RESTORE_BEFORE_START,
-                        BackupMethod.Need.LARGE_VALUES, BackupMethod.Need.TEST_SERVER,
+                        BackupMethod.Need.LARGE_VALUES,
+                        BackupMethod.Need.TEST_SERVER,
                         BackupMethod.Need.TEST_VOLUME));
     }
 }

@@ -7,7 +7,6 @@ import dev.statefulstack.plan.Dns;
 import dev.statefulstack.plan.Identity;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.MembersFile;
-import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.plan.SecurePaths;
 import dev.statefulstack.plan.Template;
 import dev.statefulstack.plan.Version;
@@ -42,9 +41,9 @@ final class ValkeyFiles {
     static final String RELOAD = "reload.sh";
 
     /** The script that tells a hung server from one that is only busy or full. */
-static final String RESPONDS = "responds.sh";
+    static final String RESPONDS = "responds.sh";
 
-/** The seconds between two checks of a secure stack for a renewed certificate. */
+    /** The seconds between two checks of a secure stack for a renewed certificate. */
     static final int RELOAD_SECONDS = 15;
 
     /** The directory of the scripts and the configuration. */
@@ -147,7 +146,9 @@ static final String RESPONDS = "responds.sh";
                         system,
                         "program",
                         program,
-                        "raises-buffer", Boolean.toString(new ValkeySizing(settings).customBuffer() == null), "has-disk",
+                        "raises-buffer",
+                        Boolean.toString(new ValkeySizing(settings).customBuffer() == null),
+                        "has-disk",
                         Boolean.toString(hasDisk),
                         "users",
                         users());
@@ -227,18 +228,17 @@ static final String RESPONDS = "responds.sh";
     }
 
     String responds() {
-return Template.load("valkey/" + RESPONDS).fill("cli", program + "-cli" + cliOptions());
-}
+        return Template.load("valkey/" + RESPONDS).fill("cli", program + "-cli" + cliOptions());
+    }
 
-/** A script whose only parameter is the directory of the other scripts. */
+    /** A script whose only parameter is the directory of the other scripts. */
     String script(String name) {
         return Template.load("valkey/" + name).fill("folder", folder);
     }
 
     /** A server also serves in a later resync, and at maxclients: Sentinels and proxies route the clients, not readiness. */
     CatchUp catchUp() {
-        return new CatchUp(
-                "sh " + path(RESPONDS) + " 6379", "sh " + path("ready.sh"));
+        return new CatchUp("sh " + path(RESPONDS) + " 6379", "sh " + path("ready.sh"));
     }
 
     String beforeStop() {
@@ -256,7 +256,9 @@ return Template.load("valkey/" + RESPONDS).fill("cli", program + "-cli" + cliOpt
                         settings.name(),
                         "users",
                         users(),
-                        "maxclients", Long.toString(new ValkeySizing(settings).sentinelClients()), "first",
+                        "maxclients",
+                        Long.toString(new ValkeySizing(settings).sentinelClients()),
+                        "first",
                         host(settings.name(), 0),
                         "tls",
                         mode.hasTls() ? listening(26379) + "\n" : "port 26379\n");

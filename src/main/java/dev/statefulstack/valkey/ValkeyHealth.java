@@ -1,8 +1,8 @@
 package dev.statefulstack.valkey;
 
-import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.internal.model.health.Fact;
 import dev.statefulstack.internal.model.health.Role;
+import dev.statefulstack.internal.model.health.Usage;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -64,27 +64,37 @@ final class ValkeyHealth {
         long limit = number(info, "maxmemory");
         long used = usedMemory(answer);
         if (isPrimary && limit > 0 && used > limit && "noeviction".equals(info.get("maxmemory_policy"))) {
-            facts.add(Fact.cause("it refuses writes, because it has reached maxmemory (" + limit + " bytes)")
-                    .why("raise the memory, with .memory(size) in a stack, or set a maxmemory-policy that evicts keys"));
+            facts.add(
+                    Fact.cause("it refuses writes, because it has reached maxmemory (" + limit + " bytes)")
+                            .why(
+                                    "raise the memory, with .memory(size) in a stack, or set a maxmemory-policy that evicts keys"));
         }
         return facts;
     }
 
     /** Returns the bytes that count against {@code maxmemory}. */
-static long usedMemory(String answer) {
-Map<String, String> info = fields(answer);
-return number(info, "used_memory") - number(info, "mem_not_counted_for_evict");
-}
+    static long usedMemory(String answer) {
+        Map<String, String> info = fields(answer);
+        return number(info, "used_memory") - number(info, "mem_not_counted_for_evict");
+    }
 
-static List<Usage> usage(String answer) {
-Map<String, String> info = fields(answer);
-boolean evicts = !"noeviction".equals(info.get("maxmemory_policy"));
-return List.of(
-new Usage(Usage.Resource.MEMORY, usedMemory(answer), number(info, "maxmemory"), evicts ? "" : ".memory(size)"),
-new Usage(Usage.Resource.CONNECTIONS, number(info, "connected_clients"), number(info, "maxclients"), ".config(\"maxclients\", number)"));
-}
+    static List<Usage> usage(String answer) {
+        Map<String, String> info = fields(answer);
+        boolean evicts = !"noeviction".equals(info.get("maxmemory_policy"));
+        return List.of(
+                new Usage(
+                        Usage.Resource.MEMORY,
+                        usedMemory(answer),
+                        number(info, "maxmemory"),
+                        evicts ? "" : ".memory(size)"),
+                new Usage(
+                        Usage.Resource.CONNECTIONS,
+                        number(info, "connected_clients"),
+                        number(info, "maxclients"),
+                        ".config(\"maxclients\", number)"));
+    }
 
-/** Returns a bound that shrinks while a replica loads its files, receives a copy of unknown size, and loads that. */
+    /** Returns a bound that shrinks while a replica loads its files, receives a copy of unknown size, and loads that. */
     private static long bytesToLoad(Map<String, String> info) {
         long receiveAndLoad = 2 * number(info, "maxmemory");
         if (!"1".equals(info.get("loading"))) {

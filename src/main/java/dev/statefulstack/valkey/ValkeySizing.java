@@ -1,15 +1,16 @@
 package dev.statefulstack.valkey;
 
+import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.plan.Resources;
 import dev.statefulstack.stack.KeyValue;
+import dev.statefulstack.stack.MemoryUse;
+import dev.statefulstack.stack.Settings;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.statefulstack.stack.MemoryUse;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import dev.statefulstack.plan.Quantities;
-import dev.statefulstack.plan.Resources;
-import dev.statefulstack.stack.Settings;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Divides a server's memory, so that a full one survives a resync. A fork can copy every page of the data, and {@code maxmemory} counts
  * neither that copy, nor the writes that wait for the replica, nor the buffers of TLS.
@@ -54,7 +55,8 @@ record ValkeySizing(Settings settings) {
                 data(),
                 new MemoryUse("its copy in a fork", forks() ? data().bytes() : 0),
                 size(BUFFER_LIMIT, settings.replicas() > 1 ? ofReplicas() : 0, customBuffer()),
-                new MemoryUse(MAXCLIENTS, clientsIn(ofConnections()) * connectionBytes()).orConfigured(custom(MAXCLIENTS), connectionBytes(), ""),
+                new MemoryUse(MAXCLIENTS, clientsIn(ofConnections()) * connectionBytes())
+                        .orConfigured(custom(MAXCLIENTS), connectionBytes(), ""),
                 new MemoryUse("the process", ofProcess()));
     }
 
@@ -70,7 +72,8 @@ record ValkeySizing(Settings settings) {
 
     /** Reads a size of the configuration file. */
     static MemoryUse size(String directive, long byDefault, @Nullable String value) {
-        return new MemoryUse(directive, byDefault).orConfigured(value == null ? null : value.replaceAll("[\"']", ""), 1, "[kmg]");
+        return new MemoryUse(directive, byDefault)
+                .orConfigured(value == null ? null : value.replaceAll("[\"']", ""), 1, "[kmg]");
     }
 
     /** Neither TLS nor further replicas of a server with a volume change it, so they lower no capacity. */
@@ -118,7 +121,8 @@ record ValkeySizing(Settings settings) {
     }
 
     /** Returns the user's hard limit for replicas, or null. */
-    @Nullable String customBuffer() {
+    @Nullable
+    String customBuffer() {
         String limit = null;
         for (KeyValue line : settings.options().values(ValkeyStack.CONFIG)) {
             String[] words = line.value().strip().split("\\s+", -1);

@@ -1,6 +1,5 @@
 package dev.statefulstack.valkey;
 
-import dev.statefulstack.plan.Lifecycle;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
@@ -21,6 +20,7 @@ import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Group;
 import dev.statefulstack.plan.Identity;
 import dev.statefulstack.plan.Issuer;
+import dev.statefulstack.plan.Lifecycle;
 import dev.statefulstack.plan.MembersFile;
 import dev.statefulstack.plan.Peers;
 import dev.statefulstack.plan.Plan;
@@ -93,7 +93,8 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
     /** Creates a Valkey stack named {@code name}, which is also the name of its StatefulSet and Sentinel's master name. */
     public static ValkeyStack named(String name) {
         return new ValkeyStack(
-                Valkey.SPEC, options(name, Valkey.VALKEY_RELEASES.defaultImage(), "10Gi", "500m", ValkeySizing.DEFAULT_MEMORY));
+                Valkey.SPEC,
+                options(name, Valkey.VALKEY_RELEASES.defaultImage(), "10Gi", "500m", ValkeySizing.DEFAULT_MEMORY));
     }
 
     /** Creates the same stack with the Redis image. Labels, ports and files are named after Redis. */
@@ -275,7 +276,9 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
     protected DevelopmentShape development(DevelopmentShape shape) {
         return shape.size("256Mi")
                 .reset(PROXY)
-                .resetKeys(CONFIG, "maxmemory|maxclients|client-output-buffer-limit|min-(replicas|slaves)-to-write|repl-backlog-size");
+                .resetKeys(
+                        CONFIG,
+                        "maxmemory|maxclients|client-output-buffer-limit|min-(replicas|slaves)-to-write|repl-backlog-size");
     }
 
     /** Servers, Sentinels and proxies require the same credentials. */
@@ -336,23 +339,25 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
         String tls = settings.security().tlsSecret();
         CustomStack common = pod.user(settings.user(999))
                 .readOnlyRoot()
-                
-.env("REDISCLI_AUTH", settings.security().adminPassword());
+                .env("REDISCLI_AUTH", settings.security().adminPassword());
         return tls == null ? common : common.secretFolder(files(settings).tls(), tls);
     }
 
     @Override
     protected CustomStack members(CustomStack members, Settings settings) {
         ValkeyFiles files = files(settings);
-        CustomStack server =
-                common(members, settings).port(system.name(), 6379).file(files.settingsFile(), files.configuration()).file(files.path(ValkeyFiles.RESPONDS), files.responds());
+        CustomStack server = common(members, settings)
+                .port(system.name(), 6379)
+                .file(files.settingsFile(), files.configuration())
+                .file(files.path(ValkeyFiles.RESPONDS), files.responds());
         // Even without persistence, a replica writes the RDB of a full sync to a file first.
         boolean hasDisk = settings.options().find(WITHOUT_DISK) == null;
         server = hasDisk
                 ? server.data("/data").file(files.path("aof.sh"), files.aof())
                 : server.scratch("/data", settings.resources().memory());
-        Probe responds = Probe.exec(SH, files.path(ValkeyFiles.RESPONDS), "6379").timeout(15);
-if (settings.replicas() == 1) {
+        Probe responds =
+                Probe.exec(SH, files.path(ValkeyFiles.RESPONDS), "6379").timeout(15);
+        if (settings.replicas() == 1) {
             Probe ping =
                     Probe.exec(SH, "-c", "[ \"$(" + files.program + "-cli" + files.cliOptions() + " ping)\" = PONG ]");
             return withSingleCommand(server, settings, hasDisk)
@@ -451,11 +456,14 @@ if (settings.replicas() == 1) {
         ValkeyFiles files = files(settings);
         // Not a TCP probe: with TLS, a server logs an error for each connection without a handshake.
         Probe pong = Probe.exec(SH, "-c", ". " + files.path("lib.sh") + "; [ \"$(ask 127.0.0.1 26379 ping)\" = PONG ]");
-        CustomStack sentinel = withSentinelSupport(common(componentStack(settings, ValkeySizing.SENTINEL), settings), settings)
+        CustomStack sentinel = withSentinelSupport(
+                        common(componentStack(settings, ValkeySizing.SENTINEL), settings), settings)
                 .replicas(ValkeyFiles.SENTINELS)
                 .cpu("100m")
-                .memory(new ValkeySizing(settings).sentinelMemory()).port("sentinel", 26379)
-                .file(files.path("sentinel.sh"), files.sentinel()).file(files.path(ValkeyFiles.RESPONDS), files.responds())
+                .memory(new ValkeySizing(settings).sentinelMemory())
+                .port("sentinel", 26379)
+                .file(files.path("sentinel.sh"), files.sentinel())
+                .file(files.path(ValkeyFiles.RESPONDS), files.responds())
                 .file(files.path("alive.sh"), files.script("sentinel-alive.sh"))
                 .readiness(pong)
                 .liveness(Probe.exec(SH, files.path("alive.sh")).timeout(15).failures(6))

@@ -3,21 +3,19 @@ package dev.statefulstack.zookeeper;
 import dev.statefulstack.plan.BackupMethod;
 import dev.statefulstack.plan.BootstrapGate;
 import dev.statefulstack.plan.Group;
-import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.Template;
 import dev.statefulstack.stack.Settings;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Objects;
 
 /** Backs up ZooKeeper with {@code templates/zookeeper/backup.sh}. */
 final class ZooKeeperBackup {
     private ZooKeeperBackup() {}
 
     static BackupMethod method(Settings settings, Group servers) {
-        
+
         String script = Template.load("zookeeper/backup.sh")
                 .fill(
                         "port",

@@ -51,10 +51,10 @@ record ZooKeeperConfig(Settings settings) {
         variables.put("ZOO_STANDALONE_ENABLED", "false");
         variables.put(variableOf(COMMANDS), String.join(",", NEEDED_COMMANDS));
         // The shortest interval: a busy server writes many snapshots in an hour.
-variables.put(variableOf("autopurge.purgeInterval"), "1");
-if (!settings.hasEnv(ZooKeeperSizing.HEAP)) {
-variables.put(ZooKeeperSizing.HEAP, Long.toString(new ZooKeeperSizing(settings).defaultHeap()));
-}
+        variables.put(variableOf("autopurge.purgeInterval"), "1");
+        if (!settings.hasEnv(ZooKeeperSizing.HEAP)) {
+            variables.put(ZooKeeperSizing.HEAP, Long.toString(new ZooKeeperSizing(settings).defaultHeap()));
+        }
         ElectionDefaults.limits().forEach((key, ticks) -> {
             if (!settings.hasEnv(variableOf(key))) {
                 variables.put(variableOf(key), ticks);
@@ -74,8 +74,6 @@ variables.put(ZooKeeperSizing.HEAP, Long.toString(new ZooKeeperSizing(settings).
         }
         return variables;
     }
-
-    
 
     /** ZooKeeper turns each unknown key of {@code zoo.cfg} into a system property. */
     private boolean setsProperty(String name) {

@@ -39,6 +39,6 @@ final class ZooKeeperContract {
         }
         contract.limits(HEAP, 75, "the heap is full before this limit applies", Size.inBytes("largeRequestMaxBytes"));
         contract.holds(new ZooKeeperSizing(settings).fullServer());
-return contract;
+        return contract;
     }
 }

@@ -19,6 +19,7 @@ public final class ZooKeeperImport extends ImportBase<ZooKeeperStack> {
                 same("ZOO_MAX_CLIENT_CNXNS", "60"),
                 // The stack then puts its own flags into another variable.
                 same("SERVER_JVMFLAGS", ""),
+                same(ZooKeeperSizing.HEAP, ""),
                 OptionMapping.env("ZOO_HEAP_SIZE", "ZK_SERVER_HEAP").inChart("1024"),
                 config("ZOO_MAX_SESSION_TIMEOUT", "maxSessionTimeout", "40000"),
                 config("ZOO_SNAPCOUNT", "snapCount", "100000"));

@@ -1,10 +1,11 @@
 package dev.statefulstack.zookeeper;
 
 import dev.statefulstack.plan.Env;
-import java.util.List;
 import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
+import java.util.List;
+
 /** Divides a server's memory. All znodes, sessions and watches are in the heap. */
 record ZooKeeperSizing(Settings settings) {
     /** The maximum heap in MiB. Source: apache/zookeeper bin/zkEnv.sh. */
@@ -29,7 +30,8 @@ record ZooKeeperSizing(Settings settings) {
         MemoryUse heap = MemoryUse.ofHeap(defaultHeap() << 20);
         for (Setting<Env> variable : settings.envSettings()) {
             if (variable.get().name().equals(HEAP)) {
-                heap = heap.orConfigured(variable.get().source() instanceof Env.Text value ? value.text() : "", 1 << 20, "");
+                heap = heap.orConfigured(
+                        variable.get().source() instanceof Env.Text value ? value.text() : "", 1 << 20, "");
             }
         }
         MemoryUse ofFlag = MemoryUse.ofJavaOptions(settings);

@@ -30,7 +30,6 @@ import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.JvmOptions;
 import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Options;
-import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
 import dev.statefulstack.stack.SupportsBackup;
 import java.util.ArrayList;
@@ -155,7 +154,8 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> implem
                                 + " start-foreground")
                 .env("ZOO_DATA_LOG_DIR", logs)
                 // Readiness needs a quorum; liveness does not. A line end can cost an answer: see ZooKeeper.health.
-                .readiness(Probe.exec("sh", "-c", "printf srvr | nc localhost " + tls.probePort() + " | grep -q Mode:").failures(ElectionDefaults.READINESS_FAILURES))
+                .readiness(Probe.exec("sh", "-c", "printf srvr | nc localhost " + tls.probePort() + " | grep -q Mode:")
+                        .failures(ElectionDefaults.READINESS_FAILURES))
                 .liveness(Probe.exec("sh", "-c", "printf ruok | nc localhost " + tls.probePort() + " | grep -q imok")
                         .failures(6));
         for (Map.Entry<String, String> variable : config.variables().entrySet()) {

@@ -30,9 +30,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 class OldClustersTest {
     /** Dangers that stay, by rule, with the reason. {@code plan} has the steps for each. */
     private static final Map<String, String> KNOWN = Map.of(
-            "sets-roll-together", "each rack of Cassandra is a set, and all sets change",
-            "es-masters-last", "the masters of Elasticsearch are a set, and get their new version last",
-"valkey-maxmemory-lowered", "an explicit memory has no room for the former data and its copy in a fork");
+            "sets-roll-together",
+            "each rack of Cassandra is a set, and all sets change",
+            "es-masters-last",
+            "the masters of Elasticsearch are a set, and get their new version last",
+            "valkey-maxmemory-lowered",
+            "an explicit memory has no room for the former data and its copy in a fork");
 
     /** A row of the table that tells which fields restart which systems, and why. */
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `([\\w.-]+)`[^|]* \\| ([^|]+) \\| [^|]+ \\|$");

@@ -48,6 +48,9 @@ class ElasticsearchPeersTest {
                 "ES_JAVA_OPTS",
                 "-Xms2048m -Xmx2048m " + ElasticsearchImage.GC_LOG + " -XX:-HeapDumpOnOutOfMemoryError"
                         + " -Des.networkaddress.cache.ttl=1 -Des.networkaddress.cache.negative.ttl=1");
+        expected.put("transport.tcp.keep_count", "4");
+        expected.put("transport.tcp.keep_idle", "5");
+        expected.put("transport.tcp.keep_interval", "2");
         assertThat(env(THREE, "elasticsearch").entrySet()).containsExactlyElementsOf(expected.entrySet());
     }
 

@@ -46,10 +46,15 @@ class EtcdOptionsTest {
 
     @Test
     void aBootstrappedClusterNeverHashesItsWholeDatabase() {
-        assertThat(ETCD.bootstrapped().yaml()).contains("--feature-gates=CompactHashCheck=true").doesNotContainIgnoringCase("corrupt");
+        assertThat(ETCD.bootstrapped().yaml())
+                .contains("--feature-gates=CompactHashCheck=true")
+                .doesNotContainIgnoringCase("corrupt");
         assertThat(ETCD.bootstrapped().image("quay.io/coreos/etcd:v3.5.21").yaml())
-                .contains("--experimental-compact-hash-check-enabled=true").doesNotContainIgnoringCase("corrupt");
-        assertThat(ETCD.bootstrapped().config("feature-gates", "InitialCorruptCheck=true").yaml())
+                .contains("--experimental-compact-hash-check-enabled=true")
+                .doesNotContainIgnoringCase("corrupt");
+        assertThat(ETCD.bootstrapped()
+                        .config("feature-gates", "InitialCorruptCheck=true")
+                        .yaml())
                 .contains("CompactHashCheck=true,InitialCorruptCheck=true");
     }
 }

@@ -58,55 +58,75 @@ class LoadedNodesTest {
 
     @Test
     void cassandra() throws IOException {
-        check(LoadProfile.CASSANDRA, run -> {});
+        onFullServers(LoadProfile.CASSANDRA, run -> disruptMembers(run, LoadProfile.CASSANDRA));
+    }
+
+    /** Cassandra's stages together take longer than a segment may. */
+    @Test
+    void cassandraBackups() throws IOException {
+        onFullServers(LoadProfile.CASSANDRA, LoadedNodesTest::backUpAndTest);
     }
 
     /** @param ofSystem the stages that only this system has */
     private static void check(LoadProfile profile, Consumer<LoadedRun> ofSystem) throws IOException {
-        try (LoadedRun run = new LoadedRun(profile)) {
-            Scenario scenario = run.scenario;
-            run.startAndFill();
-            run.stage("rolling update by apply", run::revise, () -> run.statefulstack("apply --yes manifests.yaml"));
-            run.stage("rolling update by kubectl", run::revise, () -> {
-                scenario.kubectl("apply -f manifests.yaml");
-                scenario.kubectl("rollout status statefulsets --timeout=14m >>apply.log");
-            });
-            run.stage("drain", () -> drain(scenario, run.leader()));
-            run.stage(
-                    "killed leader",
-                    () -> {
-                        scenario.within(Budget.FAILURE).restarting(run.leader() + "/" + serverContainer(scenario));
-                        if (profile.replicatesAsynchronously()) {
-                            scenario.mayLoseWrites();
-                        }
-                    },
-                    () -> scenario.killContainer(run.leader(), serverContainer(scenario)));
-            run.stage(
-                    "replace",
-                    () -> {
-                        run.reviseOnce();
-                        if (profile.equals(LoadProfile.CASSANDRA)) {
-                            // The new node learns the dead one's address in its first start, and replaces it in the
-                            // second.
-                            scenario.restarting(run.leader() + "/cassandra");
-                        }
-                    },
-                    () -> run.statefulstack("replace " + run.leader() + " --delete-data --yes -n production"));
-            run.stage("status", () -> run.statefulstack("status db -n production"));
-            run.stage("metrics and data", () -> {
-                run.load.assertComplete();
-                scenario.type(SCRAPE);
-            });
+        onFullServers(profile, run -> {
+            disruptMembers(run, profile);
             if (profile.hasBackups()) {
-                Runnable backUp = () -> run.statefulstack("backups --now manifests.yaml");
-                run.stage("backup", backUp);
-                run.stage(
-                        "restore test",
-                        RunRecord.selects("backup") ? () -> {} : backUp,
-                        () -> run.statefulstack("backups --test manifests.yaml"));
+                backUpAndTest(run);
             }
             ofSystem.accept(run);
+        });
+    }
+
+    private static void onFullServers(LoadProfile profile, Consumer<LoadedRun> stages) throws IOException {
+        try (LoadedRun run = new LoadedRun(profile)) {
+            run.startAndFill();
+            stages.accept(run);
         }
+    }
+
+    private static void disruptMembers(LoadedRun run, LoadProfile profile) {
+        Scenario scenario = run.scenario;
+        run.stage("rolling update by apply", run::revise, () -> run.statefulstack("apply --yes manifests.yaml"));
+        run.stage("rolling update by kubectl", run::revise, () -> {
+            scenario.kubectl("apply -f manifests.yaml");
+            scenario.kubectl("rollout status statefulsets --timeout=14m >>apply.log");
+        });
+        run.stage("drain", () -> drain(scenario, run.leader()));
+        run.stage(
+                "killed leader",
+                () -> {
+                    scenario.within(Budget.FAILURE).restarting(run.leader() + "/" + serverContainer(scenario));
+                    if (profile.replicatesAsynchronously()) {
+                        scenario.mayLoseWrites();
+                    }
+                },
+                () -> scenario.killContainer(run.leader(), serverContainer(scenario)));
+        run.stage(
+                "replace",
+                () -> {
+                    run.reviseOnce();
+                    if (profile.equals(LoadProfile.CASSANDRA)) {
+                        // The new node learns the dead one's address in its first start, and replaces it in the
+                        // second.
+                        scenario.restarting(run.leader() + "/cassandra");
+                    }
+                },
+                () -> run.statefulstack("replace " + run.leader() + " --delete-data --yes -n production"));
+        run.stage("status", () -> run.statefulstack("status db -n production"));
+        run.stage("metrics and data", () -> {
+            run.load.assertComplete();
+            scenario.type(SCRAPE);
+        });
+    }
+
+    private static void backUpAndTest(LoadedRun run) {
+        Runnable backUp = () -> run.statefulstack("backups --now manifests.yaml");
+        run.stage("backup", backUp);
+        run.stage(
+                "restore test",
+                RunRecord.selects("backup") ? () -> {} : backUp,
+                () -> run.statefulstack("backups --test manifests.yaml"));
     }
 
     /** The application stays, because its own restart would count as downtime. */

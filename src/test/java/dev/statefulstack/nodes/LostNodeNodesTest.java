@@ -2,10 +2,8 @@ package dev.statefulstack.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.StatefulStack;
 import dev.statefulstack.kube.Await;
 import dev.statefulstack.stack.Environment;
-import dev.statefulstack.stack.ServerBase;
 import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -84,8 +82,6 @@ class LostNodeNodesTest {
     void etcd() throws IOException {
         check(TestedSystem.ETCD);
     }
-
-    
 
     private static void check(TestedSystem system) throws IOException {
         Budget budget = system.isOneOf(TestedSystem.RABBITMQ) ? Budget.SILENT_PEER : Budget.FAILURE;

@@ -80,7 +80,7 @@ class ConfigContractTest {
             valkey               | min-replicas-to-write             | 2             | 1             | impairs | restarts
             valkey proxy         | min-replicas-max-lag              | 0             | 10            | breaks  | proxy
             valkey tls           | tls-auth-clients                  | YES           | optional      | breaks  | certificate
-            valkey               | maxmemory                         | 3800mb        | 3800m         | exceeds | OOM-killed
+            valkey               | maxmemory                         | 1750mb        | 1750m         | exceeds | OOM-killed
             postgresql           | password_encryption               | md5           | scram-sha-256 | impairs | SCRAM
             postgresql max_connections=30 | superuser_reserved_connections    | 30            | 29            | breaks  | does not start
             postgresql           | shared_buffers                    | 500000        | 3GB           | memory  | 3906Mi

@@ -74,7 +74,7 @@ class ServerConfigTest {
                         .config("maxSessionTimeout", "8")
                         .config("autopurge.purgeInterval", "6")
                         .yaml())
-                .contains("quorumListenOnAllIPs=true maxSessionTimeout=8 snapCount=9")
+                .contains("quorumListenOnAllIPs=true connectToLearnerMasterLimit=5 maxSessionTimeout=8 snapCount=9")
                 .containsPattern("ZOO_AUTOPURGE_PURGEINTERVAL\\s+value: \"6\"");
         assertThat(ZK.secure().config("admin.enableServer", "false").yaml())
                 .containsOnlyOnce("ZOO_ADMINSERVER_ENABLED");

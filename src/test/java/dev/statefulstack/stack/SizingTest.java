@@ -1,28 +1,31 @@
 package dev.statefulstack.stack;
 
-import org.junit.jupiter.params.provider.Arguments;
-import dev.statefulstack.plan.Backup;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.nio.file.Files;
-import java.io.IOException;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.statefulstack.StatefulStack;
 import dev.statefulstack.kafka.KafkaStack;
-import java.util.List;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
+import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.Probe;
 import dev.statefulstack.plan.Prometheus;
+import dev.statefulstack.valkey.ValkeyStack;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
-import dev.statefulstack.StatefulStack;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import dev.statefulstack.valkey.ValkeyStack;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class SizingTest {
     private static final ValkeyStack VALKEY = StatefulStack.valkey("db").replicas(3);
-    private static final KafkaStack KAFKA = StatefulStack.kafka("db").replicas(3).storage("10Gi");
+    private static final KafkaStack KAFKA =
+            StatefulStack.kafka("db").replicas(3).storage("10Gi");
 
     static Stream<Arguments> smallestSizes() {
         return Stream.of(
@@ -42,9 +45,13 @@ class SizingTest {
         assertThat(smaller).isNotEmpty().first().matches(part -> part.bytes() > 0);
         for (int mebibytes = smallest; mebibytes < 300 << 10; mebibytes += 1 + random.nextInt(mebibytes / 20)) {
             List<MemoryUse> parts = fullServer(stack.memory(mebibytes + "Mi"));
-            assertThat(parts.stream().mapToLong(MemoryUse::bytes).sum()).as("%dMi: %s", mebibytes, parts).isLessThanOrEqualTo((long) mebibytes << 20);
+            assertThat(parts.stream().mapToLong(MemoryUse::bytes).sum())
+                    .as("%dMi: %s", mebibytes, parts)
+                    .isLessThanOrEqualTo((long) mebibytes << 20);
             for (int i = 0; i < parts.size(); i++) {
-                assertThat(parts.get(i).bytes()).as("%dMi: %s", mebibytes, parts.get(i)).isGreaterThanOrEqualTo(smaller.get(i).bytes());
+                assertThat(parts.get(i).bytes())
+                        .as("%dMi: %s", mebibytes, parts.get(i))
+                        .isGreaterThanOrEqualTo(smaller.get(i).bytes());
             }
             smaller = parts;
         }
@@ -56,7 +63,8 @@ class SizingTest {
 
     @Test
     void theDefaultValkeyHoldsWhatSixtyPercentOfAGibibyteDid() {
-        assertThat(number(VALKEY.secure(), "maxmemory") - number(VALKEY, "repl-backlog-size")).isGreaterThan(644_245_094 - (10 << 20));
+        assertThat(number(VALKEY.secure(), "maxmemory") - number(VALKEY, "repl-backlog-size"))
+                .isGreaterThan(644_245_094 - (10 << 20));
         assertThat(number(VALKEY.secure(), "maxclients")).isEqualTo(10_000);
     }
 
@@ -64,12 +72,23 @@ class SizingTest {
     @ValueSource(strings = {"256Mi", "1Gi", "2Gi", "4Gi", "16Gi"})
     void thePageHasTheLimitsOfValkey(String memory) throws IOException {
         ValkeyStack stack = VALKEY.memory(memory);
-        assertThat(Files.readAllLines(Path.of("src/doc/sizing.md"))).contains("| %s | %sMi | %s | %s | %sMi |".formatted(
-                memory, number(stack, "maxmemory") >> 20, number(stack.secure(), "maxclients"), number(stack, "maxclients"), number(stack, "client-output-buffer-limit replica") >> 20));
+        assertThat(Files.readAllLines(Path.of("src/doc/sizing.md")))
+                .contains("| %s | %sMi | %s | %s | %sMi |"
+                        .formatted(
+                                memory,
+                                number(stack, "maxmemory") >> 20,
+                                number(stack.secure(), "maxclients"),
+                                number(stack, "maxclients"),
+                                number(stack, "client-output-buffer-limit replica") >> 20));
     }
 
     private static long number(ValkeyStack stack, String directive) {
-        return Long.parseLong(Pattern.compile("(?s)valkey\\.conf: \\|.*?\\n +" + directive + " (\\d+)").matcher(stack.yaml()).results().findFirst().orElseThrow().group(1));
+        return Long.parseLong(Pattern.compile("(?s)valkey\\.conf: \\|.*?\\n +" + directive + " (\\d+)")
+                .matcher(stack.yaml())
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1));
     }
 
     static Stream<Arguments> findings() {
@@ -81,8 +100,16 @@ class SizingTest {
                 Arguments.of(VALKEY.config("client-output-buffer-limit", "replica 1gb 0 0"), capacity, "1024Mi"),
                 Arguments.of(StatefulStack.etcd("db").config("snapshot-count", "10000"), capacity, "2500Mi"),
                 Arguments.of(KAFKA.topic("a", 12).topicConfig("a", "retention.bytes", "5368709120"), retention, "72Gi"),
-                Arguments.of(KAFKA.config("log.retention.bytes", "1073741824").topic("a", 3).topic("b", 2), retention, "10Gi on a broker, this one 6Gi"),
-                Arguments.of(VALKEY.helperResources("sentinels", "1", "1Gi"), "option-without-effect", "use one of sentinel"),
+                Arguments.of(
+                        KAFKA.config("log.retention.bytes", "1073741824")
+                                .topic("a", 3)
+                                .topic("b", 2),
+                        retention,
+                        "10Gi on a broker, this one 6Gi"),
+                Arguments.of(
+                        VALKEY.helperResources("sentinels", "1", "1Gi"),
+                        "option-without-effect",
+                        "use one of sentinel"),
                 Arguments.of(VALKEY.helperResources("sentinel", "1", "1GB"), "quantity-illegal", "1GB"),
                 Arguments.of(KAFKA.grace(30), "setting-impairs-stack", "600 seconds"),
                 Arguments.of(KAFKA.dedicatedControllers(3).startup(Probe.tcp("kafka")), "probe-port-unknown", "kafka"));
@@ -91,41 +118,75 @@ class SizingTest {
     @ParameterizedTest
     @MethodSource("findings")
     void whatCannotWorkIsReported(StackBase<?> stack, String rule, String text) {
-        assertThat(Pipeline.of(stack).findings()).filteredOn(finding -> finding.rule().id().equals(rule)).singleElement().asString().contains(text);
+        assertThat(Pipeline.of(stack).findings())
+                .filteredOn(finding -> finding.rule().id().equals(rule))
+                .singleElement()
+                .asString()
+                .contains(text);
     }
 
     @Test
     void topicsThatFitOrAreOnlyCompactedGetNoWarning() {
-        KafkaStack kafka = KAFKA.config("log.retention.bytes", "1073741824").topic("a", 4).topic("b", 50).topicConfig("b", "cleanup.policy", "compact");
+        KafkaStack kafka = KAFKA.config("log.retention.bytes", "1073741824")
+                .topic("a", 4)
+                .topic("b", 50)
+                .topicConfig("b", "cleanup.policy", "compact");
         assertThat(Pipeline.of(kafka).findings().toString()).doesNotContain("kafka-retention");
     }
 
     static Stream<BuiltInBase<?>> systems() {
-        return Stream.of(VALKEY.proxy("haproxy:3.2.27"), KAFKA, StatefulStack.etcd("db"), StatefulStack.zookeeper("db"), StatefulStack.postgresql("db"), StatefulStack.rabbitmq("db"), StatefulStack.cassandra("db"), StatefulStack.elasticsearch("db"));
+        return Stream.of(
+                VALKEY.proxy("haproxy:3.2.27"),
+                KAFKA,
+                StatefulStack.etcd("db"),
+                StatefulStack.zookeeper("db"),
+                StatefulStack.postgresql("db"),
+                StatefulStack.rabbitmq("db"),
+                StatefulStack.cassandra("db"),
+                StatefulStack.elasticsearch("db"));
     }
 
     @ParameterizedTest
     @MethodSource("systems")
     void startupAndGraceReachOnlyTheMembers(BuiltInBase<?> stack) {
-        assertThat(stack.secure().startup(Probe.exec("has-started")).grace(4321).yaml()).containsOnlyOnce("has-started").containsOnlyOnce("terminationGracePeriodSeconds: 4321");
+        assertThat(stack.secure().startup(Probe.exec("has-started")).grace(4321).yaml())
+                .containsOnlyOnce("has-started")
+                .containsOnlyOnce("terminationGracePeriodSeconds: 4321");
     }
 
     @ParameterizedTest
     @CsvSource({"reconcile, 2", "backup, 8", "restore-test, 4", "backup-agent, 1", "metrics, 1", "tls-probe, 1"})
     void eachHelperGetsItsResources(String helper, int containers) {
-        String yaml = StatefulStack.postgresql("db").secure().backup(Backup.toS3("s3://backups/shop", "s3")).monitoring(Prometheus.withoutOperator()).helperResources(helper, "123m", "777Mi").yaml();
+        String yaml = StatefulStack.postgresql("db")
+                .secure()
+                .backup(Backup.toS3("s3://backups/shop", "s3"))
+                .monitoring(Prometheus.withoutOperator())
+                .helperResources(helper, "123m", "777Mi")
+                .yaml();
         assertThat(yaml.lines().filter(line -> line.endsWith("cpu: 123m"))).hasSize(containers);
         assertThat(yaml.lines().filter(line -> line.endsWith("memory: 777Mi"))).hasSize(2 * containers);
     }
 
     @Test
     void otherLimitsFollowTheSizeUnlessTheUserSetsThem() {
-        assertThat(VALKEY.secure().helperResources("sentinel", "1", "264Mi").yaml()).contains("maxclients 5120");
-        assertThat(StatefulStack.zookeeper("db").memory("16Gi").yaml()).containsPattern("ZK_SERVER_HEAP\\s+value: .8192");
-        assertThat(StatefulStack.zookeeper("db").env("ZK_SERVER_HEAP", "700").yaml()).containsOnlyOnce("ZK_SERVER_HEAP");
+        assertThat(VALKEY.secure().helperResources("sentinel", "1", "264Mi").yaml())
+                .contains("maxclients 5120");
+        assertThat(StatefulStack.zookeeper("db").memory("16Gi").yaml())
+                .containsPattern("ZK_SERVER_HEAP\\s+value: .8192");
+        assertThat(StatefulStack.zookeeper("db").env("ZK_SERVER_HEAP", "700").yaml())
+                .containsOnlyOnce("ZK_SERVER_HEAP");
         assertThat(StatefulStack.rabbitmq("db").memory("1Gi").yaml()).contains("raft.wal_max_size_bytes = 268435456");
         assertThat(KAFKA.cpu("8").yaml()).containsPattern("RECOVERY_THREADS_PER_DATA_DIR\\s+value: .8");
-        assertThat(StatefulStack.etcd("db").env("ETCD_SNAPSHOT_COUNT", "5").env("GOMEMLIMIT", "off").yaml()).doesNotContain("--snapshot-count").containsOnlyOnce("GOMEMLIMIT");
-        assertThat(StatefulStack.elasticsearch("db").insecure().config("network.tcp.keep_idle", "60").yaml()).doesNotContain("transport.tcp.keep");
+        assertThat(StatefulStack.etcd("db")
+                        .env("ETCD_SNAPSHOT_COUNT", "5")
+                        .env("GOMEMLIMIT", "off")
+                        .yaml())
+                .doesNotContain("--snapshot-count")
+                .containsOnlyOnce("GOMEMLIMIT");
+        assertThat(StatefulStack.elasticsearch("db")
+                        .insecure()
+                        .config("network.tcp.keep_idle", "60")
+                        .yaml())
+                .doesNotContain("transport.tcp.keep");
     }
 }

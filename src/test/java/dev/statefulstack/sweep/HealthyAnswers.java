@@ -16,8 +16,8 @@ final class HealthyAnswers {
             // It changes nothing that a user relies on.
             return "CHECKPOINT";
         } else if (command.matches("valkey-cli .*info")) {
-return "used_memory:1000\r\nrole:master\r\n";
-} else if (command.endsWith("info sentinel")) {
+            return "used_memory:1000\r\nrole:master\r\n";
+        } else if (command.endsWith("info sentinel")) {
             return "master0:status=ok,sentinels=3";
         } else if (command.contains("describecluster")) {
             return "UN node\n".repeat(9) + "shop -> Replication class: SimpleStrategy {replication_factor=3}\nend";

@@ -1,6 +1,5 @@
 package dev.statefulstack.sweep;
 
-import dev.statefulstack.valkey.ValkeyStack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
@@ -13,6 +12,7 @@ import dev.statefulstack.plan.Backup;
 import dev.statefulstack.postgresql.PostgreSqlStack;
 import dev.statefulstack.rabbitmq.RabbitMqStack;
 import dev.statefulstack.stack.AnyStack;
+import dev.statefulstack.valkey.ValkeyStack;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -160,22 +160,29 @@ class PreconditionsTest {
     }
 
     @ParameterizedTest
-@CsvSource({"500, noeviction, true", "300, noeviction, false", "500, allkeys-lru, false", "500, volatile-lru, true"})
-void maxmemoryDoesNotFallBelowTheData(long mebibytes, String policy, boolean isRefused) {
-ValkeyStack cache = StatefulStack.valkey("cache").namespace("shop").replicas(3).config("maxmemory-policy", policy);
-procedure = Procedure.apply("", cache.yaml(), cache.memory("1Gi").yaml());
-cluster = procedure.start().copy();
+    @CsvSource({"500, noeviction, true", "300, noeviction, false", "500, allkeys-lru, false", "500, volatile-lru, true"
+    })
+    void maxmemoryDoesNotFallBelowTheData(long mebibytes, String policy, boolean isRefused) {
+        ValkeyStack cache =
+                StatefulStack.valkey("cache").namespace("shop").replicas(3).config("maxmemory-policy", policy);
+        procedure = Procedure.apply("", cache.yaml(), cache.memory("1Gi").yaml());
+        cluster = procedure.start().copy();
 
-String output = resumeWith("valkey-cli info", answer -> answer.replace("1000", Long.toString(mebibytes << 20)));
+        String output = resumeWith("valkey-cli info", answer -> answer.replace("1000", Long.toString(mebibytes << 20)));
 
+        assertThat(output).contains("valkey-maxmemory-lowered", isRefused ? "holds 500Mi" : " applied");
+        assertThat(cluster.store
+                        .objects
+                        .get("statefulset/cache")
+                        .at("/spec/template/spec/containers/0/resources/limits/memory")
+                        .asString())
+                .isEqualTo(isRefused ? "2Gi" : "1Gi");
+        String fixed = cache.memory("1Gi").config("maxmemory", "663900652").yaml();
+        assertThat(Procedure.apply("", "", fixed).run(cluster, cluster).output())
+                .contains(" applied");
+    }
 
-assertThat(output).contains("valkey-maxmemory-lowered", isRefused ? "holds 500Mi" : " applied");
-assertThat(cluster.store.objects.get("statefulset/cache").at("/spec/template/spec/containers/0/resources/limits/memory").asString()).isEqualTo(isRefused ? "2Gi" : "1Gi");
-String fixed = cache.memory("1Gi").config("maxmemory", "663900652").yaml();
-assertThat(Procedure.apply("", "", fixed).run(cluster, cluster).output()).contains(" applied");
-}
-
-private void stopUpgradeAt(String call) {
+    private void stopUpgradeAt(String call) {
         PostgreSqlStack saved = DB.backup(Backup.toS3("s3://backups/shop", "s3"));
         stopAt(call, saved.image("timescale/timescaledb-ha:pg17.12-ts2.32.1-oss"), saved);
     }

@@ -19,18 +19,19 @@ class SentinelProbeTest {
     @CsvSource({
         "echo PONG, exit 0, true",
         "exit 124, exit 0, false",
-"exit 141, exit 0, true",
-"echo Connection refused; exit 1, exit 0, false",
-"echo SSL_connect failed: certificate verify failed; exit 1, exit 0, false",
-"echo ERR max number of clients reached; exit 1, exit 0, true",
-"echo SSL_connect failed: Connection reset by peer; exit 1, exit 0, true",
+        "exit 141, exit 0, true",
+        "echo Connection refused; exit 1, exit 0, false",
+        "echo SSL_connect failed: certificate verify failed; exit 1, exit 0, false",
+        "echo ERR max number of clients reached; exit 1, exit 0, true",
+        "echo SSL_connect failed: Connection reset by peer; exit 1, exit 0, true",
         "exit 124, exit 2, true",
         "echo PONG, exit 2, true"
     })
     void aSentinelThatDoesNotAnswerIsRestartedOnlyWhileDnsWorks(String sentinel, String dns, boolean isAlive)
             throws Exception {
         Files.writeString(
-                folder.resolve("responds.sh"), Template.load("valkey/responds.sh").fill("cli", "valkey-cli"));
+                folder.resolve("responds.sh"),
+                Template.load("valkey/responds.sh").fill("cli", "valkey-cli"));
         program("valkey-cli", sentinel);
         program("getent", dns);
         ProcessBuilder probe = new ProcessBuilder(

@@ -45,11 +45,11 @@ public interface Administration {
     }
 
     /** Returns how full a member is, from the answer to any of its health checks. A limit of 0 means that the answer has none. */
-default List<Usage> usage(String answer) {
-return List.of();
-}
+    default List<Usage> usage(String answer) {
+        return List.of();
+    }
 
-/** Returns what lag counts, in the plural, such as {@code bytes}; empty if the system reports no lag. */
+    /** Returns what lag counts, in the plural, such as {@code bytes}; empty if the system reports no lag. */
     default String lagUnit() {
         return "";
     }

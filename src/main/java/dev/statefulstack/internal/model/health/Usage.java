@@ -2,6 +2,7 @@ package dev.statefulstack.internal.model.health;
 
 import dev.statefulstack.annotation.Internal;
 import java.util.Locale;
+
 /**
  * How much a member uses of a resource at whose limit it refuses work.
  *
@@ -23,8 +24,8 @@ public record Usage(Resource resource, long used, long limit, String option) {
     }
 
     public double share() {
-return (double) used / (double) limit;
-}
+        return (double) used / (double) limit;
+    }
 
     /** Whether the user should act before the server refuses work. */
     public boolean isNearLimit() {

@@ -1,11 +1,10 @@
 package dev.statefulstack.internal.ops.daily;
 
-import java.util.EnumMap;
-import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.model.health.Fact;
 import dev.statefulstack.internal.model.health.Role;
+import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -15,6 +14,7 @@ import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.Roles;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -144,19 +144,23 @@ final class ServerChecks {
                     "no member reports the " + (name.isUnknown() ? "role" : "lag") + " of " + member.name());
         }
         return new StackStatus.Member(member, name, lag, disk(member, answers, findings), usage(member, answers));
-}
+    }
 
-/** A check without an answer is reported as unknown elsewhere. */
-private List<Usage> usage(LiveStack.Member member, Answers answers) {
-Administration system = stack.administration();
-Map<Usage.Resource, Usage> found = new EnumMap<>(Usage.Resource.class);
-for (Answers.Query query : health) {
-if (system != null && query.member().name().equals(member.name()) && answers.to(query).isGiven()) {
-system.usage(answers.to(query).text()).stream().filter(usage -> usage.limit() > 0).forEach(usage -> found.putIfAbsent(usage.resource(), usage));
-}
-}
-return List.copyOf(found.values());
-}
+    /** A check without an answer is reported as unknown elsewhere. */
+    private List<Usage> usage(LiveStack.Member member, Answers answers) {
+        Administration system = stack.administration();
+        Map<Usage.Resource, Usage> found = new EnumMap<>(Usage.Resource.class);
+        for (Answers.Query query : health) {
+            if (system != null
+                    && query.member().name().equals(member.name())
+                    && answers.to(query).isGiven()) {
+                system.usage(answers.to(query).text()).stream()
+                        .filter(usage -> usage.limit() > 0)
+                        .forEach(usage -> found.putIfAbsent(usage.resource(), usage));
+            }
+        }
+        return List.copyOf(found.values());
+    }
 
     private boolean hasRoles() {
         return stack.administration() != null && stack.administration().leader() != Administration.Leader.NONE;

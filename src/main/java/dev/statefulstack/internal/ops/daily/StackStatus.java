@@ -1,8 +1,5 @@
 package dev.statefulstack.internal.ops.daily;
 
-import java.util.ArrayList;
-import java.util.EnumMap;
-import java.util.Map;
 import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -11,7 +8,10 @@ import dev.statefulstack.internal.ops.drift.Drift;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.plan.Labels;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,7 +41,8 @@ record StackStatus(
     static final Instant NEVER = Instant.EPOCH;
 
     /** The disk is the used percentage of the member's fullest volume. */
-    record Member(LiveStack.Member member, Value<String> role, Value<Long> lag, Value<Integer> disk, List<Usage> usage) {}
+    record Member(
+            LiveStack.Member member, Value<String> role, Value<Long> lag, Value<Integer> disk, List<Usage> usage) {}
 
     /** Returns the status of a stack without workloads, with the problems that explain that, if there are any. */
     static StackStatus absent(LiveStack declared, List<String> problems) {
@@ -100,19 +101,24 @@ record StackStatus(
     /** Returns risks that do not make the stack unhealthy. */
     List<String> warnings() {
         List<String> warnings = new ArrayList<>(scale.warnings());
-warnings.addAll(SharedNodes.warnings(stack));
-usage().stream().filter(Usage::isNearLimit).forEach(usage -> warnings.add("it is nearly full: " + usage.text() + ". Raise the limit with " + usage.option()));
-return warnings;
-}
+        warnings.addAll(SharedNodes.warnings(stack));
+        usage().stream()
+                .filter(Usage::isNearLimit)
+                .forEach(usage -> warnings.add(
+                        "it is nearly full: " + usage.text() + ". Raise the limit with " + usage.option()));
+        return warnings;
+    }
 
-/** Returns the usage of the fullest member, for each resource. */
-List<Usage> usage() {
-Map<Usage.Resource, Usage> fullest = new EnumMap<>(Usage.Resource.class);
-for (Member member : members) {
-member.usage().forEach(usage -> fullest.merge(usage.resource(), usage, (one, other) -> one.share() >= other.share() ? one : other));
-}
-return List.copyOf(fullest.values());
-}
+    /** Returns the usage of the fullest member, for each resource. */
+    List<Usage> usage() {
+        Map<Usage.Resource, Usage> fullest = new EnumMap<>(Usage.Resource.class);
+        for (Member member : members) {
+            member.usage()
+                    .forEach(usage -> fullest.merge(
+                            usage.resource(), usage, (one, other) -> one.share() >= other.share() ? one : other));
+        }
+        return List.copyOf(fullest.values());
+    }
 
     boolean isWell() {
         return needsNoDiagnosis() && !drift.hasErrors() && scale.problems().isEmpty();

@@ -65,7 +65,12 @@ final class StatusJson {
                 "warnings",
                 each.warnings(),
                 "consumerGroups",
-                each.consumers().json(), "usage", each.usage().stream().map(usage -> Json.object("resource", usage.resource().toString(), "used", usage.used(), "limit", usage.limit())).toList());
+                each.consumers().json(),
+                "usage",
+                each.usage().stream()
+                        .map(usage -> Json.object(
+                                "resource", usage.resource().toString(), "used", usage.used(), "limit", usage.limit()))
+                        .toList());
     }
 
     private static Object member(StackStatus.Member each) {

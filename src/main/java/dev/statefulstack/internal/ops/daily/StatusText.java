@@ -1,8 +1,8 @@
 package dev.statefulstack.internal.ops.daily;
 
-import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import java.time.Duration;
 import java.time.Instant;
@@ -98,8 +98,8 @@ final class StatusText {
                     member.node().isEmpty() ? "-" : member.node()));
         }
         String usage = stack.usage().stream().map(Usage::text).collect(Collectors.joining(", "));
-return table(rows) + (usage.isEmpty() ? "" : "\nused: " + usage + "\n");
-}
+        return table(rows) + (usage.isEmpty() ? "" : "\nused: " + usage + "\n");
+    }
 
     /** Only bytes have a unit here, because the others do not fit. */
     private static String lag(long amount, String unit) {

@@ -308,7 +308,10 @@ final class PodProblems {
                 lacksMemory ? Kind.CAUSE : Kind.CRASHING,
                 what,
                 lacksMemory
-                        ? "it needs more memory than its limit allows" + (members != null && members.set().document().isGenerated() ? ". Raise it with .memory(size), or with .helperResources(name, cpu, memory) for a helper" : "")
+                        ? "it needs more memory than its limit allows"
+                                + (members != null && members.set().document().isGenerated()
+                                        ? ". Raise it with .memory(size), or with .helperResources(name, cpu, memory) for a helper"
+                                        : "")
                         : hasNewVolume()
                                 ? "its volume is newer than its peers' volumes: it started without data, and its peers may still"
                                         + " have the old member registered"

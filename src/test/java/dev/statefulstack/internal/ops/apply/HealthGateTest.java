@@ -122,7 +122,7 @@ class HealthGateTest {
                         "statefulset/db",
                         ok(change.equals("revert") ? set.replace("updateRevision: a", "updateRevision: b") : set))
                 .answers("pod/db", ok(pods("db", states)))
-                .answers("psql", ok("sessions|1|100|0"))
+                .answers("psql", ok("sessions|96|0|1"))
                 .answers(
                         "python3",
                         switch (role) {

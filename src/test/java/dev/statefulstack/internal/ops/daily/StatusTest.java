@@ -78,16 +78,18 @@ class StatusTest {
 
     @Test
     void aNearlyFullStackGetsAWarningWithItsOption() {
-shop.failing("exec db-2 .*pg_stat_activity", new Kube.Result(0, "sessions|7|0|90\n", ""));
-Status status = shop.status(List.of(shop.stack("db")), NOW);
+        shop.failing("exec db-2 .*pg_stat_activity", new Kube.Result(0, "sessions|7|0|90\n", ""));
+        Status status = shop.status(List.of(shop.stack("db")), NOW);
 
-assertThat(status.text(false, "")).contains("db: warning: it is nearly full: connections 93% (90 of 97)", "max_connections");
-assertThat(status.json("").replaceAll("\\s+", " ")).contains("\"resource\": \"connections\", \"used\": 90, \"limit\": 97");
-assertThat(status.isWell()).isTrue();
-}
+        assertThat(status.text(false, ""))
+                .contains("db: warning: it is nearly full: connections 93% (90 of 97)", "max_connections");
+        assertThat(status.json("").replaceAll("\\s+", " "))
+                .contains("\"resource\": \"connections\", \"used\": 90, \"limit\": 97");
+        assertThat(status.isWell()).isTrue();
+    }
 
-@Test
-void jsonKeepsItsReleasedFields() throws IOException {
+    @Test
+    void jsonKeepsItsReleasedFields() throws IOException {
         assertThat(JsonFields.of(shop.status(List.of(shop.stack("db")), NOW).json("")))
                 .containsAll(JsonFields.of(Files.readString(Path.of("src/test/compat/913f752/status.json"))));
     }

@@ -487,7 +487,7 @@ class ImportTest {
                 .contains(
                         "StatefulStack.zookeeper(\"zk\")",
                         ".env(\"ZOO_TICK_TIME\", \"1000\")",
-                        "// - SERVER_JVMFLAGS, ZOO_4LW");
+                        "// - SERVER_JVMFLAGS, ZK_SERVER_HEAP, ZOO_4LW");
         assertThat(script(yaml.replace("ZOO_TICK_TIME", "SERVER_JVMFLAGS").replace("1000", "-Da=b")))
                 .contains(".env(\"SERVER_JVMFLAGS\", \"-Da=b\")");
         assertThat(made(yaml)).contains("image: zookeeper:3.9.4", "name: zk-headless");
