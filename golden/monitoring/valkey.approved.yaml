@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: valkey-config-71f99c995b
+  name: valkey-config-90e07c8fa2
   namespace: production
   labels:
     app.kubernetes.io/instance: valkey
@@ -127,6 +127,8 @@ data:
     while [ "$(date +%s)" -lt $end ]; do
       for sentinel in $sentinels; do
         here info replication | grep -q '^connected_slaves:[1-9]' || exit 0 # a replica, or alone
+        # A paused primary still pings. A ping after the promotion would put the other replicas ahead, and force their full resync.
+        here config set repl-ping-replica-period 1000000 >/dev/null
         here client pause 6000 write >/dev/null # writers wait, readers go on
         if hand_over "$sentinel"; then
           # The other replicas follow at once: Sentinel can need half a minute for a pod that has a new address.
@@ -703,7 +705,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "71f99c995b7df75c624d2613967ad829609c47130bc935570aea8be856dff259"
+        statefulstack.dev/config-checksum: "90e07c8fa297e59c05a78f44432f5527ed9a99924b6f01eed0897c10b6395b6c"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -842,7 +844,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: valkey-config-71f99c995b
+          name: valkey-config-90e07c8fa2
       - name: members
         configMap:
           name: valkey-members

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-bd23facad9
+  name: cache-config-89c485948e
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -127,6 +127,8 @@ data:
     while [ "$(date +%s)" -lt $end ]; do
       for sentinel in $sentinels; do
         here info replication | grep -q '^connected_slaves:[1-9]' || exit 0 # a replica, or alone
+        # A paused primary still pings. A ping after the promotion would put the other replicas ahead, and force their full resync.
+        here config set repl-ping-replica-period 1000000 >/dev/null
         here client pause 6000 write >/dev/null # writers wait, readers go on
         if hand_over "$sentinel"; then
           # The other replicas follow at once: Sentinel can need half a minute for a pod that has a new address.
@@ -772,7 +774,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: bd23facad94323e1882187aa5e695ec822cec676ac3ca0577f24d7e0b583777a
+        statefulstack.dev/config-checksum: "89c485948efae13e8a4e88f4fe9c74b7c6bad97674c029fea2fd442aa145e026"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -914,7 +916,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-bd23facad9
+          name: cache-config-89c485948e
       - name: secret-etc-redis-tls
         secret:
           secretName: cache-tls

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-be928101a4
+  name: cache-config-69535af0ee
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -127,6 +127,8 @@ data:
     while [ "$(date +%s)" -lt $end ]; do
       for sentinel in $sentinels; do
         here info replication | grep -q '^connected_slaves:[1-9]' || exit 0 # a replica, or alone
+        # A paused primary still pings. A ping after the promotion would put the other replicas ahead, and force their full resync.
+        here config set repl-ping-replica-period 1000000 >/dev/null
         here client pause 6000 write >/dev/null # writers wait, readers go on
         if hand_over "$sentinel"; then
           # The other replicas follow at once: Sentinel can need half a minute for a pod that has a new address.
@@ -636,7 +638,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: be928101a49b50a5a5a91355c4f04116ed7710f91b85ec19ac3d3c2977dbf630
+        statefulstack.dev/config-checksum: "69535af0ee0b64b19b9342007788135179457f15424862404a0ae31ff4b9a3ed"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -775,7 +777,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-be928101a4
+          name: cache-config-69535af0ee
       - name: members
         configMap:
           name: cache-members

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-af0dc76e9e
+  name: cache-config-00b5a5139b
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -127,6 +127,8 @@ data:
     while [ "$(date +%s)" -lt $end ]; do
       for sentinel in $sentinels; do
         here info replication | grep -q '^connected_slaves:[1-9]' || exit 0 # a replica, or alone
+        # A paused primary still pings. A ping after the promotion would put the other replicas ahead, and force their full resync.
+        here config set repl-ping-replica-period 1000000 >/dev/null
         here client pause 6000 write >/dev/null # writers wait, readers go on
         if hand_over "$sentinel"; then
           # The other replicas follow at once: Sentinel can need half a minute for a pod that has a new address.
@@ -1297,7 +1299,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: af0dc76e9ea2644dd210710d56ebc29381e34145ba28b236950e6bd35bee0bfc
+        statefulstack.dev/config-checksum: "00b5a5139b2139752ed89f772446daca52a9b91e5b5e6b384becc35a8f30c078"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1624,7 +1626,7 @@ spec:
           sizeLimit: 64Mi
       - name: config
         configMap:
-          name: cache-config-af0dc76e9e
+          name: cache-config-00b5a5139b
       - name: members
         configMap:
           name: cache-members
@@ -1868,7 +1870,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: cache-first-backup-81c8a10e
+  name: cache-first-backup-3bc36b01
   namespace: production
   labels:
     app.kubernetes.io/instance: cache

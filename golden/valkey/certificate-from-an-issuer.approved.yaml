@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-b9f0e9bc9d
+  name: cache-config-f0e5bbd7cc
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -127,6 +127,8 @@ data:
     while [ "$(date +%s)" -lt $end ]; do
       for sentinel in $sentinels; do
         here info replication | grep -q '^connected_slaves:[1-9]' || exit 0 # a replica, or alone
+        # A paused primary still pings. A ping after the promotion would put the other replicas ahead, and force their full resync.
+        here config set repl-ping-replica-period 1000000 >/dev/null
         here client pause 6000 write >/dev/null # writers wait, readers go on
         if hand_over "$sentinel"; then
           # The other replicas follow at once: Sentinel can need half a minute for a pod that has a new address.
@@ -698,7 +700,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: b9f0e9bc9ddc2696c305e1b3f36a4a87f4fcba881b6a2e2bc6df12d7dc594eab
+        statefulstack.dev/config-checksum: f0e5bbd7cc2cb3b791c6896c8c0145e83da43f2951c5f6a204773c65b12293d1
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -840,7 +842,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-b9f0e9bc9d
+          name: cache-config-f0e5bbd7cc
       - name: secret-etc-valkey-tls
         secret:
           secretName: cache-tls

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: sessions-config-6051a8557f
+  name: sessions-config-dc3dba1b6f
   namespace: platform
   labels:
     app.kubernetes.io/instance: sessions
@@ -127,6 +127,8 @@ data:
     while [ "$(date +%s)" -lt $end ]; do
       for sentinel in $sentinels; do
         here info replication | grep -q '^connected_slaves:[1-9]' || exit 0 # a replica, or alone
+        # A paused primary still pings. A ping after the promotion would put the other replicas ahead, and force their full resync.
+        here config set repl-ping-replica-period 1000000 >/dev/null
         here client pause 6000 write >/dev/null # writers wait, readers go on
         if hand_over "$sentinel"; then
           # The other replicas follow at once: Sentinel can need half a minute for a pod that has a new address.
@@ -774,7 +776,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "6051a8557f7233352aee93004082b6b7af7e0728411e62ecbe827199e1a14eff"
+        statefulstack.dev/config-checksum: dc3dba1b6fb198d3c357e14b35d5eb78ca40467801d2ee3c39279f231fe497a4
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -916,7 +918,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: sessions-config-6051a8557f
+          name: sessions-config-dc3dba1b6f
       - name: secret-etc-valkey-tls
         secret:
           secretName: sessions-tls

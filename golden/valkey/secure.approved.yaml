@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-de12b007e8
+  name: cache-config-94a1144bfc
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -128,6 +128,8 @@ data:
     while [ "$(date +%s)" -lt $end ]; do
       for sentinel in $sentinels; do
         here info replication | grep -q '^connected_slaves:[1-9]' || exit 0 # a replica, or alone
+        # A paused primary still pings. A ping after the promotion would put the other replicas ahead, and force their full resync.
+        here config set repl-ping-replica-period 1000000 >/dev/null
         here client pause 6000 write >/dev/null # writers wait, readers go on
         if hand_over "$sentinel"; then
           # The other replicas follow at once: Sentinel can need half a minute for a pod that has a new address.
@@ -1009,7 +1011,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: de12b007e893529adb751f20dcaf072a0f3c6575325cf424b6b2e6e5672db969
+        statefulstack.dev/config-checksum: "94a1144bfcbb779c1c269fb44b60663c4b66028589fb833398bcc9801005b9ff"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1183,7 +1185,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-de12b007e8
+          name: cache-config-94a1144bfc
       - name: secret-etc-valkey-tls
         secret:
           secretName: cache-tls

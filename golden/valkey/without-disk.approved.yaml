@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-5be55f9477
+  name: cache-config-9130f1ff9f
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -75,6 +75,8 @@ data:
     while [ "$(date +%s)" -lt $end ]; do
       for sentinel in $sentinels; do
         here info replication | grep -q '^connected_slaves:[1-9]' || exit 0 # a replica, or alone
+        # A paused primary still pings. A ping after the promotion would put the other replicas ahead, and force their full resync.
+        here config set repl-ping-replica-period 1000000 >/dev/null
         here client pause 6000 write >/dev/null # writers wait, readers go on
         if hand_over "$sentinel"; then
           # The other replicas follow at once: Sentinel can need half a minute for a pod that has a new address.
@@ -583,7 +585,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "5be55f947731979a9e8841aa23f0eeffc60c287d3e2aa9ee3e76e43196a54e62"
+        statefulstack.dev/config-checksum: "9130f1ff9fd913d01ac8b15a4cb0626c6d43a15364b23276745da7f505184933"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -722,7 +724,7 @@ spec:
           sizeLimit: 2Gi
       - name: config
         configMap:
-          name: cache-config-5be55f9477
+          name: cache-config-9130f1ff9f
       - name: members
         configMap:
           name: cache-members

@@ -48,6 +48,8 @@ while [ "$(date +%s)" -lt $((end - 10)) ] && is_needed; do sleep 1; done
 while [ "$(date +%s)" -lt $end ]; do
   for sentinel in $sentinels; do
     here info replication | grep -q '^connected_slaves:[1-9]' || exit 0 # a replica, or alone
+    # A paused primary still pings. A ping after the promotion would put the other replicas ahead, and force their full resync.
+    here config set repl-ping-replica-period 1000000 >/dev/null
     here client pause 6000 write >/dev/null # writers wait, readers go on
     if hand_over "$sentinel"; then
       # The other replicas follow at once: Sentinel can need half a minute for a pod that has a new address.

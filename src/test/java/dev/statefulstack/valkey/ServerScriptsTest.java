@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.plan.Template;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -80,6 +81,17 @@ class ServerScriptsTest {
                 .isEqualTo(result);
     }
 
+    @Test
+    void aStoppingPrimarySendsNothingToItsReplicasDuringTheFailover() throws Exception {
+        run(
+                Template.load("valkey/before-stop.sh").fill("folder", folder + "/", "name", "cache"),
+                "role:master connected_slaves:2",
+                "");
+
+        assertThat(Files.readString(folder.resolve("asked")))
+                .containsSubsequence("config set repl-ping-replica-period", "client pause", "sentinel replicas");
+    }
+
     private String script(String name) {
         return Template.load("valkey/" + name).fill("folder", folder + "/");
     }
@@ -90,7 +102,7 @@ class ServerScriptsTest {
         Files.writeString(folder.resolve("peer"), peer.replace(" ", "\r\n") + "\r\n");
         Files.writeString(folder.resolve("lib.sh"), Files.readString(Path.of("templates/valkey/lib.sh")) + """
                 SELF=self
-                ask() { cat "$1"; }
+                ask() { echo "$*" >>asked; cat "$1"; }
                 servers() { echo self peer; }
                 sleep() { echo waits; exit; }
                 """);
