@@ -57,8 +57,8 @@ final class RetentionValidator extends ChecksBase {
             add(
                     TOO_LARGE,
                     largest,
-                    "the topics can keep " + gibibytes(needed) + " on a broker, this one " + gibibytes(most)
-                            + ", and the volume has " + settings.storageSize(),
+                    "the topics can keep " + gibibytes(needed) + " on a broker, of which this topic has "
+                            + gibibytes(most) + ", and the volume has " + settings.storageSize(),
                     "call .storage(\"" + gibibytes(needed / USABLE)
                             + "\"), add brokers, or lower retention.bytes and segment.bytes with .topicConfig");
         }

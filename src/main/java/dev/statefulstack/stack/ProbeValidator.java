@@ -77,14 +77,20 @@ final class ProbeValidator extends ChecksBase {
                     "use a TCP port, or run a command: Probe.exec(...)");
         } else if (port != null
                 && ports.stream().noneMatch(known -> known.name().equals(port))) {
+            if (options.setting(MemberTimes.STARTUP) != null) {
+                add(
+                        PROBE_PORT,
+                        setting,
+                        "not every member has a port '" + port + "'",
+                        "use a port that all the members' containers list, or run a command: Probe.exec(...)");
+                return;
+            }
             add(
                     PROBE_PORT,
                     setting,
                     "there is no port '" + port + "'; the ports are "
                             + ports.stream().map(Port::name).toList(),
-                    options.setting(MemberTimes.STARTUP) != null
-                            ? "use one of them, or Probe.exec(...)"
-                            : "use one of them, or add .port(\"" + port + "\", number, Port.Role.PROBE)");
+                    "use one of them, or add .port(\"" + port + "\", number, Port.Role.PROBE)");
         }
         if (probe.action() instanceof Probe.Exec exec) {
             for (String word : exec.command()) {

@@ -15,6 +15,7 @@ import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.plan.Quantities;
 import java.util.List;
 
 /** Reports in {@code plan} that a stack's {@code maxmemory} falls, and keeps {@code apply} from lowering it below the data. */
@@ -39,13 +40,21 @@ final class CapacityChange {
                         RULE,
                         set.pair().spot("spec", "template"),
                         "maxmemory " + mebibytes(was) + " -> " + mebibytes(is),
-                        remedy(set.before(), was, is, evicts));
+                        remedy(set.before(), is, evicts, fix(set.after(), was)));
             }
         }
     }
 
-    private static Remedy remedy(Workload set, long was, long is, boolean evicts) {
-        String fix = "raise .memory(size), or keep the former limit with .config(\"maxmemory\", \"" + was + "\")";
+    /** Offers the former limit only where the data leaves some memory. */
+    private static String fix(Workload after, long was) {
+        Long memory = Quantities.parseBytes(Server.of(after).text("resources", "limits", "memory"));
+        return memory != null && was > memory / 4 * 3
+                ? "raise .memory(size)"
+                : "raise .memory(size), or keep the former limit with .config(\"maxmemory\", \"" + was
+                        + "\"), which may leave too little memory for a resync";
+    }
+
+    private static Remedy remedy(Workload set, long is, boolean evicts, String fix) {
         String title = evicts
                 ? "The cache will evict the keys beyond " + mebibytes(is) + "."
                 : "Check that the servers hold less than " + mebibytes(is) + ". statefulstack status " + set.name()

@@ -8,6 +8,7 @@ import dev.statefulstack.Samples;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.change.TemplateFields;
 import dev.statefulstack.change.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -146,15 +147,14 @@ class OldClustersTest {
         assertThat(restarting(change)).containsExactly(field);
     }
 
-    /** The fields by which pods restart. Where a verdict does not name them all, its whole text, which no row matches. */
+    /** The fields by which pods restart. Where a verdict names none, its whole text, which no row matches. */
     private static Set<String> restarting(Change change) {
         Set<String> fields = new TreeSet<>();
         for (Verdict verdict : change.of(Set.of(Effect.ROLLS))) {
-            List<String> paths = PATH.matcher(verdict.what())
-                    .results()
-                    .map(path -> path.group(1))
-                    .toList();
-            if (paths.isEmpty() || verdict.what().contains("\n... and ")) {
+            String what = verdict.what().contains("\n... and ") ? TemplateFields.of(verdict) : verdict.what();
+            List<String> paths =
+                    PATH.matcher(what).results().map(path -> path.group(1)).toList();
+            if (paths.isEmpty()) {
                 fields.add(verdict.what());
             }
             // The row of a volume covers its mounts.

@@ -2,7 +2,9 @@ package dev.statefulstack.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.Changes;
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.Probe;
@@ -105,7 +107,7 @@ class SizingTest {
                                 .topic("a", 3)
                                 .topic("b", 2),
                         retention,
-                        "10Gi on a broker, this one 6Gi"),
+                        "10Gi on a broker, of which this topic has 6Gi"),
                 Arguments.of(
                         VALKEY.helperResources("sentinels", "1", "1Gi"),
                         "option-without-effect",
@@ -123,6 +125,23 @@ class SizingTest {
                 .singleElement()
                 .asString()
                 .contains(text);
+    }
+
+    @Test
+    void theFormerMaxmemoryIsOfferedOnlyWhereItFits() {
+        assertThat(planTo("1Gi")).contains("valkey-maxmemory-lowered", "663900652\")");
+        assertThat(planTo("512Mi")).contains("valkey-maxmemory-lowered").doesNotContain(".config(");
+    }
+
+    private static String planTo(String memory) {
+        return Changes.between(
+                        Snapshot.ofText("old", VALKEY.yaml()),
+                        Snapshot.ofText("new", VALKEY.memory(memory).yaml()))
+                .verdicts()
+                .stream()
+                .map(verdict -> verdict.id() + " " + verdict.remedy().fix())
+                .toList()
+                .toString();
     }
 
     @Test

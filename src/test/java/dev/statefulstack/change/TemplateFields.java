@@ -1,0 +1,17 @@
+package dev.statefulstack.change;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Lists all changed fields of a pod template, of which a verdict shows only the first. */
+public final class TemplateFields {
+    private TemplateFields() {}
+
+    public static String of(Verdict verdict) {
+        Pair pair = verdict.spot().object();
+        return Comparison.of(pair.before(), pair.after()).found().stream()
+                .filter(difference -> difference.startsWith("spec", "template"))
+                .map(difference -> TemplateChange.fields(List.of(difference)))
+                .collect(Collectors.joining("\n"));
+    }
+}
