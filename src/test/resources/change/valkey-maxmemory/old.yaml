@@ -1,6 +1,6 @@
 apiVersion: v1
 kind: ConfigMap
-metadata: {name: cache-config}
+metadata: {name: cache-config, namespace: production}
 data:
   etc.valkey.valkey.conf: |
     maxmemory 600mb
@@ -9,6 +9,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: cache
+  namespace: production
   labels: {app.kubernetes.io/name: valkey, app.kubernetes.io/instance: cache, app.kubernetes.io/managed-by: statefulstack}
 spec:
   replicas: 3
