@@ -374,7 +374,7 @@ spec:
         - name: ZOO_SYNC_LIMIT
           value: "5"
         - name: SERVER_JVMFLAGS
-          value: -Dsun.net.inetaddr.ttl=1 -Dzookeeper.fastleader.maxNotificationInterval=1000 -Dzookeeper.txnLogSizeLimitInKb=32768 -Dzookeeper.preAllocSize=16384 -XX:-UseBASE64Intrinsics
+          value: -Dsun.net.inetaddr.ttl=1 -Dzookeeper.fastleader.maxNotificationInterval=1000 -Dzookeeper.txnLogSizeLimitInKb=32768 -Dzookeeper.preAllocSize=16384 -Dzookeeper.netty.server.earlyDropSecureConnectionHandshakes=true -XX:-UseBASE64Intrinsics
         - name: ZOO_DATA_DIR
           value: /data/data
         - name: ZOO_CONF_DIR

@@ -655,7 +655,7 @@ spec:
         - name: ZOO_SYNC_LIMIT
           value: "5"
         - name: SERVER_JVMFLAGS
-          value: -Dsun.net.inetaddr.ttl=1 -Dzookeeper.fastleader.maxNotificationInterval=1000 -Dzookeeper.txnLogSizeLimitInKb=32768 -Dzookeeper.preAllocSize=16384 -XX:-UseBASE64Intrinsics
+          value: -Dsun.net.inetaddr.ttl=1 -Dzookeeper.fastleader.maxNotificationInterval=1000 -Dzookeeper.txnLogSizeLimitInKb=32768 -Dzookeeper.preAllocSize=16384 -Dzookeeper.netty.server.earlyDropSecureConnectionHandshakes=true -XX:-UseBASE64Intrinsics
         - name: CLIENT_JVMFLAGS
           value: -Dzookeeper.client.secure=true -Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty -Dzookeeper.ssl.trustStore.location=/etc/statefulstack/tls/ca.crt -Dzookeeper.ssl.trustStore.type=PEM -Dzookeeper.ssl.keyStore.location=/etc/statefulstack/admin-certificate/tls-combined.pem -Dzookeeper.ssl.keyStore.type=PEM
         - name: ZOO_ADMINSERVER_ENABLED

@@ -24,6 +24,13 @@ final class ElectionDefaults {
     private static final List<String> LOG_FILES =
             List.of("zookeeper.txnLogSizeLimitInKb=32768", "zookeeper.preAllocSize=16384");
 
+    /**
+     * Without a leader, all clients reconnect again and again. Their TLS handshakes would take the CPU that the new leader needs for its
+     * snapshot. It affects only the TLS port, which the probes do not use.
+     */
+    private static final List<String> HANDSHAKES =
+            List.of("zookeeper.netty.server.earlyDropSecureConnectionHandshakes=true");
+
     /** Without this setting, a follower tries to reach an absent leader for the whole {@code initLimit}. */
     static final String CONNECT_LIMIT = "connectToLearnerMasterLimit";
 
@@ -48,7 +55,7 @@ final class ElectionDefaults {
 
     /** Returns the JVM flags of each group of which the user sets no property. */
     static List<String> flags(Predicate<String> isSetByUser) {
-        return Stream.of(DNS_CACHE, VOTES, LOG_FILES)
+        return Stream.of(DNS_CACHE, VOTES, LOG_FILES, HANDSHAKES)
                 .filter(group ->
                         group.stream().noneMatch(each -> isSetByUser.test(each.substring(0, each.indexOf('=')))))
                 .flatMap(List::stream)
