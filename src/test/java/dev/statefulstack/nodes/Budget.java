@@ -6,7 +6,7 @@ public enum Budget {
     FAILURE(60, "a single failure"),
     FULL_STOP(300, "all members stop at once, and must start and elect a leader again"),
     NO_SPARE_MEMBER(120, "a member restarts that no other can stand in for, as in a quorum of one or two"),
-    /** RabbitMQ's net_ticktime is 60 s. Elasticsearch needs 33 s, and then 30 s for each of two cluster states. */
+    /** RabbitMQ's net_ticktime is 60 s. */
     SILENT_PEER(120, "the server waits for its timeouts, because a machine without power closes no connection"),
     LOST_QUORUM(300, "most members are down or empty, so the rest refuses writes until they have recovered"),
     FULL_VOLUMES(600, "no member can write until the volumes have room, and one that has crashed replays its log"),
