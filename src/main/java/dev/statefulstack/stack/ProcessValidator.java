@@ -211,7 +211,7 @@ public final class ProcessValidator extends ChecksBase {
     }
 
     private boolean isUserVariable(String variable) {
-        return settings.envSettings().stream().anyMatch(env -> env.get().name().equals(variable));
+        return settings.hasEnv(variable);
     }
 
     private void steps(Option<Container.Step> option) {

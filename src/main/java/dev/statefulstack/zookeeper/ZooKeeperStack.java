@@ -186,9 +186,7 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> implem
     }
 
     private static boolean configuresJmx(Settings settings) {
-        return settings.envSettings().stream()
-                .map(variable -> variable.get().name())
-                .anyMatch(name -> name.equals(JMX_DISABLE) || name.equals("JMXPORT"));
+        return settings.hasEnv(JMX_DISABLE) || settings.hasEnv("JMXPORT");
     }
 
     @Override
