@@ -11,9 +11,17 @@ package dev.statefulstack.nodes;
  * @param whileDown runs when the first pod has stopped
  */
 record SlowCatchUp(LoadProfile profile, String stack, String timeout, String throttle, String whileDown, String lift) {
-    /** The quota applies only to replicas outside the ISR. It lets one fetch pass in each window, so fetches must be small. */
+    /**
+     * The quota applies only to replicas outside the ISR. It lets one fetch pass in each window, so fetches must be small.
+     *
+     * <p>If a second broker stops, the partition takes no writes, so that broker has nothing to catch up. The outage is as long as its
+     * start. An empty broker starts within the budget, so a pause stands in for the loading of logs.
+     */
     static final SlowCatchUp KAFKA = new SlowCatchUp(LoadProfile.KAFKA, """
-            var db = StatefulStack.kafka("db").replicas(3).topic("orders", 1).config("replica.fetch.max.bytes", "1024");
+            var db = StatefulStack.kafka("db").replicas(3).topic("orders", 1).config("replica.fetch.max.bytes", "1024")
+                .editPods(pod -> pod.getSpec().getInitContainers().add(pod.getSpec().getContainers().get(0).edit()
+                    .withName("pause").withCommand("sleep").withArgs("20").withPorts().withEnv().withVolumeMounts()
+                    .withLifecycle(null).withStartupProbe(null).withReadinessProbe(null).withLivenessProbe(null).build()));
             """, "15m", """
             kafka-configs.sh --alter --entity-type topics --entity-name orders --add-config 'leader.replication.throttled.replicas=*'
             kafka-configs.sh --alter --entity-type brokers --entity-default --add-config leader.replication.throttled.rate=1
