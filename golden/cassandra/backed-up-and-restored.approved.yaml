@@ -795,7 +795,8 @@ data:
     }
 
     # A cache could outgrow its volume, and the kubelet would then evict the server.
-    catalog() { GOGC=30 restic --no-cache --quiet "$@"; }
+    # restic starts a worker with its own buffers for each core of the Kubernetes node.
+    catalog() { GOGC=30 GOMAXPROCS=2 restic --no-cache --quiet "$@"; }
 
     # A killed run leaves its lock, which "unlock" removes once it is 30 minutes old.
     locked() {
@@ -1479,7 +1480,7 @@ spec:
         - name: MAX_DIRECT_MEMORY_SIZE
           value: 2048M
         - name: JVM_EXTRA_OPTS
-          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics
+          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics -Dcassandra.config.allow_system_properties=true -Dcassandra.settings.native_transport_max_concurrent_connections=16384
         resources:
           limits:
             memory: 8Gi
@@ -1641,7 +1642,7 @@ spec:
         - name: MAX_DIRECT_MEMORY_SIZE
           value: 2048M
         - name: JVM_EXTRA_OPTS
-          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics
+          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics -Dcassandra.config.allow_system_properties=true -Dcassandra.settings.native_transport_max_concurrent_connections=16384
         resources:
           limits:
             memory: 768Mi
@@ -1830,7 +1831,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: cassandra-first-backup-b567c995
+  name: cassandra-first-backup-63098dbc
   namespace: production
   labels:
     app.kubernetes.io/instance: cassandra
@@ -1941,7 +1942,7 @@ spec:
         - name: MAX_DIRECT_MEMORY_SIZE
           value: 2048M
         - name: JVM_EXTRA_OPTS
-          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics
+          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics -Dcassandra.config.allow_system_properties=true -Dcassandra.settings.native_transport_max_concurrent_connections=16384
         - name: KUBERNETES_CA
           valueFrom:
             configMapKeyRef:
@@ -2173,7 +2174,7 @@ spec:
             - name: MAX_DIRECT_MEMORY_SIZE
               value: 2048M
             - name: JVM_EXTRA_OPTS
-              value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics
+              value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics -Dcassandra.config.allow_system_properties=true -Dcassandra.settings.native_transport_max_concurrent_connections=16384
             - name: KUBERNETES_CA
               valueFrom:
                 configMapKeyRef:
@@ -2406,7 +2407,7 @@ spec:
             - name: MAX_DIRECT_MEMORY_SIZE
               value: 2048M
             - name: JVM_EXTRA_OPTS
-              value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics
+              value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics -Dcassandra.config.allow_system_properties=true -Dcassandra.settings.native_transport_max_concurrent_connections=16384
             - name: KUBERNETES_CA
               valueFrom:
                 configMapKeyRef:

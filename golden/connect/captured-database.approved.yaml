@@ -2734,7 +2734,7 @@ spec:
         severity: warning
         stack: db
       annotations:
-        description: "At the limit, new connections are rejected. Shrink the applications' connection pools. To diagnose: statefulstack doctor -n shop --ask-servers"
+        description: "At the limit, new connections are rejected. Shrink the applications' connection pools, call .pooler(), or raise .memory(...) and max_connections. To diagnose: statefulstack doctor -n shop --ask-servers"
         summary: "shop/db: More than 80% of max_connections are in use."
       alert: PostgreSQLConnectionsNearlyUsed
       expr: sum by (pod) (pg_stat_database_numbackends{namespace="shop",service=~"db-headless|db-metrics|db-tls-probe"}) / max by (pod) (pg_settings_max_connections{namespace="shop",service=~"db-headless|db-metrics|db-tls-probe"}) > 0.8

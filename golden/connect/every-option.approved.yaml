@@ -931,6 +931,7 @@ data:
           "heartbeat.action.query": "UPDATE capture_connect_orders.heartbeat SET at = now()",
           "heartbeat.interval.ms": "10000",
           "incremental.snapshot.watermarking.strategy": "insert_delete",
+          "max.queue.size.in.bytes": "33554432",
           "name": "capture-db-orders",
           "offset.mismatch.strategy": "trust_offset",
           "plugin.name": "pgoutput",
@@ -1469,7 +1470,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: connect-reconcile-7e9dff92
+  name: connect-reconcile-180bb5a0
   namespace: shop
   labels:
     app.kubernetes.io/instance: connect
@@ -1635,7 +1636,7 @@ spec:
               name: archive
               key: token
         - name: DESIRED_STATE_CHECKSUM
-          value: "637e87f2acc7062d34a13da50e33837359f2582e8c48b4a763f98036d73daff4"
+          value: "7d0275a97ee9568874c953042a4e3aba572c988a38c989097616f27c6df57595"
         resources:
           limits:
             memory: 384Mi
@@ -2142,6 +2143,18 @@ spec:
         and kube_poddisruptionbudget_status_expected_pods{namespace="shop",poddisruptionbudget=~"connect"} > 0)
         unless on () (time() - kube_pod_created{namespace="shop",pod=~"connect-[0-9]+"} < 15 * 60)
       for: 60m
+    - labels:
+        namespace: shop
+        severity: warning
+        stack: connect
+      annotations:
+        description: "With a full heap, it rejects requests or exits. Raise .memory(...), and any fixed heap size. To diagnose: statefulstack doctor -n shop --ask-servers"
+        summary: "shop/connect: More than 90% of the heap of {{ $labels.pod }} stays in use."
+      alert: KafkaConnectHeapNearlyUsed
+      expr: |-
+        min_over_time(jvm_memory_used_bytes{namespace="shop",service=~"connect-headless",area="heap"}[10m])
+        / jvm_memory_max_bytes{namespace="shop",service=~"connect-headless",area="heap"} > 0.9
+      for: 10m
     - labels:
         namespace: shop
         severity: critical

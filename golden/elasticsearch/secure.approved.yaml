@@ -1694,6 +1694,18 @@ spec:
       for: 15m
     - labels:
         namespace: production
+        severity: warning
+        stack: elasticsearch
+      annotations:
+        description: "With a full heap, it rejects requests or exits. Raise .memory(...), and any fixed heap size. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/elasticsearch: More than 90% of the heap of {{ $labels.name }} stays in use."
+      alert: ElasticsearchHeapNearlyUsed
+      expr: |-
+        min_over_time(elasticsearch_jvm_memory_used_bytes{namespace="production",service=~"elasticsearch-metrics|elasticsearch-tls-probe",area="heap"}[10m])
+        / elasticsearch_jvm_memory_max_bytes{namespace="production",service=~"elasticsearch-metrics|elasticsearch-tls-probe",area="heap"} > 0.9
+      for: 10m
+    - labels:
+        namespace: production
         severity: critical
         stack: elasticsearch
       annotations:

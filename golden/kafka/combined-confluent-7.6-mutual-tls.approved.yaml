@@ -639,6 +639,8 @@ spec:
           value: -XX:InitialRAMPercentage=50 -XX:MaxRAMPercentage=50
         - name: EXTRA_ARGS
           value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/var/log/kafka/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M -Dsun.net.inetaddr.ttl=1 -XX:-UseBASE64Intrinsics
+        - name: KAFKA_MAX_CONNECTIONS
+          value: "8192"
         resources:
           limits:
             memory: 2Gi
@@ -680,7 +682,7 @@ spec:
             - bash
             - -c
             - |
-              timeout 5 bash -c ': <>/dev/tcp/127.0.0.1/9092' || exit 1
+              timeout 5 bash -c 'grep -qs ":2384 0*:0000 0A" /proc/net/tcp* || : <>/dev/tcp/127.0.0.1/9092' || exit 1
               # Each container gets a new /dev, so an older marker is from before a restart.
               [ /dev/shm/caught-up -nt /dev ] && exit
               lag=$(bash /etc/statefulstack/files/broker-caught-up.sh 2>&1)
@@ -710,7 +712,7 @@ spec:
           failureThreshold: 8640
           periodSeconds: 10
           tcpSocket:
-            port: kafka
+            port: internal
           timeoutSeconds: 5
       volumes:
       - name: config

@@ -621,6 +621,8 @@ spec:
           value: "3000"
         - name: KAFKA_LOG_RETENTION_HOURS
           value: "72"
+        - name: KAFKA_MAX_CONNECTIONS
+          value: "196608"
         - name: TZ
           value: UTC
         - name: KAFKA_OPTS
@@ -671,7 +673,7 @@ spec:
             - bash
             - -c
             - |
-              timeout 5 bash -c ': <>/dev/tcp/127.0.0.1/19092' || exit 1
+              timeout 5 bash -c 'grep -qs ":4A94 0*:0000 0A" /proc/net/tcp* || : <>/dev/tcp/127.0.0.1/19092' || exit 1
               # Each container gets a new /dev, so an older marker is from before a restart.
               [ /dev/shm/caught-up -nt /dev ] && exit
               lag=$(bash /mnt/shared/config/broker-caught-up.sh 2>&1)
@@ -701,7 +703,7 @@ spec:
           failureThreshold: 8640
           periodSeconds: 10
           tcpSocket:
-            port: kafka
+            port: internal
           timeoutSeconds: 5
       volumes:
       - name: config

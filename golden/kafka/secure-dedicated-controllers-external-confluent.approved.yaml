@@ -1563,7 +1563,7 @@ spec:
             - bash
             - -c
             - |
-              timeout 5 bash -c ': <>/dev/tcp/127.0.0.1/9098' || exit 1
+              timeout 5 bash -c 'grep -qs ":238A 0*:0000 0A" /proc/net/tcp* || : <>/dev/tcp/127.0.0.1/9098' || exit 1
               # Each container gets a new /dev, so an older marker is from before a restart.
               [ /dev/shm/caught-up -nt /dev ] && exit
               lag=$(bash /etc/statefulstack/files/controller-caught-up.sh 2>&1)
@@ -1830,6 +1830,8 @@ spec:
           value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/var/log/kafka/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M -Dsun.net.inetaddr.ttl=1 -XX:-UseBASE64Intrinsics
         - name: KAFKA_AUTHORIZER_CLASS_NAME
           value: org.apache.kafka.metadata.authorizer.StandardAuthorizer
+        - name: KAFKA_MAX_CONNECTIONS
+          value: "8192"
         - name: KAFKA_SUPER_USERS
           value: User:CN=kafka;User:admin
         resources:
@@ -1876,7 +1878,7 @@ spec:
             - bash
             - -c
             - |
-              timeout 5 bash -c ': <>/dev/tcp/127.0.0.1/9096' || exit 1
+              timeout 5 bash -c 'grep -qs ":2388 0*:0000 0A" /proc/net/tcp* || : <>/dev/tcp/127.0.0.1/9096' || exit 1
               # Each container gets a new /dev, so an older marker is from before a restart.
               [ /dev/shm/caught-up -nt /dev ] && exit
               lag=$(bash /etc/statefulstack/files/broker-caught-up.sh 2>&1)
@@ -1906,7 +1908,7 @@ spec:
           failureThreshold: 8640
           periodSeconds: 10
           tcpSocket:
-            port: kafka
+            port: internal
           timeoutSeconds: 5
       volumes:
       - name: config

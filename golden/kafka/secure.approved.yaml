@@ -1698,6 +1698,8 @@ spec:
           value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/opt/kafka/logs/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M -Dsun.net.inetaddr.ttl=1 -javaagent:/opt/statefulstack/metrics/jmx_prometheus_javaagent-1.6.0.jar=9404:/etc/statefulstack/metrics/metrics.yaml -XX:-UseBASE64Intrinsics
         - name: KAFKA_AUTHORIZER_CLASS_NAME
           value: org.apache.kafka.metadata.authorizer.StandardAuthorizer
+        - name: KAFKA_MAX_CONNECTIONS
+          value: "8192"
         - name: KAFKA_MAX_DECOMPRESSED_MESSAGE_BYTES
           value: "16777216"
         - name: KAFKA_SUPER_USERS
@@ -1749,7 +1751,7 @@ spec:
             - bash
             - -c
             - |
-              timeout 5 bash -c ': <>/dev/tcp/127.0.0.1/9096' || exit 1
+              timeout 5 bash -c 'grep -qs ":2388 0*:0000 0A" /proc/net/tcp* || : <>/dev/tcp/127.0.0.1/9096' || exit 1
               # Each container gets a new /dev, so an older marker is from before a restart.
               [ /dev/shm/caught-up -nt /dev ] && exit
               lag=$(bash /mnt/shared/config/broker-caught-up.sh 2>&1)
@@ -1779,7 +1781,7 @@ spec:
           failureThreshold: 8640
           periodSeconds: 10
           tcpSocket:
-            port: kafka
+            port: internal
           timeoutSeconds: 5
       volumes:
       - name: config
@@ -2599,6 +2601,18 @@ spec:
       for: 15m
     - labels:
         namespace: production
+        severity: warning
+        stack: kafka
+      annotations:
+        description: "With a full heap, it rejects requests or exits. Raise .memory(...), and any fixed heap size. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/kafka: More than 90% of the heap of {{ $labels.pod }} stays in use."
+      alert: KafkaHeapNearlyUsed
+      expr: |-
+        min_over_time(jvm_memory_used_bytes{namespace="production",service=~"kafka-headless|kafka-tls-probe",area="heap"}[10m])
+        / jvm_memory_max_bytes{namespace="production",service=~"kafka-headless|kafka-tls-probe",area="heap"} > 0.9
+      for: 10m
+    - labels:
+        namespace: production
         severity: critical
         stack: kafka
       annotations:
@@ -2641,3 +2655,13 @@ spec:
         (sum(kafka_server_replicamanager_underreplicatedpartitions{namespace="production",service=~"kafka-headless|kafka-tls-probe"}) > 0)
         unless on () (time() - kube_pod_created{namespace="production",pod=~"kafka-[0-9]+"} < 15 * 60)
       for: 10m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: kafka
+      annotations:
+        description: "At the limit, new clients cannot connect. Look for a client that leaks connections, or raise .memory(...). To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/kafka: {{ $labels.pod }} uses more than 80% of max.connections."
+      alert: KafkaConnectionsNearlyUsed
+      expr: sum by (pod) (kafka_server_socket_server_metrics_connection_count{namespace="production",service=~"kafka-headless|kafka-tls-probe"}) > 0.8 * 8192
+      for: 5m

@@ -818,7 +818,7 @@ spec:
         - name: MAX_DIRECT_MEMORY_SIZE
           value: 2048M
         - name: JVM_EXTRA_OPTS
-          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -javaagent:/opt/statefulstack/metrics/jmx_prometheus_javaagent-1.6.0.jar=9404:/etc/statefulstack/metrics/metrics.yaml -XX:-UseBASE64Intrinsics
+          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -javaagent:/opt/statefulstack/metrics/jmx_prometheus_javaagent-1.6.0.jar=9404:/etc/statefulstack/metrics/metrics.yaml -XX:-UseBASE64Intrinsics -Dcassandra.config.allow_system_properties=true -Dcassandra.settings.native_transport_max_concurrent_connections=16384
         resources:
           limits:
             memory: 8Gi
@@ -1147,6 +1147,18 @@ spec:
         severity: warning
         stack: cassandra
       annotations:
+        description: "With a full heap, it rejects requests or exits. Raise .memory(...), and any fixed heap size. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/cassandra: More than 90% of the heap of {{ $labels.pod }} stays in use."
+      alert: CassandraHeapNearlyUsed
+      expr: |-
+        min_over_time(jvm_memory_used_bytes{namespace="production",service=~"cassandra-headless",area="heap"}[10m])
+        / jvm_memory_max_bytes{namespace="production",service=~"cassandra-headless",area="heap"} > 0.9
+      for: 10m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: cassandra
+      annotations:
         description: "After three hours, hints are no longer stored for them, and they need a repair. With one more node down, QUORUM fails. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/cassandra: Cassandra nodes that gossip reports as down: {{ $value }}."
       alert: CassandraNodesDown
@@ -1179,3 +1191,13 @@ spec:
         or sum by (pod) (cassandra_autorepair_failedtokenrangescount{namespace="production",service=~"cassandra-headless"}) > 0)
         unless on () (time() - kube_pod_created{namespace="production",pod=~"cassandra-[0-9]+"} < 15 * 60)
       for: 1m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: cassandra
+      annotations:
+        description: "At the limit, new clients cannot connect. Look for a client that leaks connections, or raise .memory(...). To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/cassandra: {{ $labels.pod }} uses more than 80% of native_transport_max_concurrent_connections."
+      alert: CassandraConnectionsNearlyUsed
+      expr: sum by (pod) (cassandra_client_connectednativeclients{namespace="production",service=~"cassandra-headless"}) > 0.8 * 16384
+      for: 5m

@@ -839,6 +839,8 @@ spec:
           value: -server -XX:+UseG1GC -XX:MaxGCPauseMillis=20 -XX:InitiatingHeapOccupancyPercent=35 -XX:+ExplicitGCInvokesConcurrent -Djava.awt.headless=true
         - name: EXTRA_ARGS
           value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/opt/kafka/logs/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M -Dsun.net.inetaddr.ttl=1 -javaagent:/opt/statefulstack/metrics/jmx_prometheus_javaagent-1.6.0.jar=9404:/etc/statefulstack/metrics/metrics.yaml -XX:-UseBASE64Intrinsics
+        - name: KAFKA_MAX_CONNECTIONS
+          value: "65536"
         - name: KAFKA_MAX_DECOMPRESSED_MESSAGE_BYTES
           value: "16777216"
         resources:
@@ -882,7 +884,7 @@ spec:
             - bash
             - -c
             - |
-              timeout 5 bash -c ': <>/dev/tcp/127.0.0.1/9092' || exit 1
+              timeout 5 bash -c 'grep -qs ":2384 0*:0000 0A" /proc/net/tcp* || : <>/dev/tcp/127.0.0.1/9092' || exit 1
               # Each container gets a new /dev, so an older marker is from before a restart.
               [ /dev/shm/caught-up -nt /dev ] && exit
               lag=$(bash /mnt/shared/config/broker-caught-up.sh 2>&1)
@@ -912,7 +914,7 @@ spec:
           failureThreshold: 8640
           periodSeconds: 10
           tcpSocket:
-            port: kafka
+            port: internal
           timeoutSeconds: 5
       volumes:
       - name: config
@@ -1146,6 +1148,18 @@ spec:
       for: 60m
     - labels:
         namespace: production
+        severity: warning
+        stack: kafka
+      annotations:
+        description: "With a full heap, it rejects requests or exits. Raise .memory(...), and any fixed heap size. To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/kafka: More than 90% of the heap of {{ $labels.pod }} stays in use."
+      alert: KafkaHeapNearlyUsed
+      expr: |-
+        min_over_time(jvm_memory_used_bytes{namespace="production",service=~"kafka-headless",area="heap"}[10m])
+        / jvm_memory_max_bytes{namespace="production",service=~"kafka-headless",area="heap"} > 0.9
+      for: 10m
+    - labels:
+        namespace: production
         severity: critical
         stack: kafka
       annotations:
@@ -1188,3 +1202,13 @@ spec:
         (sum(kafka_server_replicamanager_underreplicatedpartitions{namespace="production",service=~"kafka-headless"}) > 0)
         unless on () (time() - kube_pod_created{namespace="production",pod=~"kafka-[0-9]+"} < 15 * 60)
       for: 10m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: kafka
+      annotations:
+        description: "At the limit, new clients cannot connect. Look for a client that leaks connections, or raise .memory(...). To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/kafka: {{ $labels.pod }} uses more than 80% of max.connections."
+      alert: KafkaConnectionsNearlyUsed
+      expr: sum by (pod) (kafka_server_socket_server_metrics_connection_count{namespace="production",service=~"kafka-headless"}) > 0.8 * 65536
+      for: 5m

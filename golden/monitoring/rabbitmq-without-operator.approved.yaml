@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: queue-config-665128845e
+  name: queue-config-e8c9fde27b
   namespace: production
   labels:
     app.kubernetes.io/instance: queue
@@ -21,6 +21,7 @@ data:
     cluster_formation.target_cluster_size_hint = 1
     default_queue_type = quorum
     total_memory_available_override_value = 1638MiB
+    connection_max = 3875
     disk_free_limit.absolute = 2048MiB
     auth_mechanisms.1 = PLAIN
     auth_mechanisms.2 = AMQPLAIN
@@ -398,6 +399,17 @@ data:
         annotations:
           summary: "production/queue: {{ $labels.pod }} has a memory alarm: it is above its memory high watermark."
           description: "All nodes block their publishers. Let consumers drain the queues, or raise .memory(...). To diagnose: statefulstack doctor -n production --ask-servers"
+      - alert: RabbitMQMemoryNearlyUsed
+        expr: rabbitmq_process_resident_memory_bytes{namespace="production",service=~"queue-headless|queue-tls-probe"} / rabbitmq_resident_memory_limit_bytes{namespace="production",service=~"queue-headless|queue-tls-probe"} > 0.9
+        for: 10m
+        labels:
+          namespace: production
+          severity: warning
+          stack: queue
+          team: data
+        annotations:
+          summary: "production/queue: {{ $labels.pod }} uses more than 90% of its memory high watermark."
+          description: "At the watermark, all nodes block their publishers. Let consumers drain the queues, or raise .memory(...). To diagnose: statefulstack doctor -n production --ask-servers"
       - alert: RabbitMQDiskAlarm
         expr: rabbitmq_alarms_free_disk_space_watermark{namespace="production",service=~"queue-headless|queue-tls-probe"} == 1
         for: 2m
@@ -422,6 +434,17 @@ data:
         annotations:
           summary: "production/queue: {{ $labels.pod }} cannot reach {{ $value }} of its cluster peers."
           description: "A quorum queue is unavailable when half of its replicas are down. To diagnose: statefulstack doctor -n production --ask-servers"
+      - alert: RabbitMQConnectionsNearlyUsed
+        expr: sum by (pod) (rabbitmq_connections{namespace="production",service=~"queue-headless|queue-tls-probe"}) > 0.8 * 3875
+        for: 5m
+        labels:
+          namespace: production
+          severity: warning
+          stack: queue
+          team: data
+        annotations:
+          summary: "production/queue: {{ $labels.pod }} uses more than 80% of connection_max."
+          description: "At the limit, new clients cannot connect. Look for a client that leaks connections, or raise .memory(...). To diagnose: statefulstack doctor -n production --ask-servers"
   scrape.yaml: |
     scrape_configs:
     - job_name: production/queue/prometheus
@@ -588,7 +611,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: "665128845e6c188d105873cb8e794f1b05cd088a33229f630d1fbe67ab58eae1"
+        statefulstack.dev/config-checksum: e8c9fde27bb3848eff1916f2d5b9c0fbd24871512cd3da71a2366a96ac86d803
     spec:
       terminationGracePeriodSeconds: 180
       automountServiceAccountToken: false
@@ -719,7 +742,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: queue-config-665128845e
+          name: queue-config-e8c9fde27b
       - name: secret-files
         emptyDir:
           medium: Memory

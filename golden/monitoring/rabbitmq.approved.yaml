@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-cc450822ea
+  name: rabbitmq-config-3f8ed4c91c
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -96,6 +96,7 @@ data:
     cluster_formation.target_cluster_size_hint = 3
     default_queue_type = quorum
     total_memory_available_override_value = 1638MiB
+    connection_max = 7751
     disk_free_limit.absolute = 2048MiB
     auth_mechanisms.1 = PLAIN
     auth_mechanisms.2 = AMQPLAIN
@@ -507,7 +508,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: cc450822eaaeceddd0b6e41cc6e823e4bf2755cc35f085fc330de31506e8d067
+        statefulstack.dev/config-checksum: "3f8ed4c91c95569132f4c691ce2fd24d48ab80b3e92bb25d925905c083e02a0f"
     spec:
       terminationGracePeriodSeconds: 180
       automountServiceAccountToken: false
@@ -655,7 +656,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: rabbitmq-config-cc450822ea
+          name: rabbitmq-config-3f8ed4c91c
       - name: secret-files
         emptyDir:
           medium: Memory
@@ -898,6 +899,16 @@ spec:
       for: 2m
     - labels:
         namespace: production
+        severity: warning
+        stack: rabbitmq
+      annotations:
+        description: "At the watermark, all nodes block their publishers. Let consumers drain the queues, or raise .memory(...). To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/rabbitmq: {{ $labels.pod }} uses more than 90% of its memory high watermark."
+      alert: RabbitMQMemoryNearlyUsed
+      expr: rabbitmq_process_resident_memory_bytes{namespace="production",service=~"rabbitmq-headless"} / rabbitmq_resident_memory_limit_bytes{namespace="production",service=~"rabbitmq-headless"} > 0.9
+      for: 10m
+    - labels:
+        namespace: production
         severity: critical
         stack: rabbitmq
       annotations:
@@ -917,4 +928,14 @@ spec:
       expr: |-
         (rabbitmq_unreachable_cluster_peers_count{namespace="production",service=~"rabbitmq-headless"} > 0)
         unless on () (time() - kube_pod_created{namespace="production",pod=~"rabbitmq-[0-9]+"} < 15 * 60)
+      for: 5m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: rabbitmq
+      annotations:
+        description: "At the limit, new clients cannot connect. Look for a client that leaks connections, or raise .memory(...). To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/rabbitmq: {{ $labels.pod }} uses more than 80% of connection_max."
+      alert: RabbitMQConnectionsNearlyUsed
+      expr: sum by (pod) (rabbitmq_connections{namespace="production",service=~"rabbitmq-headless"}) > 0.8 * 7751
       for: 5m

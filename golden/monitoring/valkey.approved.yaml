@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: valkey-config-90e07c8fa2
+  name: valkey-config-29299ffcde
   namespace: production
   labels:
     app.kubernetes.io/instance: valkey
@@ -55,10 +55,17 @@ data:
       [ "${free:-0}" -gt $((${used:-0} / 1024)) ]
     }
 
+    # Starting the CLI costs ten times as much as this. A quota may not show here, so every twelfth round asks anyway.
+    is_worth_asking() {
+      round=$((${round:-0} + 1))
+      $damaged || [ $((round % 12)) = 0 ] || ! [ "$(stat -fc %a /data)" -gt 16384 ]
+    }
+
     # Backups and older manifests read the files too, so a running server rewrites them once it can write again.
     rewrite_after_errors() {
       damaged=false
       while sleep 5 && kill -0 $$ 2>/dev/null; do
+        is_worth_asking || continue
         case $(here info persistence) in
           *aof_last_write_status:err*) damaged=true ;;
           *aof_last_write_status:ok*)
@@ -146,8 +153,9 @@ data:
     # Sentinel skips a replica that lost its primary 50 seconds before Sentinel did, as it has when the Sentinels are new too.
     . /etc/valkey/lib.sh
 
-    while sleep 15 && kill -0 "$1" 2>/dev/null; do
+    while sleep 30 && kill -0 "$1" 2>/dev/null; do
       info=$(ask 127.0.0.1 6379 info replication)
+      case $info in *master_link_down_since_seconds*) ;; *) continue ;; esac
       down=$(echo "$info" | field master_link_down_since_seconds)
       follows=$(echo "$info" | field master_host)
       if [ "${down:-0}" -gt 50 ] && [ ! -e "${marker:?}" ] && is_empty "$follows" &&
@@ -339,11 +347,13 @@ data:
 
     # A primary from older manifests has upstream's limits, which cut off this replica's resync under writes.
     # Its maxmemory is 60% of its memory, so a fifth of that is the share that the current manifests give to the buffer.
-    raise_buffer_of_primary() {
+    prepare_old_primary() {
       ask "$primary" 6379 config get client-output-buffer-limit | grep -qE '(slave|replica) 268435456 67108864 60' || return 0
       limit=$(ask "$primary" 6379 info memory | field maxmemory)
       limit=$((${limit:-0} / 5))
       ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
+      # It has no room for a fork that copies all pages. One that writes to the local disk ends sooner than one that waits for the network.
+      ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no >/dev/null || true
     }
 
     may_start=may_start_with_data waited=0 priority='' yield_until=''
@@ -355,7 +365,7 @@ data:
     until sleep 1 && find_primary 2 && $may_start; do :; done
 
     echo "the primary is $primary"
-    [ "$primary" = "$SELF" ] || ! true || raise_buffer_of_primary
+    [ "$primary" = "$SELF" ] || ! true || prepare_old_primary
     [ "$primary" = "$SELF" ] || set -- --replicaof "$primary" 6379
     [ -z "$priority" ] || set -- "$@" --replica-priority "$priority"
     sh /etc/valkey/candidate.sh $$ &
@@ -705,7 +715,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "90e07c8fa297e59c05a78f44432f5527ed9a99924b6f01eed0897c10b6395b6c"
+        statefulstack.dev/config-checksum: "29299ffcdee3998e1228b3fb6d04a6c04621fc08311d367ac4559203c0663bea"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -798,8 +808,8 @@ spec:
             command:
             - sh
             - /etc/valkey/alive.sh
-          failureThreshold: 6
-          periodSeconds: 10
+          failureThreshold: 3
+          periodSeconds: 30
           timeoutSeconds: 15
         readinessProbe:
           exec:
@@ -816,9 +826,9 @@ spec:
                 75) ;;
                 *) echo "has not caught up: $lag" | tee /dev/shm/catching-up && exit 1 ;;
               esac
-          failureThreshold: 3
-          periodSeconds: 5
-          timeoutSeconds: 10
+          failureThreshold: 2
+          periodSeconds: 10
+          timeoutSeconds: 15
         lifecycle:
           preStop:
             exec:
@@ -844,7 +854,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: valkey-config-90e07c8fa2
+          name: valkey-config-29299ffcde
       - name: members
         configMap:
           name: valkey-members
@@ -1097,8 +1107,8 @@ spec:
             command:
             - sh
             - /etc/valkey/alive.sh
-          failureThreshold: 6
-          periodSeconds: 10
+          failureThreshold: 3
+          periodSeconds: 30
           timeoutSeconds: 15
         readinessProbe:
           exec:
@@ -1455,7 +1465,17 @@ spec:
       alert: ValkeyMemoryNearlyUsed
       expr: |-
         redis_memory_used_bytes{namespace="production",service=~"valkey-metrics-headless"} / (redis_memory_max_bytes{namespace="production",service=~"valkey-metrics-headless"} > 0) > 0.9
-        and on (pod) redis_instance_info{namespace="production",service=~"valkey-metrics-headless",maxmemory_policy="noeviction"}
+        and on (pod) redis_instance_info{namespace="production",service=~"valkey-metrics-headless",maxmemory_policy!~"allkeys-.*"}
+      for: 5m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: valkey
+      annotations:
+        description: "At the limit, it refuses clients, replicas and Sentinels. Raise .memory(...), and maxclients with .config(...). To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/valkey: The server monitored by {{ $labels.pod }} uses more than 80% of maxclients."
+      alert: ValkeyConnectionsNearlyUsed
+      expr: redis_connected_clients{namespace="production",service=~"valkey-metrics-headless"} / redis_max_clients{namespace="production",service=~"valkey-metrics-headless"} > 0.8
       for: 5m
     - labels:
         namespace: production

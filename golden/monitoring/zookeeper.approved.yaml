@@ -698,3 +698,13 @@ spec:
         (max(synced_followers{namespace="production",service=~"zookeeper-headless"}) + 1 < max(quorum_size{namespace="production",service=~"zookeeper-headless"}))
         unless on () (time() - kube_pod_created{namespace="production",pod=~"zookeeper-[0-9]+"} < 15 * 60)
       for: 5m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: zookeeper
+      annotations:
+        description: "With a full heap, all servers exit. Delete znodes, or raise .memory(...). To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/zookeeper: {{ $labels.pod }} has more than 80% of the data that fits into its heap."
+      alert: ZooKeeperHeapNearlyUsed
+      expr: approximate_data_size{namespace="production",service=~"zookeeper-headless"} > 0.8 * 715827882
+      for: 10m

@@ -3013,7 +3013,7 @@ spec:
         severity: warning
         stack: shop
       annotations:
-        description: "At the limit, new connections are rejected. Shrink the applications' connection pools. To diagnose: statefulstack doctor -n production --ask-servers"
+        description: "At the limit, new connections are rejected. Shrink the applications' connection pools, call .pooler(), or raise .memory(...) and max_connections. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/shop: More than 80% of max_connections are in use."
       alert: PostgreSQLConnectionsNearlyUsed
       expr: sum by (pod) (pg_stat_database_numbackends{namespace="production",service=~"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe"}) / max by (pod) (pg_settings_max_connections{namespace="production",service=~"shop-headless|shop-pooler-headless|shop-metrics|shop-tls-probe"}) > 0.8

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-cc450822ea
+  name: rabbitmq-config-3f8ed4c91c
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -96,6 +96,7 @@ data:
     cluster_formation.target_cluster_size_hint = 3
     default_queue_type = quorum
     total_memory_available_override_value = 1638MiB
+    connection_max = 7751
     disk_free_limit.absolute = 2048MiB
     auth_mechanisms.1 = PLAIN
     auth_mechanisms.2 = AMQPLAIN
@@ -468,7 +469,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: cc450822eaaeceddd0b6e41cc6e823e4bf2755cc35f085fc330de31506e8d067
+        statefulstack.dev/config-checksum: "3f8ed4c91c95569132f4c691ce2fd24d48ab80b3e92bb25d925905c083e02a0f"
     spec:
       terminationGracePeriodSeconds: 180
       automountServiceAccountToken: false
@@ -616,7 +617,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: rabbitmq-config-cc450822ea
+          name: rabbitmq-config-3f8ed4c91c
       - name: secret-files
         emptyDir:
           medium: Memory

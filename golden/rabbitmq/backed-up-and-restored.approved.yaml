@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-cc450822ea
+  name: rabbitmq-config-3f8ed4c91c
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -96,6 +96,7 @@ data:
     cluster_formation.target_cluster_size_hint = 3
     default_queue_type = quorum
     total_memory_available_override_value = 1638MiB
+    connection_max = 7751
     disk_free_limit.absolute = 2048MiB
     auth_mechanisms.1 = PLAIN
     auth_mechanisms.2 = AMQPLAIN
@@ -749,7 +750,8 @@ data:
     }
 
     # A cache could outgrow its volume, and the kubelet would then evict the server.
-    catalog() { GOGC=30 restic --no-cache --quiet "$@"; }
+    # restic starts a worker with its own buffers for each core of the Kubernetes node.
+    catalog() { GOGC=30 GOMAXPROCS=2 restic --no-cache --quiet "$@"; }
 
     # A killed run leaves its lock, which "unlock" removes once it is 30 minutes old.
     locked() {
@@ -1268,7 +1270,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: cc450822eaaeceddd0b6e41cc6e823e4bf2755cc35f085fc330de31506e8d067
+        statefulstack.dev/config-checksum: "3f8ed4c91c95569132f4c691ce2fd24d48ab80b3e92bb25d925905c083e02a0f"
     spec:
       terminationGracePeriodSeconds: 180
       automountServiceAccountToken: false
@@ -1416,7 +1418,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: rabbitmq-config-cc450822ea
+          name: rabbitmq-config-3f8ed4c91c
       - name: secret-files
         emptyDir:
           medium: Memory
@@ -1480,7 +1482,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rabbitmq-restore-898c8eca
+  name: rabbitmq-restore-58a5a480
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -1690,7 +1692,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rabbitmq-first-backup-cee848e2
+  name: rabbitmq-first-backup-652e2d2b
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq

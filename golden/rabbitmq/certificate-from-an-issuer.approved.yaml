@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-42a7b10087
+  name: rabbitmq-config-c1c0002e32
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -96,6 +96,7 @@ data:
     cluster_formation.target_cluster_size_hint = 3
     default_queue_type = quorum
     total_memory_available_override_value = 1638MiB
+    connection_max = 3875
     disk_free_limit.absolute = 2048MiB
     auth_mechanisms.1 = PLAIN
     auth_mechanisms.2 = AMQPLAIN
@@ -504,7 +505,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: "42a7b10087dd5d01df13c67948222862ba17f35a56742a278bf1a5cec98b2bd9"
+        statefulstack.dev/config-checksum: c1c0002e32e441e8bf004520115d300eca18483b850f82cf85c480a68fe8c321
     spec:
       terminationGracePeriodSeconds: 180
       automountServiceAccountToken: false
@@ -655,7 +656,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: rabbitmq-config-42a7b10087
+          name: rabbitmq-config-c1c0002e32
       - name: secret-files
         emptyDir:
           medium: Memory

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: broker-config-9bccf55a6d
+  name: broker-config-b670eaf2da
   namespace: platform
   labels:
     app.kubernetes.io/instance: broker
@@ -97,6 +97,7 @@ data:
     cluster_partition_handling = pause_minority
     default_queue_type = quorum
     total_memory_available_override_value = 6553MiB
+    connection_max = 16655
     disk_free_limit.absolute = 2048MiB
     auth_mechanisms.1 = PLAIN
     auth_mechanisms.2 = AMQPLAIN
@@ -809,7 +810,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: "9bccf55a6d5a7f823d82ae40e597efd0cdf544c184233fa11551cf291df1d14b"
+        statefulstack.dev/config-checksum: b670eaf2dab8609500e7e4c9ad85c0757872fc3741ec873472f783da1b59d3f3
     spec:
       terminationGracePeriodSeconds: 180
       automountServiceAccountToken: false
@@ -964,7 +965,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: broker-config-9bccf55a6d
+          name: broker-config-b670eaf2da
       - name: secret-files
         emptyDir:
           medium: Memory
@@ -1037,7 +1038,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: broker-reconcile-cddb7c10
+  name: broker-reconcile-53d761f7
   namespace: platform
   labels:
     app.kubernetes.io/instance: broker
@@ -1133,7 +1134,7 @@ spec:
           sizeLimit: 1Mi
       - name: config
         configMap:
-          name: broker-config-9bccf55a6d
+          name: broker-config-b670eaf2da
       - name: desired-state
         configMap:
           name: broker-reconcile
@@ -1251,7 +1252,7 @@ spec:
               sizeLimit: 1Mi
           - name: config
             configMap:
-              name: broker-config-9bccf55a6d
+              name: broker-config-b670eaf2da
           - name: desired-state
             configMap:
               name: broker-reconcile

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-0c92e24d94
+  name: rabbitmq-config-393c5ff009
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -97,6 +97,7 @@ data:
     cluster_partition_handling = pause_minority
     default_queue_type = quorum
     total_memory_available_override_value = 1638MiB
+    connection_max = 7751
     disk_free_limit.absolute = 2048MiB
     auth_mechanisms.1 = PLAIN
     auth_mechanisms.2 = AMQPLAIN
@@ -469,7 +470,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: "0c92e24d948e9c256819578f7ef6f1bac246111c78e3273fcde95ec4436c5b1a"
+        statefulstack.dev/config-checksum: "393c5ff009942b43717b5f02531d079a3be31447dc03e428d5987c2348fa06df"
     spec:
       terminationGracePeriodSeconds: 180
       automountServiceAccountToken: false
@@ -617,7 +618,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: rabbitmq-config-0c92e24d94
+          name: rabbitmq-config-393c5ff009
       - name: secret-files
         emptyDir:
           medium: Memory

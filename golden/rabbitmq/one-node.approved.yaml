@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-fdbfd466d0
+  name: rabbitmq-config-4d1373bc68
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -21,6 +21,7 @@ data:
     cluster_formation.target_cluster_size_hint = 1
     default_queue_type = quorum
     total_memory_available_override_value = 1638MiB
+    connection_max = 7751
     disk_free_limit.absolute = 2048MiB
     auth_mechanisms.1 = PLAIN
     auth_mechanisms.2 = AMQPLAIN
@@ -391,7 +392,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: fdbfd466d0598475eb40d5b1aa86a18c001144e7facd947f0416a63d18a1f216
+        statefulstack.dev/config-checksum: "4d1373bc68d8b279d34e0b1fa2702bdf66fd167c677e7ef07a540edb7130516c"
     spec:
       terminationGracePeriodSeconds: 180
       automountServiceAccountToken: false
@@ -519,7 +520,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: rabbitmq-config-fdbfd466d0
+          name: rabbitmq-config-4d1373bc68
       - name: secret-files
         emptyDir:
           medium: Memory

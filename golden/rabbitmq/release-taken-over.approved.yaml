@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-ac1cf7f0d7
+  name: rabbitmq-config-b787c3bfca
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -95,6 +95,7 @@ data:
     cluster_formation.discovery_retry_limit = unlimited
     cluster_formation.target_cluster_size_hint = 3
     total_memory_available_override_value = 1638MiB
+    connection_max = 7751
     disk_free_limit.absolute = 2048MiB
     auth_mechanisms.1 = PLAIN
     auth_mechanisms.2 = AMQPLAIN
@@ -468,7 +469,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: ac1cf7f0d773bed5acd880ed8dc9b71e21b4a88df0fcfc51d62757b0f0b3b3c4
+        statefulstack.dev/config-checksum: b787c3bfca07e06381519b9926eff5a6aaae5efd2fdcf7d7d1af536e25af49a6
     spec:
       terminationGracePeriodSeconds: 180
       automountServiceAccountToken: false
@@ -618,7 +619,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: rabbitmq-config-ac1cf7f0d7
+          name: rabbitmq-config-b787c3bfca
       - name: secret-files
         emptyDir:
           medium: Memory

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-3c1ebd9796
+  name: rabbitmq-config-527ae3b0e6
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -97,6 +97,7 @@ data:
     cluster_formation.target_cluster_size_hint = 3
     default_queue_type = quorum
     total_memory_available_override_value = 1638MiB
+    connection_max = 3875
     disk_free_limit.absolute = 2048MiB
     auth_mechanisms.1 = PLAIN
     auth_mechanisms.2 = AMQPLAIN
@@ -914,7 +915,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: "3c1ebd9796b7c40c3a2d9ed512b6f8b8049fdadb93f2a3a9e651999de03067bd"
+        statefulstack.dev/config-checksum: "527ae3b0e6ea9209e134c285565a9cb530aaa3d1c81e49924f5d9b040ad63435"
     spec:
       terminationGracePeriodSeconds: 180
       automountServiceAccountToken: false
@@ -1076,7 +1077,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: rabbitmq-config-3c1ebd9796
+          name: rabbitmq-config-527ae3b0e6
       - name: secret-files
         emptyDir:
           medium: Memory
@@ -1146,7 +1147,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rabbitmq-reconcile-a69f690a
+  name: rabbitmq-reconcile-79b39192
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -1776,6 +1777,16 @@ spec:
       for: 2m
     - labels:
         namespace: production
+        severity: warning
+        stack: rabbitmq
+      annotations:
+        description: "At the watermark, all nodes block their publishers. Let consumers drain the queues, or raise .memory(...). To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/rabbitmq: {{ $labels.pod }} uses more than 90% of its memory high watermark."
+      alert: RabbitMQMemoryNearlyUsed
+      expr: rabbitmq_process_resident_memory_bytes{namespace="production",service=~"rabbitmq-headless|rabbitmq-tls-probe"} / rabbitmq_resident_memory_limit_bytes{namespace="production",service=~"rabbitmq-headless|rabbitmq-tls-probe"} > 0.9
+      for: 10m
+    - labels:
+        namespace: production
         severity: critical
         stack: rabbitmq
       annotations:
@@ -1795,4 +1806,14 @@ spec:
       expr: |-
         (rabbitmq_unreachable_cluster_peers_count{namespace="production",service=~"rabbitmq-headless|rabbitmq-tls-probe"} > 0)
         unless on () (time() - kube_pod_created{namespace="production",pod=~"rabbitmq-[0-9]+"} < 15 * 60)
+      for: 5m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: rabbitmq
+      annotations:
+        description: "At the limit, new clients cannot connect. Look for a client that leaks connections, or raise .memory(...). To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/rabbitmq: {{ $labels.pod }} uses more than 80% of connection_max."
+      alert: RabbitMQConnectionsNearlyUsed
+      expr: sum by (pod) (rabbitmq_connections{namespace="production",service=~"rabbitmq-headless|rabbitmq-tls-probe"}) > 0.8 * 3875
       for: 5m

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-9335f95dc1
+  name: cache-config-82276c4e9a
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -47,10 +47,17 @@ data:
       [ "${free:-0}" -gt $((${used:-0} / 1024)) ]
     }
 
+    # Starting the CLI costs ten times as much as this. A quota may not show here, so every twelfth round asks anyway.
+    is_worth_asking() {
+      round=$((${round:-0} + 1))
+      $damaged || [ $((round % 12)) = 0 ] || ! [ "$(stat -fc %a /data)" -gt 16384 ]
+    }
+
     # Backups and older manifests read the files too, so a running server rewrites them once it can write again.
     rewrite_after_errors() {
       damaged=false
       while sleep 5 && kill -0 $$ 2>/dev/null; do
+        is_worth_asking || continue
         case $(here info persistence) in
           *aof_last_write_status:err*) damaged=true ;;
           *aof_last_write_status:ok*)
@@ -283,7 +290,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: "9335f95dc14c27fe6f1fb2473e2ce7cd25150806ecbb9e3e1299ab740f88eee5"
+        statefulstack.dev/config-checksum: "82276c4e9a7cd64999b913fa0e6f6bb294a13aa5aa08aa5d7490502ed655aebe"
     spec:
       terminationGracePeriodSeconds: 30
       automountServiceAccountToken: false
@@ -382,8 +389,8 @@ spec:
             - sh
             - /etc/redis/responds.sh
             - "6379"
-          failureThreshold: 6
-          periodSeconds: 10
+          failureThreshold: 3
+          periodSeconds: 30
           timeoutSeconds: 15
         readinessProbe:
           exec:
@@ -413,7 +420,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-9335f95dc1
+          name: cache-config-82276c4e9a
       - name: secret-etc-redis-tls
         secret:
           secretName: cache-tls

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-60699ae0d3
+  name: cache-config-97bd56eb8c
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -46,10 +46,17 @@ data:
       [ "${free:-0}" -gt $((${used:-0} / 1024)) ]
     }
 
+    # Starting the CLI costs ten times as much as this. A quota may not show here, so every twelfth round asks anyway.
+    is_worth_asking() {
+      round=$((${round:-0} + 1))
+      $damaged || [ $((round % 12)) = 0 ] || ! [ "$(stat -fc %a /data)" -gt 16384 ]
+    }
+
     # Backups and older manifests read the files too, so a running server rewrites them once it can write again.
     rewrite_after_errors() {
       damaged=false
       while sleep 5 && kill -0 $$ 2>/dev/null; do
+        is_worth_asking || continue
         case $(here info persistence) in
           *aof_last_write_status:err*) damaged=true ;;
           *aof_last_write_status:ok*)
@@ -163,7 +170,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "60699ae0d3a3b0a60d3531079d34ac19692346028706630ff16aab323edb12e1"
+        statefulstack.dev/config-checksum: "97bd56eb8c1ef157ca0a22f11cd54d07f12a887aae433e12b5371de8c5011b0e"
     spec:
       terminationGracePeriodSeconds: 30
       automountServiceAccountToken: false
@@ -222,8 +229,8 @@ spec:
             - sh
             - /etc/valkey/responds.sh
             - "6379"
-          failureThreshold: 6
-          periodSeconds: 10
+          failureThreshold: 3
+          periodSeconds: 30
           timeoutSeconds: 15
         readinessProbe:
           exec:
@@ -253,7 +260,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-60699ae0d3
+          name: cache-config-97bd56eb8c
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-00b5a5139b
+  name: cache-config-b5e75663d3
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -55,10 +55,17 @@ data:
       [ "${free:-0}" -gt $((${used:-0} / 1024)) ]
     }
 
+    # Starting the CLI costs ten times as much as this. A quota may not show here, so every twelfth round asks anyway.
+    is_worth_asking() {
+      round=$((${round:-0} + 1))
+      $damaged || [ $((round % 12)) = 0 ] || ! [ "$(stat -fc %a /data)" -gt 16384 ]
+    }
+
     # Backups and older manifests read the files too, so a running server rewrites them once it can write again.
     rewrite_after_errors() {
       damaged=false
       while sleep 5 && kill -0 $$ 2>/dev/null; do
+        is_worth_asking || continue
         case $(here info persistence) in
           *aof_last_write_status:err*) damaged=true ;;
           *aof_last_write_status:ok*)
@@ -146,8 +153,9 @@ data:
     # Sentinel skips a replica that lost its primary 50 seconds before Sentinel did, as it has when the Sentinels are new too.
     . /etc/valkey/lib.sh
 
-    while sleep 15 && kill -0 "$1" 2>/dev/null; do
+    while sleep 30 && kill -0 "$1" 2>/dev/null; do
       info=$(ask 127.0.0.1 6379 info replication)
+      case $info in *master_link_down_since_seconds*) ;; *) continue ;; esac
       down=$(echo "$info" | field master_link_down_since_seconds)
       follows=$(echo "$info" | field master_host)
       if [ "${down:-0}" -gt 50 ] && [ ! -e "${marker:?}" ] && is_empty "$follows" &&
@@ -339,11 +347,13 @@ data:
 
     # A primary from older manifests has upstream's limits, which cut off this replica's resync under writes.
     # Its maxmemory is 60% of its memory, so a fifth of that is the share that the current manifests give to the buffer.
-    raise_buffer_of_primary() {
+    prepare_old_primary() {
       ask "$primary" 6379 config get client-output-buffer-limit | grep -qE '(slave|replica) 268435456 67108864 60' || return 0
       limit=$(ask "$primary" 6379 info memory | field maxmemory)
       limit=$((${limit:-0} / 5))
       ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
+      # It has no room for a fork that copies all pages. One that writes to the local disk ends sooner than one that waits for the network.
+      ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no >/dev/null || true
     }
 
     may_start=may_start_with_data waited=0 priority='' yield_until=''
@@ -355,7 +365,7 @@ data:
     until sleep 1 && find_primary 2 && $may_start; do :; done
 
     echo "the primary is $primary"
-    [ "$primary" = "$SELF" ] || ! true || raise_buffer_of_primary
+    [ "$primary" = "$SELF" ] || ! true || prepare_old_primary
     [ "$primary" = "$SELF" ] || set -- --replicaof "$primary" 6379
     [ -z "$priority" ] || set -- "$@" --replica-priority "$priority"
     sh /etc/valkey/candidate.sh $$ &
@@ -728,7 +738,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "00b5a5139b2139752ed89f772446daca52a9b91e5b5e6b384becc35a8f30c078"
+        statefulstack.dev/config-checksum: b5e75663d37278f4b8335de3d4f928340094f254729e4eabed2dfc65ce593305
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -821,8 +831,8 @@ spec:
             command:
             - sh
             - /etc/valkey/alive.sh
-          failureThreshold: 6
-          periodSeconds: 10
+          failureThreshold: 3
+          periodSeconds: 30
           timeoutSeconds: 15
         readinessProbe:
           exec:
@@ -839,9 +849,9 @@ spec:
                 75) ;;
                 *) echo "has not caught up: $lag" | tee /dev/shm/catching-up && exit 1 ;;
               esac
-          failureThreshold: 3
-          periodSeconds: 5
-          timeoutSeconds: 10
+          failureThreshold: 2
+          periodSeconds: 10
+          timeoutSeconds: 15
         lifecycle:
           preStop:
             exec:
@@ -867,7 +877,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-00b5a5139b
+          name: cache-config-b5e75663d3
       - name: members
         configMap:
           name: cache-members
@@ -1130,8 +1140,8 @@ spec:
             command:
             - sh
             - /etc/valkey/alive.sh
-          failureThreshold: 6
-          periodSeconds: 10
+          failureThreshold: 3
+          periodSeconds: 30
           timeoutSeconds: 15
         readinessProbe:
           exec:

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-9130f1ff9f
+  name: cache-config-928a5e787f
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -94,8 +94,9 @@ data:
     # Sentinel skips a replica that lost its primary 50 seconds before Sentinel did, as it has when the Sentinels are new too.
     . /etc/valkey/lib.sh
 
-    while sleep 15 && kill -0 "$1" 2>/dev/null; do
+    while sleep 30 && kill -0 "$1" 2>/dev/null; do
       info=$(ask 127.0.0.1 6379 info replication)
+      case $info in *master_link_down_since_seconds*) ;; *) continue ;; esac
       down=$(echo "$info" | field master_link_down_since_seconds)
       follows=$(echo "$info" | field master_host)
       if [ "${down:-0}" -gt 50 ] && [ ! -e "${marker:?}" ] && is_empty "$follows" &&
@@ -287,11 +288,13 @@ data:
 
     # A primary from older manifests has upstream's limits, which cut off this replica's resync under writes.
     # Its maxmemory is 60% of its memory, so a fifth of that is the share that the current manifests give to the buffer.
-    raise_buffer_of_primary() {
+    prepare_old_primary() {
       ask "$primary" 6379 config get client-output-buffer-limit | grep -qE '(slave|replica) 268435456 67108864 60' || return 0
       limit=$(ask "$primary" 6379 info memory | field maxmemory)
       limit=$((${limit:-0} / 5))
       ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
+      # It has no room for a fork that copies all pages. One that writes to the local disk ends sooner than one that waits for the network.
+      ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no >/dev/null || true
     }
 
     may_start=may_start_with_data waited=0 priority='' yield_until=''
@@ -303,7 +306,7 @@ data:
     until sleep 1 && find_primary 2 && $may_start; do :; done
 
     echo "the primary is $primary"
-    [ "$primary" = "$SELF" ] || ! true || raise_buffer_of_primary
+    [ "$primary" = "$SELF" ] || ! true || prepare_old_primary
     [ "$primary" = "$SELF" ] || set -- --replicaof "$primary" 6379
     [ -z "$priority" ] || set -- "$@" --replica-priority "$priority"
     sh /etc/valkey/candidate.sh $$ &
@@ -585,7 +588,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "9130f1ff9fd913d01ac8b15a4cb0626c6d43a15364b23276745da7f505184933"
+        statefulstack.dev/config-checksum: "928a5e787f71744ac5e78b79720e9d1241bc68e95494c9424a0c06e641c5abad"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -675,8 +678,8 @@ spec:
             command:
             - sh
             - /etc/valkey/alive.sh
-          failureThreshold: 6
-          periodSeconds: 10
+          failureThreshold: 3
+          periodSeconds: 30
           timeoutSeconds: 15
         readinessProbe:
           exec:
@@ -693,9 +696,9 @@ spec:
                 75) ;;
                 *) echo "has not caught up: $lag" | tee /dev/shm/catching-up && exit 1 ;;
               esac
-          failureThreshold: 3
-          periodSeconds: 5
-          timeoutSeconds: 10
+          failureThreshold: 2
+          periodSeconds: 10
+          timeoutSeconds: 15
         lifecycle:
           preStop:
             exec:
@@ -724,7 +727,7 @@ spec:
           sizeLimit: 2Gi
       - name: config
         configMap:
-          name: cache-config-9130f1ff9f
+          name: cache-config-928a5e787f
       - name: members
         configMap:
           name: cache-members
@@ -855,8 +858,8 @@ spec:
             command:
             - sh
             - /etc/valkey/alive.sh
-          failureThreshold: 6
-          periodSeconds: 10
+          failureThreshold: 3
+          periodSeconds: 30
           timeoutSeconds: 15
         readinessProbe:
           exec:

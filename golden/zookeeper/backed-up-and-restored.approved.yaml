@@ -619,7 +619,8 @@ data:
     }
 
     # A cache could outgrow its volume, and the kubelet would then evict the server.
-    catalog() { GOGC=30 restic --no-cache --quiet "$@"; }
+    # restic starts a worker with its own buffers for each core of the Kubernetes node.
+    catalog() { GOGC=30 GOMAXPROCS=2 restic --no-cache --quiet "$@"; }
 
     # A killed run leaves its lock, which "unlock" removes once it is 30 minutes old.
     locked() {

@@ -28,10 +28,17 @@ has_room() {
   [ "${free:-0}" -gt $((${used:-0} / 1024)) ]
 }
 
+# Starting the CLI costs ten times as much as this. A quota may not show here, so every twelfth round asks anyway.
+is_worth_asking() {
+  round=$((${round:-0} + 1))
+  $damaged || [ $((round % 12)) = 0 ] || ! [ "$(stat -fc %a /data)" -gt 16384 ]
+}
+
 # Backups and older manifests read the files too, so a running server rewrites them once it can write again.
 rewrite_after_errors() {
   damaged=false
   while sleep 5 && kill -0 $$ 2>/dev/null; do
+    is_worth_asking || continue
     case $(here info persistence) in
       *aof_last_write_status:err*) damaged=true ;;
       *aof_last_write_status:ok*)

@@ -2,8 +2,9 @@
 # Sentinel skips a replica that lost its primary 50 seconds before Sentinel did, as it has when the Sentinels are new too.
 . @{folder}lib.sh
 
-while sleep 15 && kill -0 "$1" 2>/dev/null; do
+while sleep 30 && kill -0 "$1" 2>/dev/null; do
   info=$(ask 127.0.0.1 6379 info replication)
+  case $info in *master_link_down_since_seconds*) ;; *) continue ;; esac
   down=$(echo "$info" | field master_link_down_since_seconds)
   follows=$(echo "$info" | field master_host)
   if [ "${down:-0}" -gt 50 ] && [ ! -e "${marker:?}" ] && is_empty "$follows" &&

@@ -72,11 +72,13 @@ may_start_with_data() {
 
 # A primary from older manifests has upstream's limits, which cut off this replica's resync under writes.
 # Its maxmemory is 60% of its memory, so a fifth of that is the share that the current manifests give to the buffer.
-raise_buffer_of_primary() {
+prepare_old_primary() {
   ask "$primary" 6379 config get client-output-buffer-limit | grep -qE '(slave|replica) 268435456 67108864 60' || return 0
   limit=$(ask "$primary" 6379 info memory | field maxmemory)
   limit=$((${limit:-0} / 5))
   ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
+  # It has no room for a fork that copies all pages. One that writes to the local disk ends sooner than one that waits for the network.
+  ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no >/dev/null || true
 }
 
 may_start=may_start_with_data waited=0 priority='' yield_until=''
@@ -88,7 +90,7 @@ fi
 until sleep 1 && find_primary 2 && $may_start; do :; done
 
 echo "the primary is $primary"
-[ "$primary" = "$SELF" ] || ! @{raises-buffer} || raise_buffer_of_primary
+[ "$primary" = "$SELF" ] || ! @{raises-buffer} || prepare_old_primary
 [ "$primary" = "$SELF" ] || set -- --replicaof "$primary" 6379
 [ -z "$priority" ] || set -- "$@" --replica-priority "$priority"
 sh @{folder}candidate.sh $$ &

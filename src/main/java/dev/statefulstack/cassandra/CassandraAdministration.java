@@ -3,9 +3,12 @@ package dev.statefulstack.cassandra;
 import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.ClientShell;
+import dev.statefulstack.internal.model.health.ContainerUsage;
 import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.Rebuild;
+import dev.statefulstack.internal.model.health.UsageCheck;
+import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +18,13 @@ final class CassandraAdministration implements Administration {
     @Override
     public boolean isMember(Workload set) {
         return CassandraChange.node(set.document()) != null;
+    }
+
+    @Override
+    public List<UsageCheck> usage(Workload set) {
+        long limit =
+                UsageCheck.sum(Server.of(set).env(CassandraConfig.EXTRA_OPTIONS), CassandraSizing.CONNECTIONS + "=");
+        return List.of(ContainerUsage.of(set, CassandraPlanner.CQL.name(), limit));
     }
 
     @Override

@@ -334,11 +334,11 @@ final class CassandraPlanner {
             options.add(option);
         }
         Map<String, String> config = config(settings);
-        if (!config.isEmpty()) {
-            options.add(CassandraConfig.ALLOW_SETTINGS);
-            for (Map.Entry<String, String> line : config.entrySet()) {
-                options.add(CassandraConfig.SETTING + line.getKey() + "=" + line.getValue());
-            }
+        config.putIfAbsent(
+                CassandraSizing.CONNECTIONS, Long.toString(new CassandraSizing(settings).defaultConnections()));
+        options.add(CassandraConfig.ALLOW_SETTINGS);
+        for (Map.Entry<String, String> line : config.entrySet()) {
+            options.add(CassandraConfig.SETTING + line.getKey() + "=" + line.getValue());
         }
         return options.toString();
     }

@@ -1,15 +1,18 @@
 package dev.statefulstack.cassandra;
 
 import dev.statefulstack.monitoring.Alert;
+import dev.statefulstack.monitoring.CapacityAlerts;
 import dev.statefulstack.monitoring.JmxAgent;
 import dev.statefulstack.monitoring.Panel;
 import dev.statefulstack.monitoring.Panel.Unit;
 import dev.statefulstack.monitoring.Signals;
+import dev.statefulstack.stack.Settings;
 import java.util.List;
 
 /** Alerts and panels, with the names of templates/cassandra/metrics.yaml. Source: Cassandra documentation, Operating: Monitoring. */
 final class CassandraSignals {
     private static final List<Alert> ALERTS = List.of(
+            CapacityAlerts.JVM_HEAP,
             Alert.warning(
                             "NodesDown",
                             5,
@@ -58,7 +61,13 @@ final class CassandraSignals {
             Panel.ofPods("Hints written", Unit.PER_SECOND, Panel.rate("cassandra_storage_totalhints_total{$own}")),
             JmxAgent.HEAP);
 
-    static final Signals ALL = new Signals("Cassandra", ALERTS, PANELS);
-
     private CassandraSignals() {}
+
+    static Signals of(Settings settings) {
+        return new Signals("Cassandra", ALERTS, PANELS)
+                .with(CapacityAlerts.connections(
+                        "cassandra_client_connectednativeclients",
+                        CassandraSizing.CONNECTIONS,
+                        new CassandraSizing(settings).connections()));
+    }
 }

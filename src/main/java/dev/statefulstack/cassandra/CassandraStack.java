@@ -21,10 +21,10 @@ import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.JvmOptions;
-import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.ServerBase;
 import dev.statefulstack.stack.Settings;
+import dev.statefulstack.stack.Sizing;
 import dev.statefulstack.stack.SupportsBackup;
 import java.util.Arrays;
 import java.util.List;
@@ -333,8 +333,8 @@ public final class CassandraStack extends ServerBase<CassandraStack> implements 
     }
 
     @Override
-    protected MemoryUse memoryUse(Settings settings) {
-        return MemoryUse.ofHeap(Memory.of(settings).heap() * Memory.MIB);
+    protected Sizing sizing(Settings settings) {
+        return new CassandraSizing(settings);
     }
 
     @Override
@@ -440,6 +440,6 @@ public final class CassandraStack extends ServerBase<CassandraStack> implements 
 
     @Override
     protected Signals signals(Settings settings) {
-        return CassandraSignals.ALL;
+        return CassandraSignals.of(settings);
     }
 }

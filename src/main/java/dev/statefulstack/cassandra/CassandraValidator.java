@@ -80,9 +80,9 @@ final class CassandraValidator extends ChecksBase {
             "cassandra-heap-above-31744",
             "a larger heap disables the JVM's compressed pointers, so it holds fewer objects",
             START_SCRIPT);
-    private static final Rule MEMORY_SMALL = Rule.warning(
+    static final Rule MEMORY_SMALL = Rule.warning(
             "cassandra-memory-small", "compactions and repairs run out of memory below 2Gi", "statefulstack");
-    private static final Rule MEMORY_TOO_SMALL = Rule.fatal(
+    static final Rule MEMORY_TOO_SMALL = Rule.fatal(
             "cassandra-memory-too-small",
             "the server does not start",
             "statefulstack; kubernetes/examples cassandra/cassandra-statefulset.yaml has 1Gi");

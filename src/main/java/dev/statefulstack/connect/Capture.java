@@ -42,7 +42,9 @@ record Capture(String database, List<String> tables) implements Purpose {
         return servers.values().stream()
                 .flatMap(each -> Publication.in(each.server().options()).stream()
                         .filter(publication -> publication.login().equals(settings.name()))
-                        .map(publication -> connector(publication, each).configured(settings)))
+                        .map(publication -> connector(publication, each)
+                                .with(ConnectSizing.QUEUE, Long.toString(new ConnectSizing(settings).queueBytes()))
+                                .configured(settings)))
                 .toList();
     }
 

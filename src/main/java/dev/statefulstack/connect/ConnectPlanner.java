@@ -18,7 +18,6 @@ import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.Template;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.Connections;
-import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -37,10 +36,6 @@ record ConnectPlanner(Settings settings) {
 
     /** The user of Kafka's image, and a read-only root. */
     static final Container.Security RESTRICTED = new Container.Security(1000L, true);
-
-    static long heap(Settings settings) {
-        return MemoryUse.limit(settings) / 2;
-    }
 
     Plan plan() {
         ConnectSecurityMode mode = ConnectSecurityMode.of(settings);
@@ -135,7 +130,9 @@ record ConnectPlanner(Settings settings) {
         options.addAll(Kafka.jvm(version()).options(settings));
         List<Env> env = new ArrayList<>(List.of(
                 Env.podName(),
-                Env.of("KAFKA_HEAP_OPTS", "-Xmx" + (heap(settings) >> 20) + "m"),
+                Env.of(
+                        "KAFKA_HEAP_OPTS",
+                        "-Xmx" + (new ConnectSizing(settings).resident().bytes() >> 20) + "m"),
                 Env.of("KAFKA_OPTS", String.join(" ", options)),
                 Env.of("LOG_DIR", "/tmp")));
         env.addAll(new Connections(settings).env());

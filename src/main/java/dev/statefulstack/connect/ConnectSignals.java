@@ -1,6 +1,7 @@
 package dev.statefulstack.connect;
 
 import dev.statefulstack.monitoring.Alert;
+import dev.statefulstack.monitoring.CapacityAlerts;
 import dev.statefulstack.monitoring.JmxAgent;
 import dev.statefulstack.monitoring.Panel;
 import dev.statefulstack.monitoring.Panel.Unit;
@@ -10,6 +11,7 @@ import java.util.List;
 /** Alerts and panels for the metrics that {@code templates/connect/metrics.yaml} names. */
 final class ConnectSignals {
     private static final List<Alert> ALERTS = List.of(
+            CapacityAlerts.JVM_HEAP,
             Alert.critical(
                     "ConnectorFailed",
                     5,

@@ -15,10 +15,10 @@ import dev.statefulstack.postgresql.PostgreSqlStack;
 import dev.statefulstack.stack.Connections;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.JvmOptions;
-import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.ServerBase;
 import dev.statefulstack.stack.Settings;
+import dev.statefulstack.stack.Sizing;
 import dev.statefulstack.stack.WorkerBase;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -223,8 +223,8 @@ public final class KafkaConnectStack extends WorkerBase<KafkaConnectStack> {
     }
 
     @Override
-    protected MemoryUse memoryUse(Settings settings) {
-        return MemoryUse.ofHeap(ConnectPlanner.heap(settings));
+    protected Sizing sizing(Settings settings) {
+        return new ConnectSizing(settings);
     }
 
     @Override

@@ -4,12 +4,15 @@ import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.ClientShell;
+import dev.statefulstack.internal.model.health.ContainerUsage;
 import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.health.RoleCheck;
+import dev.statefulstack.internal.model.health.Usage;
+import dev.statefulstack.internal.model.health.UsageCheck;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Template;
@@ -38,6 +41,11 @@ final class ElasticsearchAdministration implements Administration {
     @Override
     public Rebuild rebuild() {
         return new ElasticsearchRebuild();
+    }
+
+    @Override
+    public List<UsageCheck> usage(Workload set) {
+        return List.of(ContainerUsage.of(set, "https?", Usage.NO_LIMIT), ElasticsearchDiagnosis.heap(server(set)));
     }
 
     @Override

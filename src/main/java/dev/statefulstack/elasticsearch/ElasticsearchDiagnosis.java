@@ -5,6 +5,8 @@ import dev.statefulstack.internal.model.health.Fact;
 import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.model.health.LogMessage;
 import dev.statefulstack.internal.model.health.Recovery;
+import dev.statefulstack.internal.model.health.Usage;
+import dev.statefulstack.internal.model.health.UsageCheck;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Names;
@@ -94,6 +96,19 @@ final class ElasticsearchDiagnosis {
                                 "_cat/allocation?h=node,disk.percent&master_timeout=5s"),
                         "\"blocks\"|" + NO_MASTER + "|" + NO_SECURITY_INDEX,
                         ElasticsearchDiagnosis::blocks));
+    }
+
+    /** Counts only the old generation, because the young one is mostly garbage. */
+    static UsageCheck heap(Server server) {
+        String path =
+                "_nodes/_local/stats/jvm?filter_path=nodes.*.jvm.mem.heap_max_in_bytes,nodes.*.jvm.mem.pools.old.used_in_bytes";
+        return new UsageCheck(
+                ask(server, List.of(path), "\"heap_max_in_bytes\"", answer -> List.of()),
+                answer -> List.of(new Usage(
+                        Usage.Resource.HEAP,
+                        UsageCheck.sum(answer, "\"used_in_bytes\":"),
+                        UsageCheck.sum(answer, "\"heap_max_in_bytes\":"),
+                        ".memory(size) or .heap(size)")));
     }
 
     private static HealthCheck healthCheck(Server server) {

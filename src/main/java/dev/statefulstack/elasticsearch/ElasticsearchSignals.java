@@ -1,6 +1,7 @@
 package dev.statefulstack.elasticsearch;
 
 import dev.statefulstack.monitoring.Alert;
+import dev.statefulstack.monitoring.CapacityAlerts;
 import dev.statefulstack.monitoring.Panel;
 import dev.statefulstack.monitoring.Panel.Unit;
 import dev.statefulstack.monitoring.Signals;
@@ -17,6 +18,7 @@ import java.util.List;
 /** The exporter, its alerts and its panels. Source: prometheus-community/elasticsearch_exporter v1.10.0 README.md. */
 final class ElasticsearchSignals {
     private static final List<Alert> ALERTS = List.of(
+            CapacityAlerts.heap("elasticsearch_jvm_memory", "name"),
             Alert.critical(
                     "NoAnswer",
                     5,

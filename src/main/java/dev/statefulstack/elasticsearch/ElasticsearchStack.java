@@ -28,11 +28,11 @@ import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.JvmOptions;
-import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Requirement;
 import dev.statefulstack.stack.ServerBase;
 import dev.statefulstack.stack.Settings;
+import dev.statefulstack.stack.Sizing;
 import dev.statefulstack.stack.SupportsBackup;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -444,8 +444,8 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
     }
 
     @Override
-    protected MemoryUse memoryUse(Settings settings) {
-        return MemoryUse.ofHeap(Topology.of(settings).clientSet().heap().mebibytes() << 20);
+    protected Sizing sizing(Settings settings) {
+        return new ElasticsearchSizing(settings);
     }
 
     @Override

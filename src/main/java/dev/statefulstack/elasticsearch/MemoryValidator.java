@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks the memory, CPU and storage quantities in a stack's options. */
 final class MemoryValidator extends ChecksBase {
-    private static final Rule HEAP_SMALL = Rule.error(
+    static final Rule HEAP_SMALL = Rule.error(
             "es-heap-too-small",
             "the server does not start with so little memory",
             "elastic/elasticsearch MachineDependentHeap.java");

@@ -10,7 +10,7 @@ import dev.statefulstack.internal.model.health.Handover;
 import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.RoleCheck;
-import dev.statefulstack.internal.model.health.Usage;
+import dev.statefulstack.internal.model.health.UsageCheck;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -39,8 +39,8 @@ final class EtcdAdministration implements Administration {
     }
 
     @Override
-    public List<Usage> usage(String answer) {
-        return EtcdHealth.usage(answer);
+    public List<UsageCheck> usage(Workload set) {
+        return List.of(new UsageCheck(EtcdHealth.statusCheck(Server.of(set)), EtcdHealth::usage));
     }
 
     @Override

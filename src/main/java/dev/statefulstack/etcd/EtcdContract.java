@@ -53,7 +53,7 @@ final class EtcdContract {
                 Size.inBytes("max-request-bytes"));
         contract.limits(
                 VOLUME, 50, "the WAL files and the database can fill the volume", new Size("max-wals", WAL_FILE_BYTES));
-        contract.holds(new EtcdSizing(settings).fullServer());
+
         return contract;
     }
 

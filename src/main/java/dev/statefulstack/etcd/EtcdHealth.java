@@ -126,15 +126,13 @@ final class EtcdHealth {
                 .unless(REJECTED);
     }
 
-    /** etcd reports its quota from 3.6 on. The status of the whole cluster is about other members too. */
+    /** etcd reports its quota from 3.6 on.  */
     static List<Usage> usage(String status) {
-        return status.indexOf("\"Status\"") != status.lastIndexOf("\"Status\"")
-                ? List.of()
-                : List.of(new Usage(
-                        Usage.Resource.QUOTA,
-                        number(status, "dbSize"),
-                        number(status, "dbSizeQuota"),
-                        ".quota(size) and .storage(size)"));
+        return List.of(new Usage(
+                Usage.Resource.QUOTA,
+                number(status, "dbSize"),
+                number(status, "dbSizeQuota"),
+                ".quota(size) and .storage(size)"));
     }
 
     /** Member IDs are unsigned, and do not fit into a long. */

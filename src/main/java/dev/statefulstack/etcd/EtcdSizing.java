@@ -1,14 +1,16 @@
 package dev.statefulstack.etcd;
 
+import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Settings;
+import dev.statefulstack.stack.Sizing;
 import java.util.List;
 
 /**
  * Divides a member's memory. etcd limits its Raft log by entries, and not by bytes. It keeps the last entries for followers that lag,
  * and reads all since the last snapshot when it starts. The database is mapped, so the kernel can reclaim its pages.
  */
-record EtcdSizing(Settings settings) {
+record EtcdSizing(Settings settings) implements Sizing {
     static final String SNAPSHOT_COUNT = "snapshot-count";
     static final String CATCH_UP_ENTRIES = "snapshot-catchup-entries";
 
@@ -28,15 +30,25 @@ record EtcdSizing(Settings settings) {
         return Math.min(5000, snapshotCount());
     }
 
+    /** The largest default quota is eight times the default memory. */
+    static boolean isFarAboveMemory(long quota, Settings settings) {
+        Long memory = Quantities.parseBytes(settings.resources().memory());
+        return memory != null && quota / 8 > memory;
+    }
+
+    @Override
+    public MemoryUse resident() {
+        return new MemoryUse("the process", 64 * MIB);
+    }
+
     String goLimit() {
         return (MemoryUse.limit(settings) >> 20) * 3 / 4 + "MiB";
     }
 
-    List<MemoryUse> fullServer() {
+    @Override
+    public List<MemoryUse> fullServer() {
         return List.of(
-                entries(SNAPSHOT_COUNT, snapshotCount()),
-                entries(CATCH_UP_ENTRIES, catchUpEntries()),
-                new MemoryUse("the process", 64L << 20));
+                entries(SNAPSHOT_COUNT, snapshotCount()), entries(CATCH_UP_ENTRIES, catchUpEntries()), resident());
     }
 
     private MemoryUse entries(String flag, long byDefault) {

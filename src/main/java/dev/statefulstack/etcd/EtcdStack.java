@@ -28,6 +28,7 @@ import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
+import dev.statefulstack.stack.Sizing;
 import dev.statefulstack.stack.SupportsBackup;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -50,6 +51,11 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
 
     private static final Rule TIME =
             Rule.fatal("etcd-history-illegal", "the server does not start", "etcd-io/etcd server/embed/config.go");
+
+    private static final Rule QUOTA_OVER_MEMORY = Rule.warning(
+            "etcd-quota-far-above-memory",
+            "a member keeps an index of all keys in memory, so it can be OOM-killed before the quota stops the writes",
+            "statefulstack");
 
     private static final Option<String> QUOTA_SIZE = Option.of("quota");
     private static final Option<String> HISTORY = Option.of("history");
@@ -218,6 +224,13 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
                     setting,
                     "the quota is " + text + " and the volume " + settings.storageSize(),
                     "use at most half of the volume, or raise .storage(size)"));
+        } else if (EtcdSizing.isFarAboveMemory(quota, settings)) {
+            report.add(settings.finding(
+                    QUOTA_OVER_MEMORY,
+                    setting,
+                    "the quota is " + text + " and the memory "
+                            + settings.resources().memory(),
+                    "raise .memory(size), ideally to the size of the database"));
         }
     }
 
@@ -226,6 +239,11 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
         List<Rule> rules = new ArrayList<>(super.rules());
         rules.addAll(Rule.in(EtcdConfigValidator.class, SettingRules.class));
         return rules;
+    }
+
+    @Override
+    protected Sizing sizing(Settings settings) {
+        return new EtcdSizing(settings);
     }
 
     static boolean isBootstrapped(Settings settings) {

@@ -66,7 +66,7 @@ final class Declarations {
         KafkaImage image = all.configs.isEmpty() ? null : KafkaPlanner.image(settings);
         Version version = image == null ? null : image.kafka();
         if (version != null) {
-            all.configs.values().forEach(new BrokerLimits(settings, version)::addTo);
+            all.configs.values().forEach(new RecordLimits(settings, version)::addTo);
         }
         for (KafkaOptions.Quota quota : options.values(KafkaOptions.QUOTA)) {
             String value = String.valueOf(Quantities.parseBytes(quota.value()));

@@ -6,11 +6,13 @@ import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.ClientShell;
 import dev.statefulstack.internal.model.health.ConsumerCheck;
+import dev.statefulstack.internal.model.health.ContainerUsage;
 import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.health.RoleCheck;
+import dev.statefulstack.internal.model.health.UsageCheck;
 import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +32,17 @@ final class KafkaAdministration implements Administration {
     @Override
     public boolean servesClients(Workload set) {
         return server(set).isBroker();
+    }
+
+    @Override
+    public List<UsageCheck> usage(Workload set) {
+        return List.of(
+                servesClients(set)
+                        ? ContainerUsage.of(
+                                set,
+                                "(?!controller$|metrics$).*",
+                                UsageCheck.sum(server(set).env(KafkaConfig.variable(KafkaSizing.CONNECTIONS)), "^"))
+                        : ContainerUsage.of(set));
     }
 
     @Override
@@ -101,7 +114,7 @@ final class KafkaAdministration implements Administration {
         }
     }
 
-    private static List<Server> brokers(List<Workload> sets) {
+    static List<Server> brokers(List<Workload> sets) {
         return sets.stream()
                 .map(KafkaAdministration::server)
                 .filter(Server::isBroker)

@@ -1,6 +1,7 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.plan.Names;
+import dev.statefulstack.stack.Settings;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -58,6 +59,14 @@ final class KafkaConfig {
     }
 
     private KafkaConfig() {}
+
+    /** Returns the user's value of a broker setting: null if there is none, and empty if only the pod knows it. */
+    static @Nullable String custom(Settings settings, String key) {
+        String ofVariable = settings.envText(variable(key));
+        return ofVariable != null
+                ? ofVariable
+                : settings.options().sorted(KafkaOptions.CONFIG).get(key);
+    }
 
     /** The fix for setting a computed key; null if the key is not computed. */
     static @Nullable String fixForComputedKey(String key) {

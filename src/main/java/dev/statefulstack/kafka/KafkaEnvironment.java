@@ -179,7 +179,8 @@ final class KafkaEnvironment {
     private Map<String, String> config() {
         Map<String, String> config = new TreeMap<>();
         if (nodes.kind().isBroker()) {
-            config.putAll(new BrokerLimits(settings, version).ofBrokers());
+            config.putAll(new RecordLimits(settings, version).ofBrokers());
+            config.putAll(new KafkaSizing(settings).ofBrokers());
         }
         for (KeyValue line : settings.options().values(KafkaOptions.CONFIG)) {
             config.put(line.key(), line.value());

@@ -32,7 +32,7 @@ public final class KafkaImage {
             // CVEProject/cvelistV5 17da9939. Nine threads decompress, so they need at most 144 MiB of the heap.
             .advisory(Advisory.of("CVE-2026-114349", "one request of a producer can stop a broker")
                     .fixedIn("4.2.2", "4.3.2", "4.4.0")
-                    .mitigatedBy(new Advisory.Limit(BrokerLimits.DECOMPRESSED, 16 << 20)));
+                    .mitigatedBy(new Advisory.Limit(RecordLimits.DECOMPRESSED, 16 << 20)));
 
     /** Confluent Platform 7.x contains Kafka 3.x, and 8.x contains 4.x. Source: Confluent, supported versions. */
     private static final int PLATFORM_AHEAD = 4;

@@ -323,7 +323,7 @@ final class KafkaPlanner {
      */
     private Lifecycle lifecycle(NodeGroup nodes) {
         Lifecycle.Probes probes = new Lifecycle.Probes(
-                Lifecycle.patient(Probe.tcp(nodes.kind().isBroker() ? CLIENT : CONTROLLER)),
+                Lifecycle.patient(Probe.tcp(nodes.kind().isBroker() ? INTERNAL : CONTROLLER)),
                 files.readiness(nodes),
                 Probe.tcp(nodes.kind().isController() ? CONTROLLER : INTERNAL, 10, 5, 6));
         return new Lifecycle(Lifecycle.Start.PARALLEL, probes, files.stop(), NodeFiles.MIN_READY);

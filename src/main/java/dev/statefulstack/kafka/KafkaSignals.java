@@ -1,6 +1,7 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.monitoring.Alert;
+import dev.statefulstack.monitoring.CapacityAlerts;
 import dev.statefulstack.monitoring.JmxAgent;
 import dev.statefulstack.monitoring.Panel;
 import dev.statefulstack.monitoring.Panel.Unit;
@@ -12,6 +13,7 @@ import java.util.List;
 /** Alerts and panels, with the names of templates/kafka/metrics.yaml. Source: Kafka documentation, Operations: Monitoring. */
 final class KafkaSignals {
     private static final List<Alert> ALERTS = List.of(
+            CapacityAlerts.JVM_HEAP,
             Alert.critical(
                             "NoController",
                             3,
@@ -90,11 +92,17 @@ final class KafkaSignals {
     private KafkaSignals() {}
 
     static Signals of(Settings settings) {
+        List<Alert> connections = CapacityAlerts.connections(
+                "kafka_server_socket_server_metrics_connection_count",
+                KafkaSizing.CONNECTIONS,
+                new KafkaSizing(settings).connections());
         if (!LagExporter.isEnabled(settings)) {
-            return new Signals("Kafka", ALERTS, PANELS);
+            return new Signals("Kafka", ALERTS, PANELS).with(connections);
         }
         List<Panel> panels = new ArrayList<>(PANELS);
         panels.add(Panel.by("consumergroup", "Consumer lag", Unit.NUMBER, "kafka_consumergroup_lag_sum{$own}"));
-        return new Signals("Kafka", ALERTS, panels, List.of(LagExporter.of(settings)), List.of(), "").with(LAG_ALERTS);
+        return new Signals("Kafka", ALERTS, panels, List.of(LagExporter.of(settings)), List.of(), "")
+                .with(connections)
+                .with(LAG_ALERTS);
     }
 }

@@ -19,23 +19,21 @@ import dev.statefulstack.plan.NodeConstraints;
 import dev.statefulstack.plan.NodePool;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.stack.BackupGap;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.JvmOptions;
-import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.ServerBase;
 import dev.statefulstack.stack.Settings;
+import dev.statefulstack.stack.Sizing;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -770,10 +768,8 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
     }
 
     @Override
-    protected MemoryUse memoryUse(Settings settings) {
-        String heap = settings.options().find(KafkaOptions.HEAP);
-        return MemoryUse.ofHeap(
-                heap == null ? MemoryUse.limit(settings) / 2 : Objects.requireNonNull(Quantities.parseBytes(heap)));
+    protected Sizing sizing(Settings settings) {
+        return new KafkaSizing(settings);
     }
 
     @Override

@@ -78,11 +78,11 @@ final class KafkaValidator extends ChecksBase {
             "kafka-cluster-id-not-canonical",
             "it encodes more than 16 bytes, so tools that decode and encode it print a different id",
             "org.apache.kafka.common.Uuid");
-    private static final Rule HEAP_LARGE = Rule.warning(
+    static final Rule HEAP_LARGE = Rule.warning(
             "kafka-heap-leaves-little",
             "Kafka serves reads from the page cache, which gets only the memory that the heap does not use",
             "Strimzi: heap is 50 percent of the memory, at most 5 GiB");
-    private static final Rule HEAP_SMALL = Rule.error(
+    static final Rule HEAP_SMALL = Rule.error(
             "kafka-heap-too-small",
             "log compaction alone needs a buffer of 128 MiB in the heap, and the server dies with an OutOfMemoryError",
             "tested on Kafka 4.4.0 with 128 and 256 MiB; Apache Kafka documentation: log.cleaner.dedupe.buffer.size");

@@ -9,6 +9,7 @@ import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.Template;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.Settings;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -78,9 +79,12 @@ record NodeFiles(Settings settings, KafkaImage image) {
     Probe readiness(NodeGroup nodes) {
         boolean isBroker = nodes.kind().isBroker();
         Listener listener = Listener.at(isBroker ? KafkaPlanner.CLIENT : KafkaPlanner.CONTROLLER, nodes.listeners());
+        int port = listener.port().number();
+        // At max.connections, a new connection waits. The state 0A means that a socket listens.
         return new CatchUp(
-                        "timeout 5 bash -c ': <>/dev/tcp/127.0.0.1/"
-                                + listener.port().number() + "'",
+                        "timeout 5 bash -c 'grep -qs \":"
+                                + HexFormat.of().withUpperCase().toHexDigits((short) port)
+                                + " 0*:0000 0A\" /proc/net/tcp* || : <>/dev/tcp/127.0.0.1/" + port + "'",
                         "bash " + directory() + "/" + (isBroker ? BROKER_CHECK : CONTROLLER_CHECK))
                 .probe("bash")
                 .timeout(TOOL_SECONDS + 20);

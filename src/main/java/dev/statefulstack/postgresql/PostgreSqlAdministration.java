@@ -5,18 +5,20 @@ import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.ClientShell;
+import dev.statefulstack.internal.model.health.ContainerUsage;
 import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.health.Handover;
 import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.RoleCheck;
-import dev.statefulstack.internal.model.health.Usage;
+import dev.statefulstack.internal.model.health.UsageCheck;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Env;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Patroni reports the roles, and {@code psql} uses the member's Unix socket. */
@@ -39,8 +41,12 @@ final class PostgreSqlAdministration implements Administration {
     }
 
     @Override
-    public List<Usage> usage(String answer) {
-        return PostgreSqlSessions.usage(answer);
+    public List<UsageCheck> usage(Workload set) {
+        return Stream.concat(
+                        Stream.of(ContainerUsage.of(set)),
+                        PostgreSqlSessions.of(set, set.firstPod()).stream()
+                                .map(check -> new UsageCheck(check, PostgreSqlSessions::usage)))
+                .toList();
     }
 
     @Override

@@ -198,15 +198,12 @@ final class PostgreSqlConfig {
     }
 
     private Map<String, String> parameters() {
-        long memory = megabytes(settings.resources().memory());
+
         long disk = megabytes(settings.storageSize());
         Map<String, String> custom = custom(options);
-        long connections = Long.parseLong(custom.getOrDefault("max_connections", "100"));
+
         Map<String, String> all = new TreeMap<>();
-        all.put("shared_buffers", size(memory / 4, 1));
-        all.put("effective_cache_size", size(memory * 3 / 4, 1));
-        all.put("maintenance_work_mem", size(Math.min(memory / 16, 1024), 1));
-        all.put("work_mem", size(Math.min(memory / 4 / connections, 1024), 1));
+        new PostgreSqlSizing(settings).parameters().forEach((name, megabytes) -> all.put(name, size(megabytes, 1)));
         all.put("max_wal_size", size(Math.min(disk / 10, 16_384), 80));
         // Without a limit, an inactive replication slot fills the volume.
         all.put("max_slot_wal_keep_size", size(disk / 4, 80));

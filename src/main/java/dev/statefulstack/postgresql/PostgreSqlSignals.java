@@ -41,7 +41,7 @@ final class PostgreSqlSignals {
                     "sum by (pod) (pg_stat_database_numbackends{$own}) / max by (pod) "
                             + "(pg_settings_max_connections{$own}) > 0.8",
                     "More than 80% of max_connections are in use.",
-                    "At the limit, new connections are rejected. Shrink the applications' connection pools."));
+                    "At the limit, new connections are rejected. Shrink the applications' connection pools, call .pooler(), or raise .memory(...) and max_connections."));
 
     private static final List<Panel> PANELS = List.of(
             Panel.ofPods("Primary", Unit.NUMBER, "patroni_primary{$own}"),

@@ -29,10 +29,10 @@ import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.LoadBalancer;
-import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Settings;
+import dev.statefulstack.stack.Sizing;
 import dev.statefulstack.stack.SupportsBackup;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -484,9 +484,8 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
     }
 
     @Override
-    protected MemoryUse memoryUse(Settings settings) {
-        return new MemoryUse("shared_buffers", MemoryUse.limit(settings) / 4)
-                .orConfigured(PostgreSqlConfig.custom(settings.options()).get("shared_buffers"), 8192, "");
+    protected Sizing sizing(Settings settings) {
+        return new PostgreSqlSizing(settings);
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.statefulstack.internal.model.health.ClientShell;
 import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.Rebuild;
+import dev.statefulstack.internal.model.health.UsageCheck;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
@@ -22,6 +23,11 @@ final class RabbitMqAdministration implements Administration {
     @Override
     public boolean isMember(Workload set) {
         return Server.of(set).variable(RabbitMq.NODE_NAME) != null;
+    }
+
+    @Override
+    public List<UsageCheck> usage(Workload set) {
+        return List.of(RabbitMqHealth.usage(set));
     }
 
     @Override

@@ -4,10 +4,8 @@ import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Names;
 import dev.statefulstack.plan.Peers;
 import dev.statefulstack.plan.PortRange;
-import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.KeyValue;
-import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
@@ -32,12 +30,6 @@ final class RabbitMqConfig {
 
     /** The first version with this setting. */
     private static final Version ANONYMOUS_LOGIN_USER = Version.of(4, 0, 0);
-
-    static final String DECIMAL_UNITS = "[kmgt]b";
-
-    private static final long MEBI = 1L << 20;
-    private static final long GIBI = 1L << 30;
-    private static final long DEFAULT_WAL_BYTES = 512 * MEBI;
 
     private final Settings settings;
     private final RabbitMqSecurityMode mode;
@@ -90,7 +82,7 @@ final class RabbitMqConfig {
     Map<String, String> lines() {
         Options options = settings.options();
         cluster();
-        limits();
+        lines.putAll(new RabbitMqSizing(settings).limits());
         lines.put("auth_mechanisms.1", "PLAIN");
         lines.put("auth_mechanisms.2", "AMQPLAIN");
         if (mode.clientTls().acceptsTls()) {
@@ -157,24 +149,6 @@ final class RabbitMqConfig {
         }
     }
 
-    /** The limits of the RabbitMQ Cluster Operator. Source: rabbitmq/cluster-operator internal/resource/configmap.go. */
-    private void limits() {
-        Long memory = Quantities.parseBytes(settings.resources().memory());
-        if (memory != null) {
-            lines.put("total_memory_available_override_value", available(memory) / MEBI + "MiB");
-            // Quorum queues keep their write-ahead log in memory too. Its default alone would raise a small node's
-            // memory alarm.
-            if (memory / 4 < DEFAULT_WAL_BYTES) {
-                lines.put("raft.wal_max_size_bytes", Long.toString(memory / 4));
-            }
-        }
-        Long disk = Quantities.parseBytes(settings.storageSize());
-        // An absolute limit would take precedence over the user's relative one.
-        if (disk != null && !settings.options().sorted(RabbitMqStack.CONFIG).containsKey("disk_free_limit.relative")) {
-            lines.put("disk_free_limit.absolute", Math.min(disk / 5, 2 * GIBI) / MEBI + "MiB");
-        }
-    }
-
     private void encryption(boolean isPlainToo) {
         listener("listeners.tcp", "listeners.ssl.default", isPlainToo, RabbitMqStack.AMQPS);
         List<String> withCertificate = new ArrayList<>(List.of("ssl_options", "management.ssl"));
@@ -213,26 +187,5 @@ final class RabbitMqConfig {
             lines.put(plaintextKey, "none");
         }
         lines.put(tlsPortKey, Integer.toString(port));
-    }
-
-    private static long available(long limit) {
-        return limit - Math.min(limit / 5, 2 * GIBI);
-    }
-
-    /** Returns the memory that relative limits refer to. */
-    static MemoryUse totalMemory(Settings settings) {
-        return new MemoryUse("vm_memory_high_watermark", available(MemoryUse.limit(settings)))
-                .orConfigured(
-                        settings.options().sorted(RabbitMqStack.CONFIG).get("total_memory_available_override_value"),
-                        1,
-                        DECIMAL_UNITS);
-    }
-
-    /** Returns the memory that a node uses before it blocks publishers. */
-    static MemoryUse watermark(Settings settings) {
-        Map<String, String> config = settings.options().sorted(RabbitMqStack.CONFIG);
-        MemoryUse total = totalMemory(settings);
-        return total.orConfigured(config.getOrDefault(total.what() + ".relative", "0.6"), total.bytes(), DECIMAL_UNITS)
-                .orConfigured(config.get(total.what() + ".absolute"), 1, DECIMAL_UNITS);
     }
 }

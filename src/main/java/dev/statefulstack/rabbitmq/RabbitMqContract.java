@@ -19,7 +19,7 @@ final class RabbitMqContract {
     private RabbitMqContract() {}
 
     static ConfigContract of(Settings settings) {
-        ConfigContract contract = new ConfigContract(RabbitMqConfig.DECIMAL_UNITS);
+        ConfigContract contract = new ConfigContract(RabbitMqSizing.DECIMAL_UNITS);
         Map<String, String> custom = settings.options().sorted(RabbitMqStack.CONFIG);
         Map<String, String> effective = new RabbitMqConfig(settings).lines();
         contract.impairs(
@@ -66,7 +66,7 @@ final class RabbitMqContract {
             logins(contract, effective);
         }
         String blocks = "RabbitMQ blocks all publishers while less is free, and its pods stay ready";
-        long total = RabbitMqConfig.totalMemory(settings).bytes();
+        long total = new RabbitMqSizing(settings).total();
         if (effective.containsKey("disk_free_limit.absolute")) {
             contract.impairs(
                     "disk_free_limit\\.relative",

@@ -1,17 +1,40 @@
 package dev.statefulstack.rabbitmq;
 
+import dev.statefulstack.internal.model.health.ContainerUsage;
 import dev.statefulstack.internal.model.health.Fact;
 import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.model.health.LogMessage;
+import dev.statefulstack.internal.model.health.UsageCheck;
 import dev.statefulstack.internal.model.manifest.Server;
+import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Interprets a RabbitMQ node's cluster status and log for {@code doctor}. */
 final class RabbitMqHealth {
     private RabbitMqHealth() {}
+
+    /** Reads the limits from the node's files, because asking it would start an Erlang VM. */
+    static UsageCheck usage(Workload set) {
+        String limits = "grep -shE '^(%s|%s|%s)[. ]' /etc/rabbitmq/rabbitmq.conf /etc/rabbitmq/conf.d/*.conf; "
+                .formatted(RabbitMqSizing.CONNECTIONS, RabbitMqSizing.TOTAL, RabbitMqSizing.WATERMARK);
+        return new UsageCheck(ContainerUsage.question(set, "amqps?", limits), answer -> {
+            Map<String, String> config = new HashMap<>();
+            answer.lines()
+                    .map(line -> line.split(" = ", 2))
+                    .filter(pair -> pair.length == 2)
+                    .forEach(pair -> config.put(pair[0], pair[1]));
+            return List.of(
+                    ContainerUsage.memory(
+                            answer,
+                            Math.max(0, RabbitMqSizing.watermark(config, 0).bytes())),
+                    ContainerUsage.connections(answer, UsageCheck.sum(answer, RabbitMqSizing.CONNECTIONS + " = ")));
+        });
+    }
 
     static HealthCheck question(Server server) {
         return HealthCheck.of(

@@ -1,9 +1,11 @@
 package dev.statefulstack.rabbitmq;
 
 import dev.statefulstack.monitoring.Alert;
+import dev.statefulstack.monitoring.CapacityAlerts;
 import dev.statefulstack.monitoring.Panel;
 import dev.statefulstack.monitoring.Panel.Unit;
 import dev.statefulstack.monitoring.Signals;
+import dev.statefulstack.stack.Settings;
 import java.util.List;
 
 /** Alerts and panels for the server's own metrics. Source: RabbitMQ documentation, Monitoring. */
@@ -15,6 +17,12 @@ final class RabbitMqSignals {
                     "rabbitmq_alarms_memory_used_watermark{$own} == 1",
                     "{{ $labels.pod }} has a memory alarm: it is above its memory high watermark.",
                     "All nodes block their publishers. Let consumers drain the queues, or raise .memory(...)."),
+            Alert.warning(
+                    "MemoryNearlyUsed",
+                    10,
+                    "rabbitmq_process_resident_memory_bytes{$own} / rabbitmq_resident_memory_limit_bytes{$own} > 0.9",
+                    "{{ $labels.pod }} uses more than 90% of its memory high watermark.",
+                    "At the watermark, all nodes block their publishers. Let consumers drain the queues, or raise .memory(...)."),
             Alert.critical(
                     "DiskAlarm",
                     2,
@@ -55,7 +63,13 @@ final class RabbitMqSignals {
                     "rabbitmq_disk_space_available_bytes{$own} - "
                             + "rabbitmq_disk_space_available_limit_bytes{$own}"));
 
-    static final Signals ALL = new Signals("RabbitMQ", ALERTS, PANELS);
-
     private RabbitMqSignals() {}
+
+    static Signals of(Settings settings) {
+        return new Signals("RabbitMQ", ALERTS, PANELS)
+                .with(CapacityAlerts.connections(
+                        "rabbitmq_connections",
+                        RabbitMqSizing.CONNECTIONS,
+                        new RabbitMqSizing(settings).connections()));
+    }
 }

@@ -37,10 +37,10 @@ import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.LoadBalancer;
-import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Settings;
+import dev.statefulstack.stack.Sizing;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -366,8 +366,8 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     }
 
     @Override
-    protected MemoryUse memoryUse(Settings settings) {
-        return RabbitMqConfig.watermark(settings);
+    protected Sizing sizing(Settings settings) {
+        return new RabbitMqSizing(settings);
     }
 
     @Override
@@ -510,6 +510,6 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
 
     @Override
     protected Signals signals(Settings settings) {
-        return RabbitMqSignals.ALL;
+        return RabbitMqSignals.of(settings);
     }
 }

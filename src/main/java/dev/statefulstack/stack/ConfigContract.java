@@ -43,7 +43,7 @@ public final class ConfigContract {
 
     final List<Dependency> dependencies = new ArrayList<>();
     final List<Budget> budgets = new ArrayList<>();
-    final List<MemoryUse> fullServer = new ArrayList<>();
+
     final String decimalUnits;
 
     /** Creates the contract of a server whose units are all powers of 1024. */
@@ -82,11 +82,6 @@ public final class ConfigContract {
     /** The same with a rule of the system. */
     public void limits(Rule rule, Capacity capacity, int percent, String effect, Size... sizes) {
         budgets.add(new Budget(rule, capacity, percent, effect, List.of(sizes)));
-    }
-
-    /** Declares what a full server holds in memory, with the user's values. A part that a setting limits is named after that setting. */
-    public void holds(List<MemoryUse> parts) {
-        fullServer.addAll(parts);
     }
 
     public static Predicate<String> otherThan(String values) {

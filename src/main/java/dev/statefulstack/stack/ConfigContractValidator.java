@@ -8,12 +8,10 @@ import dev.statefulstack.stack.ConfigContract.Capacity;
 import dev.statefulstack.stack.ConfigContract.Dependency;
 import dev.statefulstack.stack.ConfigContract.Size;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.StringJoiner;
-import java.util.stream.Collectors;
 
 /** Checks the calls of {@code config} against the system's {@link ConfigContract}. It runs only with valid options. */
 final class ConfigContractValidator extends ChecksBase {
@@ -55,7 +53,6 @@ final class ConfigContractValidator extends ChecksBase {
             ConfigContractValidator validator = new ConfigContractValidator(server, settings, report, calls);
             calls.forEach(validator::checkDependencies);
             validator.contract.budgets.forEach(validator::checkBudget);
-            validator.checkFullServer();
         }
     }
 
@@ -71,7 +68,7 @@ final class ConfigContractValidator extends ChecksBase {
     private void checkDependencies(Setting<?> call) {
         for (Dependency dependency : contract.dependencies) {
             if (key(call).matches(dependency.keys()) && dependency.isBrokenBy().test(value(call))) {
-                add(dependency.rule(), call, dependency.effect(), fix(call, "remove the call"));
+                add(dependency.rule(), call, dependency.effect(), fix(settings, call, "remove the call"));
                 return;
             }
         }
@@ -107,32 +104,8 @@ final class ConfigContractValidator extends ChecksBase {
                     keys + " is " + mebibytes(sum) + ", more than " + budget.percent() + "% of the "
                             + budget.capacity().name().toLowerCase(Locale.ROOT) + " of " + mebibytes((double) capacity)
                             + ": " + budget.effect(),
-                    fix(largest, "lower it to " + mebibytes(allowed) + " or less, or raise " + larger));
+                    fix(settings, largest, "lower it to " + mebibytes(allowed) + " or less, or raise " + larger));
         }
-    }
-
-    private void checkFullServer() {
-        double sum = contract.fullServer.stream()
-                .mapToDouble(part -> (double) part.bytes())
-                .sum();
-        double limit = (double) MemoryUse.limit(settings);
-        if (sum <= limit) {
-            return;
-        }
-        String parts = contract.fullServer.stream()
-                .filter(part -> part.bytes() > 0)
-                .map(part -> mebibytes((double) part.bytes()) + " for " + part.what())
-                .collect(Collectors.joining(", "));
-        contract.fullServer.stream()
-                .sorted(Comparator.comparingLong(MemoryUse::bytes).reversed())
-                .flatMap(part -> calls.stream().filter(call -> key(call).equals(part.what())))
-                .findFirst()
-                .ifPresent(largest -> add(
-                        TOO_LARGE,
-                        largest,
-                        "a full server can be OOM-killed, because it needs " + mebibytes(sum) + " and has "
-                                + mebibytes(limit) + ": " + parts,
-                        fix(largest, "lower the value, or raise .memory(size)")));
     }
 
     /** Only a share of the heap is a size. A percentage of a volume fits any volume. */
@@ -145,13 +118,13 @@ final class ConfigContractValidator extends ChecksBase {
     private long bytes(Capacity capacity) {
         return switch (capacity) {
             case MEMORY -> MemoryUse.limit(settings);
-            case HEAP -> stack.memoryUse(settings).bytes();
+            case HEAP -> stack.sizing(settings).resident().bytes();
             case VOLUME -> Objects.requireNonNull(Quantities.parseBytes(settings.storageSize()));
         };
     }
 
     /** A development environment replaces the sizes and the replicas, so the value may be right elsewhere. */
-    private String fix(Setting<?> call, String usual) {
+    static String fix(Settings settings, Setting<?> call, String usual) {
         return settings.options().find(CommonOptions.DEVELOPMENT) == null
                 ? usual
                 : "call .withoutConfig(\"" + key(call) + "\") on the stack in the development environment";

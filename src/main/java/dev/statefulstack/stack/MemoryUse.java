@@ -8,7 +8,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Memory that a member fills in normal operation, and so should request.
+ * A part of a member's memory.
  *
  * @param what its name in a finding
  * @param bytes not positive if it is unknown

@@ -67,6 +67,7 @@ record Pipeline(
         IssuerValidator.check(settings, plan, report);
         LoadBalancerValidator.check(settings, plan, report);
         ConfigContractValidator.check(stack, settings, report);
+        new SizingValidator(stack.sizing(settings), settings, report).run();
         SecurityValidator.check(stack, settings, plan, report);
         List<HasMetadata> resources = ResourceFactory.build(plan);
         Descriptions descriptions = new Descriptions(settings, plan, resources);

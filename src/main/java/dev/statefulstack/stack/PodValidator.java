@@ -57,7 +57,7 @@ final class PodValidator extends ChecksBase {
 
     private void checkMemory(StackBase<?> stack) {
         for (Setting<String> request : settings.options().given(CommonOptions.MEMORY_REQUEST)) {
-            MemoryUse use = stack.memoryUse(settings);
+            MemoryUse use = stack.sizing(settings).resident();
             if (use.bytes() > Objects.requireNonNull(Quantities.parseBytes(request.get()))) {
                 String size = (((use.bytes() - 1) >> 20) + 1) + "Mi";
                 add(

@@ -232,6 +232,16 @@ public final class Settings {
         return cores == null ? 0 : cores.longValue();
     }
 
+    /** Returns the user's value of a variable: null if there is none, and empty if only the pod knows it. */
+    public @Nullable String envText(String name) {
+        for (Setting<Env> call : envSettings()) {
+            if (call.get().name().equals(name)) {
+                return call.get().source() instanceof Env.Text value ? value.text() : "";
+            }
+        }
+        return null;
+    }
+
     /** Returns the resources that the user has given to a helper. */
     public Optional<Resources> helperResources(String helper) {
         return options.values(HelperResources.OPTION).stream()

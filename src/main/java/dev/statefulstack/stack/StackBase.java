@@ -121,9 +121,9 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
         return shape;
     }
 
-    /** Returns the heap or the buffers that a member fills. Called only with valid options. Default: a heap in the variables. */
-    protected MemoryUse memoryUse(Settings settings) {
-        return MemoryUse.ofJavaOptions(settings);
+    /** Returns how a member's memory is divided. Called only with valid options. */
+    protected Sizing sizing(Settings settings) {
+        return new Sizing.OfVariables(settings);
     }
 
     /** Returns the system's alerts and dashboard panels. Called only if monitoring is enabled. Default: none. */

@@ -135,7 +135,7 @@ public final class Valkey {
                                         "Or, as {copy} has the data: delete {pod} and its PVC, and it does a full resync"))
                 .projectDefaults("", ".memory(\"4Gi\")")
                 .scaleDown(Valkey::shrink)
-                .comparing(CapacityChange::compare, List.of(CapacityChange.RULE))
+                .comparing(ValkeyCapacities::compare, ValkeyCapacities.RULES)
                 .relocation(Valkey::relocation)
                 .shutdown(Valkey::shutdown)
                 .upgrading(Valkey::upgrade)

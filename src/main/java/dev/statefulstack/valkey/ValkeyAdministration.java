@@ -9,7 +9,7 @@ import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.health.RoleCheck;
-import dev.statefulstack.internal.model.health.Usage;
+import dev.statefulstack.internal.model.health.UsageCheck;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -57,8 +57,8 @@ final class ValkeyAdministration implements Administration {
     }
 
     @Override
-    public List<Usage> usage(String answer) {
-        return ValkeyHealth.usage(answer);
+    public List<UsageCheck> usage(Workload set) {
+        return servesClients(set) ? List.of(ValkeyCapacities.usage(set)) : List.of();
     }
 
     @Override

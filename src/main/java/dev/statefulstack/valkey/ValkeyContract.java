@@ -40,7 +40,7 @@ final class ValkeyContract {
             failover(contract, settings, files);
         }
         commands(contract, settings, files);
-        contract.holds(new ValkeySizing(settings).fullServer());
+
         contract.limits(MEMORY, 50, "the backlog leaves little memory for data", Size.inBytes("repl-backlog-size"));
         if (settings.options().find(ValkeyStack.WITHOUT_DISK) == null) {
             contract.impairs(

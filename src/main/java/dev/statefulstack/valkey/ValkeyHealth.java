@@ -73,25 +73,33 @@ final class ValkeyHealth {
     }
 
     /** Returns the bytes that count against {@code maxmemory}. */
-    static long usedMemory(String answer) {
+    private static long usedMemory(String answer) {
         Map<String, String> info = fields(answer);
         return number(info, "used_memory") - number(info, "mem_not_counted_for_evict");
     }
 
-    static List<Usage> usage(String answer) {
+    /** A fork is expected to copy as many pages as the last one did. */
+    static List<Usage> usage(String answer, long containerLimit) {
         Map<String, String> info = fields(answer);
-        boolean evicts = !"noeviction".equals(info.get("maxmemory_policy"));
+        boolean evicts = ValkeyCapacities.evicts(info.getOrDefault("maxmemory_policy", ""));
+        long copied = Math.max(number(info, "rdb_last_cow_size"), number(info, "aof_last_cow_size"));
+        long resident = number(info, "used_memory_rss");
         return List.of(
                 new Usage(
                         Usage.Resource.MEMORY,
                         usedMemory(answer),
                         number(info, "maxmemory"),
-                        evicts ? "" : ".memory(size)"),
+                        evicts ? "" : Usage.MORE_MEMORY),
+                new Usage(
+                        Usage.Resource.RESYNC,
+                        resident + Math.min(resident, copied),
+                        "master".equals(info.get("role")) ? containerLimit : 0,
+                        Usage.MORE_MEMORY),
                 new Usage(
                         Usage.Resource.CONNECTIONS,
                         number(info, "connected_clients"),
                         number(info, "maxclients"),
-                        ".config(\"maxclients\", number)"));
+                        ".memory(size) and .config(\"maxclients\", number)"));
     }
 
     /** Returns a bound that shrinks while a replica loads its files, receives a copy of unknown size, and loads that. */

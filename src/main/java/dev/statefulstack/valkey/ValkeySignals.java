@@ -30,9 +30,15 @@ final class ValkeySignals {
                     "MemoryNearlyUsed",
                     5,
                     "redis_memory_used_bytes{$own} / (redis_memory_max_bytes{$own} > 0) > 0.9\nand on (pod)"
-                            + " redis_instance_info{$own,maxmemory_policy=\"noeviction\"}",
+                            + " redis_instance_info{$own,maxmemory_policy!~\"allkeys-.*\"}",
                     "The server monitored by {{ $labels.pod }} uses more than 90% of maxmemory.",
                     "At the limit, it refuses writes. Delete keys, or raise .memory(...)."),
+            Alert.warning(
+                    "ConnectionsNearlyUsed",
+                    5,
+                    "redis_connected_clients{$own} / redis_max_clients{$own} > 0.8",
+                    "The server monitored by {{ $labels.pod }} uses more than 80% of maxclients.",
+                    "At the limit, it refuses clients, replicas and Sentinels. Raise .memory(...), and maxclients with .config(...)."),
             Alert.critical(
                     "ConnectionsRefused",
                     2,

@@ -5,6 +5,7 @@ import dev.statefulstack.plan.Resources;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Settings;
+import dev.statefulstack.stack.Sizing;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Divides a server's memory, so that a full one survives a resync. A fork can copy every page of the data, and {@code maxmemory} counts
  * neither that copy, nor the writes that wait for the replica, nor the buffers of TLS.
  */
-record ValkeySizing(Settings settings) {
+record ValkeySizing(Settings settings) implements Sizing {
     /** The smallest round size that holds 600 MiB of data and upstream's number of clients. */
     static final String DEFAULT_MEMORY = "2Gi";
 
@@ -24,8 +25,7 @@ record ValkeySizing(Settings settings) {
     static final String BUFFER_LIMIT = "client-output-buffer-limit";
     static final String SENTINEL = "sentinel";
 
-    private static final long MIB = 1 << 20;
-    private static final long UPSTREAM_CLIENTS = 10_000;
+    static final long UPSTREAM_CLIENTS = 10_000;
 
     /** Measured with idle connections. */
     private static final long TLS_CONNECTION_BYTES = 48 << 10;
@@ -46,14 +46,16 @@ record ValkeySizing(Settings settings) {
     }
 
     /** Returns {@code maxmemory}, which may be the user's. */
-    MemoryUse data() {
+    @Override
+    public MemoryUse resident() {
         return size(MAXMEMORY, defaultData(), custom(MAXMEMORY));
     }
 
-    List<MemoryUse> fullServer() {
+    @Override
+    public List<MemoryUse> fullServer() {
         return List.of(
-                data(),
-                new MemoryUse("its copy in a fork", forks() ? data().bytes() : 0),
+                resident(),
+                new MemoryUse("its copy in a fork", forks() ? resident().bytes() : 0),
                 size(BUFFER_LIMIT, settings.replicas() > 1 ? ofReplicas() : 0, customBuffer()),
                 new MemoryUse(MAXCLIENTS, clientsIn(ofConnections()) * connectionBytes())
                         .orConfigured(custom(MAXCLIENTS), connectionBytes(), ""),

@@ -37,10 +37,10 @@ import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.KeyValue;
-import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Settings;
+import dev.statefulstack.stack.Sizing;
 import dev.statefulstack.stack.SupportsBackup;
 import dev.statefulstack.valkey.ValkeyFiles.Role;
 import java.util.ArrayList;
@@ -68,6 +68,9 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
 
     /** The built-in user that has all permissions. */
     static final String ADMINISTRATOR = "default";
+
+    /** Each probe starts the CLI several times, which is most of what an idle stack costs. */
+    private static final int LIVENESS_SECONDS = 30;
 
     private static final String SH = "sh";
 
@@ -268,8 +271,8 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
     }
 
     @Override
-    protected MemoryUse memoryUse(Settings settings) {
-        return new ValkeySizing(settings).data();
+    protected Sizing sizing(Settings settings) {
+        return new ValkeySizing(settings);
     }
 
     @Override
@@ -363,7 +366,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
             return withSingleCommand(server, settings, hasDisk)
                     .startup(Lifecycle.patient(ping.every(5)))
                     .readiness(ping)
-                    .liveness(responds.failures(6));
+                    .liveness(responds.every(LIVENESS_SECONDS).failures(3));
         }
         server = withSentinelSupport(server, settings)
                 .file(files.path("start.sh"), files.start())
@@ -376,9 +379,12 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
                 .file(files.path("before-stop.sh"), files.beforeStop());
         return files.withCommand(server, Role.SERVER, SH, files.path("start.sh"))
                 .startup(Lifecycle.patient(responds.every(5)))
-                .readiness(files.catchUp().probe(SH).every(5).timeout(10))
+                .readiness(files.catchUp().probe(SH).timeout(15).failures(2))
                 // Tolerates a minute of failures: Sentinel's own reconfiguration takes up to half of that.
-                .liveness(Probe.exec(SH, files.path("alive.sh")).timeout(15).failures(6))
+                .liveness(Probe.exec(SH, files.path("alive.sh"))
+                        .every(LIVENESS_SECONDS)
+                        .timeout(15)
+                        .failures(3))
                 .beforeStop(SH, files.path("before-stop.sh"))
                 .grace(60);
     }
@@ -466,7 +472,10 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
                 .file(files.path(ValkeyFiles.RESPONDS), files.responds())
                 .file(files.path("alive.sh"), files.script("sentinel-alive.sh"))
                 .readiness(pong)
-                .liveness(Probe.exec(SH, files.path("alive.sh")).timeout(15).failures(6))
+                .liveness(Probe.exec(SH, files.path("alive.sh"))
+                        .every(LIVENESS_SECONDS)
+                        .timeout(15)
+                        .failures(3))
                 .grace(10);
         sentinel = files.withCommand(sentinel, Role.SENTINEL, SH, files.path("sentinel.sh"));
         return settings.options().find(WITHOUT_DISK) == null

@@ -55,6 +55,9 @@ public final class ZooKeeper {
             // the
             // data of 3.9.4 (tested).
             .upgrading(ZooKeeper::upgrade)
+            .comparing(
+                    (versions, verdicts) -> new ZooKeeperCapacity().compare(versions, verdicts),
+                    List.of(ZooKeeperCapacity.RULE))
             .health(ZooKeeper::health)
             .administration(new ZooKeeperAdministration())
             .credentials(ZooKeeperTls::credentials)
@@ -184,18 +187,23 @@ public final class ZooKeeper {
     }
 
     /**
-     * A server without a quorum reports that it is not currently serving requests (tested on 3.9.4).
+     * Returns the program that sends a four-letter command.
      *
      * <p>The command has no line end. If that stays unread, closing the socket resets the connection, and {@code nc} can drop the
      * answer (measured on 3.9.7; pravega/zookeeper-operator#475 has the symptom).
      */
-    static HealthCheck health(Server server) {
+    static List<String> command(Server server, String word) {
         int port = server.env(EXTRA).contains("clientPort=" + ZooKeeperTls.LOCAL_PORT)
                 ? ZooKeeperTls.LOCAL_PORT
                 : ZooKeeperTls.CLIENT_PORT;
+        return List.of("sh", "-c", "printf " + word + " | nc localhost " + port);
+    }
+
+    /** A server without a quorum reports that it is not currently serving requests (tested on 3.9.4). */
+    static HealthCheck health(Server server) {
         return new HealthCheck(
                 server.text("name"),
-                List.of("sh", "-c", "printf srvr | nc localhost " + port),
+                command(server, "srvr"),
                 "Mode: |not currently serving",
                 answer -> problem(answer, server.replicas()));
     }

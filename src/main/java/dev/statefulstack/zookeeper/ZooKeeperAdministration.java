@@ -9,6 +9,7 @@ import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.health.RoleCheck;
+import dev.statefulstack.internal.model.health.UsageCheck;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -28,6 +29,11 @@ final class ZooKeeperAdministration implements Administration {
     public boolean isMember(Workload set) {
         return Server.of(set).variable(ZooKeeper.EXTRA) != null
                 || ZooKeeper.SPEC.runs(Server.of(set).container());
+    }
+
+    @Override
+    public List<UsageCheck> usage(Workload set) {
+        return List.of(ZooKeeperCapacity.usage(set));
     }
 
     @Override

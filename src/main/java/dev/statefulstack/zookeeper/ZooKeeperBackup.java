@@ -23,7 +23,7 @@ final class ZooKeeperBackup {
                         "gate-port",
                         Integer.toString(BootstrapGate.PORT.number()),
                         "heap",
-                        Long.toString(new ZooKeeperSizing(settings).heapOfRestoreTest()));
+                        Long.toString(new ZooKeeperSizing(settings).knownHeap()));
         Storage tmp = new Storage(List.of(), List.of(new Storage.Scratch("tmp", "/tmp", "64Mi", false)));
         return new BackupMethod(
                 "zookeeper",

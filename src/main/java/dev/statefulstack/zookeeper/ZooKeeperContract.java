@@ -38,7 +38,7 @@ final class ZooKeeperContract {
                     new Size(key, 1024));
         }
         contract.limits(HEAP, 75, "the heap is full before this limit applies", Size.inBytes("largeRequestMaxBytes"));
-        contract.holds(new ZooKeeperSizing(settings).fullServer());
+
         return contract;
     }
 }

@@ -4,6 +4,7 @@ import dev.statefulstack.monitoring.Alert;
 import dev.statefulstack.monitoring.Panel;
 import dev.statefulstack.monitoring.Panel.Unit;
 import dev.statefulstack.monitoring.Signals;
+import dev.statefulstack.stack.Settings;
 import java.util.List;
 
 /** Alerts and panels for the server's own metrics, whose names have no prefix. Source: ZooKeeper Monitor Guide. */
@@ -48,7 +49,16 @@ final class ZooKeeperSignals {
             Panel.ofPods("Watches", Unit.NUMBER, "watch_count{$own}"),
             Panel.ofPods("Size of the data", Unit.BYTES, "approximate_data_size{$own}"));
 
-    static final Signals ALL = new Signals("ZooKeeper", ALERTS, PANELS);
-
     private ZooKeeperSignals() {}
+
+    static Signals of(Settings settings) {
+        return new Signals("ZooKeeper", ALERTS, PANELS)
+                .with(List.of(Alert.warning(
+                        "HeapNearlyUsed",
+                        10,
+                        "approximate_data_size{$own} > 0.8 * "
+                                + ZooKeeperSizing.dataIn(new ZooKeeperSizing(settings).knownHeap() << 20),
+                        "{{ $labels.pod }} has more than 80% of the data that fits into its heap.",
+                        "With a full heap, all servers exit. Delete znodes, or raise .memory(...).")));
+    }
 }

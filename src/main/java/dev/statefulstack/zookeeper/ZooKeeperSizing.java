@@ -1,49 +1,55 @@
 package dev.statefulstack.zookeeper;
 
-import dev.statefulstack.plan.Env;
+import dev.statefulstack.internal.model.manifest.JvmSizes;
+import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.MemoryUse;
-import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
+import dev.statefulstack.stack.Sizing;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
 
 /** Divides a server's memory. All znodes, sessions and watches are in the heap. */
-record ZooKeeperSizing(Settings settings) {
+record ZooKeeperSizing(Settings settings) implements Sizing {
     /** The maximum heap in MiB. Source: apache/zookeeper bin/zkEnv.sh. */
     static final String HEAP = "ZK_SERVER_HEAP";
 
-    private static final long UPSTREAM_HEAP = 1000;
+    static final long UPSTREAM_HEAP = 1000;
 
     /** The limit for compressed object pointers. */
     private static final long LARGEST_HEAP = 31_744;
 
-    /** The MiB for classes, threads and network buffers. */
-    private static final long OUTSIDE_HEAP = 256;
-
     /** Returns half of the memory, in MiB. A small server stays as close to upstream's heap as fits, because it may have data for that. */
     long defaultHeap() {
         long memory = MemoryUse.limit(settings) >> 20;
-        return Math.max(Math.min(memory / 2, LARGEST_HEAP), Math.min(UPSTREAM_HEAP, memory - OUTSIDE_HEAP));
+        return Math.max(Math.min(memory / 2, LARGEST_HEAP), Math.min(UPSTREAM_HEAP, memory - JVM.bytes() / MIB));
     }
 
     /** Returns the heap with the user's variables. A {@code -Xmx} in them follows the one that the start script makes. */
-    MemoryUse heap() {
-        MemoryUse heap = MemoryUse.ofHeap(defaultHeap() << 20);
-        for (Setting<Env> variable : settings.envSettings()) {
-            if (variable.get().name().equals(HEAP)) {
-                heap = heap.orConfigured(
-                        variable.get().source() instanceof Env.Text value ? value.text() : "", 1 << 20, "");
-            }
-        }
-        MemoryUse ofFlag = MemoryUse.ofJavaOptions(settings);
-        return ofFlag.bytes() > 0 ? ofFlag : heap;
+    @Override
+    public MemoryUse resident() {
+        return MemoryUse.ofHeap(heap(name -> Objects.requireNonNullElse(
+                settings.envText(name), name.equals(HEAP) ? Long.toString(defaultHeap()) : "")));
     }
 
-    /** Returns the servers' heap in MiB, so that the restore test passes no backup that they cannot load. */
-    long heapOfRestoreTest() {
-        return heap().bytes() > 0 ? heap().bytes() >> 20 : defaultHeap();
+    /** Returns the bytes of the heap that a container's variables give; 0 if only the pod knows it. */
+    static long heap(UnaryOperator<String> variables) {
+        long ofFlag = JvmSizes.maxHeap(variables.apply("SERVER_JVMFLAGS") + " " + variables.apply("JVMFLAGS"));
+        return ofFlag > 0 ? ofFlag : ConfigContract.number(variables.apply(HEAP), 0) * MIB;
     }
 
-    List<MemoryUse> fullServer() {
-        return List.of(heap(), new MemoryUse("the JVM", OUTSIDE_HEAP << 20));
+    /** Returns the data that fits. The rest of the heap is for the tree, the sessions and garbage. */
+    static long dataIn(long heap) {
+        return heap / 3 * 2;
+    }
+
+    /** Returns the servers' heap in MiB, or the default if only the pod knows it. */
+    long knownHeap() {
+        return resident().bytes() > 0 ? resident().bytes() >> 20 : defaultHeap();
+    }
+
+    @Override
+    public List<MemoryUse> fullServer() {
+        return List.of(resident(), JVM);
     }
 }

@@ -28,9 +28,9 @@ import dev.statefulstack.plan.Storage;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.JvmOptions;
-import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Settings;
+import dev.statefulstack.stack.Sizing;
 import dev.statefulstack.stack.SupportsBackup;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -116,8 +116,8 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> implem
     }
 
     @Override
-    protected MemoryUse memoryUse(Settings settings) {
-        return new ZooKeeperSizing(settings).heap();
+    protected Sizing sizing(Settings settings) {
+        return new ZooKeeperSizing(settings);
     }
 
     @Override
@@ -253,6 +253,6 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> implem
 
     @Override
     protected Signals signals(Settings settings) {
-        return ZooKeeperSignals.ALL;
+        return ZooKeeperSignals.of(settings);
     }
 }

@@ -137,7 +137,9 @@ public final class Fabric8Baseline {
     private static String readiness() {
         String script = Texts.of("gate/catch-up.sh");
         return script.substring(script.indexOf('\n') + 1)
-                .replace("@{serves}", "timeout 5 bash -c ': <>/dev/tcp/127.0.0.1/9092'")
+                .replace(
+                        "@{serves}",
+                        "timeout 5 bash -c 'grep -qs \":2384 0*:0000 0A\" /proc/net/tcp* || : <>/dev/tcp/127.0.0.1/9092'")
                 .replace("@{check}", "bash /mnt/shared/config/broker-caught-up.sh")
                 .replace("@{marker}", "/dev/shm/caught-up")
                 .replace("@{report}", "/dev/shm/catching-up")
@@ -322,7 +324,7 @@ public final class Fabric8Baseline {
                 .endLifecycle()
                 .withNewStartupProbe()
                 .withNewTcpSocket()
-                .withPort(new IntOrString("kafka"))
+                .withPort(new IntOrString("internal"))
                 .endTcpSocket()
                 .withPeriodSeconds(10)
                 .withTimeoutSeconds(5)
@@ -439,6 +441,7 @@ public final class Fabric8Baseline {
                 "-name kafkaServer -XX:+ExitOnOutOfMemoryError"
                         + " -Xlog:gc*:file=/opt/kafka/logs/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M"
                         + " -Dsun.net.inetaddr.ttl=1 -XX:-UseBASE64Intrinsics"));
+        env.add(text("KAFKA_MAX_CONNECTIONS", "65536"));
         env.add(text("KAFKA_MAX_DECOMPRESSED_MESSAGE_BYTES", "16777216"));
         return env;
     }

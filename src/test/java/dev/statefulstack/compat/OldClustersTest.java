@@ -36,7 +36,11 @@ class OldClustersTest {
             "es-masters-last",
             "the masters of Elasticsearch are a set, and get their new version last",
             "valkey-maxmemory-lowered",
-            "an explicit memory has no room for the former data and its copy in a fork");
+            "an explicit memory has no room for the former data and its copy in a fork",
+            "valkey-maxclients-lowered",
+            "a small memory has no room for 10,000 connections",
+            "zookeeper-heap-lowered",
+            "a small memory has no room for the former heap and the JVM");
 
     /** A row of the table that tells which fields restart which systems, and why. */
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `([\\w.-]+)`[^|]* \\| ([^|]+) \\| [^|]+ \\|$");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.Changes;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.connect.KafkaConnectStack;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.Probe;
@@ -14,8 +15,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +32,9 @@ class SizingTest {
     private static final KafkaStack KAFKA =
             StatefulStack.kafka("db").replicas(3).storage("10Gi");
 
+    private static final KafkaConnectStack CONNECT =
+            StatefulStack.kafkaConnect("connect").uses(KAFKA);
+
     static Stream<Arguments> smallestSizes() {
         return Stream.of(
                 Arguments.of(VALKEY, 64),
@@ -36,12 +42,20 @@ class SizingTest {
                 Arguments.of(VALKEY.replicas(1), 64),
                 Arguments.of(VALKEY.replicas(1).withoutDisk().secure(), 64),
                 Arguments.of(StatefulStack.etcd("db"), 128),
-                Arguments.of(StatefulStack.zookeeper("db"), 512));
+                Arguments.of(StatefulStack.zookeeper("db"), 512),
+                Arguments.of(KAFKA, 1024),
+                Arguments.of(KAFKA.secure(), 1024),
+                Arguments.of(CONNECT, 768),
+                Arguments.of(StatefulStack.postgresql("db"), 512),
+                Arguments.of(StatefulStack.rabbitmq("db"), 512),
+                Arguments.of(StatefulStack.rabbitmq("db").secure(), 512),
+                Arguments.of(StatefulStack.elasticsearch("db"), 1024),
+                Arguments.of(StatefulStack.cassandra("db"), 2048));
     }
 
     @ParameterizedTest
     @MethodSource("smallestSizes")
-    void aFullServerFitsAndMoreMemoryLowersNoLimit(ServerBase<?> stack, int smallest) {
+    void aFullServerFitsAndMoreMemoryLowersNoLimit(StackBase<?> stack, int smallest) {
         Random random = new Random(1);
         List<MemoryUse> smaller = fullServer(stack.memory(smallest + "Mi"));
         assertThat(smaller).isNotEmpty().first().matches(part -> part.bytes() > 0);
@@ -55,12 +69,20 @@ class SizingTest {
                         .as("%dMi: %s", mebibytes, parts.get(i))
                         .isGreaterThanOrEqualTo(smaller.get(i).bytes());
             }
+            Sizing sizing = sizing(stack.memory(mebibytes + "Mi"));
+            assertThat(sizing.fullHeap().stream().mapToLong(MemoryUse::bytes).sum())
+                    .as("%dMi: %s", mebibytes, sizing.fullHeap())
+                    .isLessThanOrEqualTo(sizing.resident().bytes());
             smaller = parts;
         }
     }
 
-    private static List<MemoryUse> fullServer(ServerBase<?> stack) {
-        return stack.configContract(new Settings(stack.options())).fullServer;
+    private static List<MemoryUse> fullServer(StackBase<?> stack) {
+        return sizing(stack).fullServer();
+    }
+
+    private static Sizing sizing(StackBase<?> stack) {
+        return stack.sizing(new Settings(stack.options()));
     }
 
     @Test
@@ -113,6 +135,26 @@ class SizingTest {
                         "option-without-effect",
                         "use one of sentinel"),
                 Arguments.of(VALKEY.helperResources("sentinel", "1", "1GB"), "quantity-illegal", "1GB"),
+                Arguments.of(KAFKA.secure().config("max.connections", "20000"), capacity, "1250Mi for max.connections"),
+                Arguments.of(
+                        StatefulStack.postgresql("db").config("max_connections", "1000"),
+                        capacity,
+                        "2500Mi for max_connections"),
+                Arguments.of(StatefulStack.postgresql("db").memory("256Mi"), capacity, "raise .memory(size)"),
+                Arguments.of(
+                        StatefulStack.rabbitmq("db").config("connection_max", "100000"),
+                        capacity,
+                        "for connection_max"),
+                Arguments.of(
+                        StatefulStack.cassandra("db").config("native_transport_max_concurrent_connections", "65536"),
+                        capacity,
+                        "run out of heap"),
+                Arguments.of(
+                        StatefulStack.zookeeper("db").env("ZK_SERVER_HEAP", "2000"), capacity, "2000Mi for the heap"),
+                Arguments.of(
+                        StatefulStack.etcd("db").memory("512Mi").storage("20Gi").quota("8Gi"),
+                        "etcd-quota-far-above-memory",
+                        "8Gi"),
                 Arguments.of(KAFKA.grace(30), "setting-impairs-stack", "600 seconds"),
                 Arguments.of(KAFKA.dedicatedControllers(3).startup(Probe.tcp("kafka")), "probe-port-unknown", "kafka"));
     }
@@ -128,9 +170,34 @@ class SizingTest {
     }
 
     @Test
+    void theTasksOfConnectMustFitWhileAWorkerIsDown() {
+        KafkaConnectStack busy = CONNECT.connector("sink", "a.Sink", Map.of("topics", "a", "tasks.max", "40"));
+
+        assertThat(Environment.only(KAFKA, busy.replicas(2)).stacks().get(1).findings().toString())
+                .contains("1280Mi for producer.buffer.memory");
+        assertThat(Environment.only(KAFKA, busy.replicas(3)).stacks().get(1).findings().toString())
+                .doesNotContain("setting-exceeds-capacity");
+    }
+
+    @Test
+    void thePageHasTheConnectionLimits() throws IOException {
+        String page = Files.readString(Path.of("src/doc/sizing.md"));
+        Pattern limit =
+                Pattern.compile("(?:MAX_CONNECTIONS\\s+value: .|connection_max = |concurrent_connections=)(\\d+)");
+        for (ServerBase<?> stack :
+                List.<ServerBase<?>>of(KAFKA, StatefulStack.rabbitmq("db"), StatefulStack.cassandra("db"))) {
+            assertThat(page)
+                    .contains(limit.matcher(stack.secure().yaml() + stack.yaml())
+                            .results()
+                            .map(match -> match.group(1))
+                            .collect(Collectors.joining(" | ", "` | ", " |")));
+        }
+    }
+
+    @Test
     void theFormerMaxmemoryIsOfferedOnlyWhereItFits() {
         assertThat(planTo("1Gi")).contains("valkey-maxmemory-lowered", "663900652\")");
-        assertThat(planTo("512Mi")).contains("valkey-maxmemory-lowered").doesNotContain(".config(");
+        assertThat(planTo("512Mi")).contains("valkey-maxmemory-lowered").doesNotContain(".config(\"maxmemory");
     }
 
     private static String planTo(String memory) {

@@ -10,6 +10,12 @@ final class HealthyAnswers {
     static String to(String command) {
         if (command.startsWith("df -Pk ")) {
             return "/dev/sda 52428800 3145728 49283072 6% " + command.substring("df -Pk ".length());
+        } else if (command.contains("memory.stat")) {
+            return "anon 104857600\nshmem 524288000\nconnections 12\n";
+        } else if (command.contains("printf mntr")) {
+            return "zk_approximate_data_size\t1000\n";
+        } else if (command.contains("stats/jvm")) {
+            return "{\"heap_max_in_bytes\":1000,\"used_in_bytes\":100}";
         } else if (command.contains("endpoint status")) {
             return "[{\"Status\":{\"dbSize\":1000,\"leader\":1}}]";
         } else if (command.endsWith("-c CHECKPOINT")) {

@@ -182,6 +182,17 @@ class PreconditionsTest {
                 .contains(" applied");
     }
 
+    @ParameterizedTest
+    @CsvSource({"600, 'holds 600Mi, which is too much for a heap of 768Mi'", "500, ' applied'"})
+    void theHeapOfZooKeeperDoesNotFallBelowItsData(long mebibytes, String expected) {
+        var ensemble = StatefulStack.zookeeper("zk").namespace("shop");
+        procedure = Procedure.apply("", ensemble.yaml(), ensemble.memory("1Gi").yaml());
+        cluster = procedure.start().copy();
+
+        assertThat(resumeWith("printf mntr", answer -> "zk_approximate_data_size\t" + (mebibytes << 20)))
+                .contains("zookeeper-heap-lowered", expected);
+    }
+
     private void stopUpgradeAt(String call) {
         PostgreSqlStack saved = DB.backup(Backup.toS3("s3://backups/shop", "s3"));
         stopAt(call, saved.image("timescale/timescaledb-ha:pg17.12-ts2.32.1-oss"), saved);

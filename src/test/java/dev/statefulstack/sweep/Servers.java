@@ -33,6 +33,7 @@ final class Servers {
                     List.of("health", String.valueOf(set.replicas())),
                     "^(fine|degraded|sole copy)",
                     Servers::facts)),
+            set -> List.of(),
             List.of(),
             List.of(),
             set -> true,

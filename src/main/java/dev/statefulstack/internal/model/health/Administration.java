@@ -44,9 +44,9 @@ public interface Administration {
         return null;
     }
 
-    /** Returns how full a member is, from the answer to any of its health checks. A limit of 0 means that the answer has none. */
-    default List<Usage> usage(String answer) {
-        return List.of();
+    /** Returns how to ask a member how full it is. */
+    default List<UsageCheck> usage(Workload set) {
+        return List.of(ContainerUsage.of(set));
     }
 
     /** Returns what lag counts, in the plural, such as {@code bytes}; empty if the system reports no lag. */

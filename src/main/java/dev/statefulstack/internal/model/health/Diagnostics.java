@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param owns whether a StatefulSet's pods are members of the system
  * @param healthChecks the health checks for a pod of such a StatefulSet
+ * @param usage how to ask the pods of any StatefulSet how full they are; empty unless they are members of a stack
  * @param isReplicated whether each ready member of such a StatefulSet has a copy of all data
  * @param recovery null where it is not known
  * @param onceRunning what to change in such a StatefulSet after its cluster has bootstrapped; empty for nothing
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public record Diagnostics(
         Predicate<Workload> owns,
         BiFunction<Workload, String, List<HealthCheck>> healthChecks,
+        Function<Workload, List<UsageCheck>> usage,
         List<FatalMessage> fatalMessages,
         List<LogMessage> logMessages,
         Predicate<Workload> isReplicated,

@@ -5,6 +5,7 @@ import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.model.health.Fact;
 import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.health.Usage;
+import dev.statefulstack.internal.model.health.UsageCheck;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -14,7 +15,6 @@ import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.Roles;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +66,7 @@ final class ServerChecks {
 
     /** Returns all commands. The disks come first, because a full one can make the server hang. */
     List<Answers.Query> queries() {
-        return Stream.of(disks.values(), Roles.queries(stack, runs), health)
+        return Stream.of(disks.values(), usageQueries(), Roles.queries(stack, runs), health)
                 .flatMap(Collection::stream)
                 .filter(query -> runs.test(query.member()))
                 .toList();
@@ -143,23 +143,33 @@ final class ServerChecks {
             findings.unseen.add(
                     "no member reports the " + (name.isUnknown() ? "role" : "lag") + " of " + member.name());
         }
-        return new StackStatus.Member(member, name, lag, disk(member, answers, findings), usage(member, answers));
+        return new StackStatus.Member(
+                member, name, lag, disk(member, answers, findings), usage(member, answers, findings));
     }
 
-    /** A check without an answer is reported as unknown elsewhere. */
-    private List<Usage> usage(LiveStack.Member member, Answers answers) {
-        Administration system = stack.administration();
-        Map<Usage.Resource, Usage> found = new EnumMap<>(Usage.Resource.class);
-        for (Answers.Query query : health) {
-            if (system != null
-                    && query.member().name().equals(member.name())
-                    && answers.to(query).isGiven()) {
-                system.usage(answers.to(query).text()).stream()
-                        .filter(usage -> usage.limit() > 0)
-                        .forEach(usage -> found.putIfAbsent(usage.resource(), usage));
+    private List<UsageCheck> usageChecks(LiveStack.Member member) {
+        return stack.administration() == null || !runs.test(member)
+                ? List.of()
+                : stack.administration().usage(member.asStarted());
+    }
+
+    private List<Answers.Query> usageQueries() {
+        return stack.members().stream()
+                .flatMap(member -> usageChecks(member).stream().map(usage -> new Answers.Query(member, usage.check())))
+                .toList();
+    }
+
+    private List<Usage> usage(LiveStack.Member member, Answers answers, Findings findings) {
+        List<Usage> found = new ArrayList<>();
+        for (UsageCheck usage : usageChecks(member)) {
+            Answers.Answer answer = answers.to(new Answers.Query(member, usage.check()));
+            if (answer.isGiven()) {
+                found.addAll(usage.read(answer.text()));
+            } else {
+                findings.unseen.add(answer.failure());
             }
         }
-        return List.copyOf(found.values());
+        return found;
     }
 
     private boolean hasRoles() {

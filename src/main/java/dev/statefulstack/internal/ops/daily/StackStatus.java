@@ -9,9 +9,7 @@ import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.plan.Labels;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -102,22 +100,14 @@ record StackStatus(
     List<String> warnings() {
         List<String> warnings = new ArrayList<>(scale.warnings());
         warnings.addAll(SharedNodes.warnings(stack));
-        usage().stream()
-                .filter(Usage::isNearLimit)
-                .forEach(usage -> warnings.add(
-                        "it is nearly full: " + usage.text() + ". Raise the limit with " + usage.option()));
+        usage().stream().filter(Usage::isNearLimit).forEach(usage -> warnings.add(usage.warning()));
         return warnings;
     }
 
     /** Returns the usage of the fullest member, for each resource. */
     List<Usage> usage() {
-        Map<Usage.Resource, Usage> fullest = new EnumMap<>(Usage.Resource.class);
-        for (Member member : members) {
-            member.usage()
-                    .forEach(usage -> fullest.merge(
-                            usage.resource(), usage, (one, other) -> one.share() >= other.share() ? one : other));
-        }
-        return List.copyOf(fullest.values());
+        return Usage.fullest(
+                members.stream().flatMap(member -> member.usage().stream()).toList());
     }
 
     boolean isWell() {

@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.ops.daily;
 
 import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.text.yaml.Json;
 import java.time.Instant;
@@ -69,7 +70,12 @@ final class StatusJson {
                 "usage",
                 each.usage().stream()
                         .map(usage -> Json.object(
-                                "resource", usage.resource().toString(), "used", usage.used(), "limit", usage.limit()))
+                                "resource",
+                                usage.resource().toString(),
+                                "used",
+                                usage.used(),
+                                "limit",
+                                usage.limit() == Usage.NO_LIMIT ? null : usage.limit()))
                         .toList());
     }
 

@@ -5,6 +5,7 @@ import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.model.health.FatalMessage;
+import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Groups;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -111,7 +112,9 @@ public final class Doctor {
         boolean isHealthy = all.stream().allMatch(Diagnosis::isHealthy);
 
         StringBuilder text = new StringBuilder();
-        all.forEach(diagnosis -> text.append(diagnosis.text()));
+        all.forEach(diagnosis -> text.append(diagnosis.text())
+                .append(nearlyFull(
+                        answersBySet.getOrDefault(diagnosis.members().set().document(), List.of()))));
         List<Pod> orphans = live.isReadable("StatefulSet") ? orphans() : List.of();
         for (Pod orphan : orphans) {
             text.append("pod ").append(Problem.line(orphan.name())).append(": its StatefulSet does not exist\n");
@@ -134,6 +137,17 @@ public final class Doctor {
      */
     public String deploymentWarnings(List<String> stacks) {
         return Printable.text(redactor.message(DeploymentProblems.in(live, stacks)));
+    }
+
+    /** A server that is only nearly full is still healthy. */
+    private static String nearlyFull(List<Answer> answers) {
+        return Usage.fullest(answers.stream()
+                        .flatMap(answer -> answer.usage().stream())
+                        .toList())
+                .stream()
+                .filter(Usage::isNearLimit)
+                .map(usage -> "  warning: " + usage.warning() + "\n")
+                .collect(Collectors.joining());
     }
 
     private static String unanswered(List<Answer> answers) {

@@ -4,6 +4,8 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.health.Fact;
 import dev.statefulstack.internal.model.health.HealthCheck;
+import dev.statefulstack.internal.model.health.Usage;
+import dev.statefulstack.internal.model.health.UsageCheck;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.ArrayList;
@@ -15,6 +17,7 @@ public final class Question {
     enum Topic {
         NAMES,
         DISK_SPACE,
+        USAGE,
         SYSTEM
     }
 
@@ -24,8 +27,14 @@ public final class Question {
     private final String pod;
     private final HealthCheck health;
     private final Topic topic;
+    private final List<UsageCheck> usage;
 
     Question(Workload set, String pod, HealthCheck health, Topic topic) {
+        this(set, pod, health, topic, List.of());
+    }
+
+    Question(Workload set, String pod, HealthCheck health, Topic topic, List<UsageCheck> usage) {
+        this.usage = usage;
         this.set = set;
         this.pod = pod;
         this.health = health;
@@ -101,10 +110,15 @@ public final class Question {
         /** Returns the general tool that the image lacks, as minimal images do; empty otherwise. */
         String absentTool() {
             return question.topic != Topic.SYSTEM
+                            && question.topic != Topic.USAGE
                             && text.contains("executable file")
                             && text.contains("not found in $PATH")
                     ? question.health.program().get(0)
                     : "";
+        }
+
+        List<Usage> usage() {
+            return isGiven() ? UsageCheck.read(question.usage, question.health, text) : List.of();
         }
 
         List<Observation> observations() {

@@ -2,6 +2,7 @@ package dev.statefulstack.internal.ops.doctor;
 
 import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.model.health.HealthCheck;
+import dev.statefulstack.internal.model.health.UsageCheck;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -52,9 +53,14 @@ final class Questions {
                 }
             }
             for (Diagnostics system : members.systems()) {
-                for (HealthCheck health : system.healthChecks().apply(set.asStartedIn(pod.document()), pod.name())) {
-                    questions.add(new Question(set, pod.name(), health, Topic.SYSTEM));
-                }
+                Workload started = set.asStartedIn(pod.document());
+                List<HealthCheck> checks = system.healthChecks().apply(started, pod.name());
+                List<UsageCheck> usage = system.usage().apply(started);
+                checks.forEach(health -> questions.add(new Question(set, pod.name(), health, Topic.SYSTEM, usage)));
+                usage.stream()
+                        .filter(each -> checks.stream().noneMatch(each::isAnsweredWith))
+                        .forEach(
+                                each -> questions.add(new Question(set, pod.name(), each.check(), Topic.USAGE, usage)));
             }
         }
         return questions;

@@ -2,6 +2,7 @@ package dev.statefulstack.internal.ops.engine;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Counts;
+import dev.statefulstack.internal.model.health.ContainerUsage;
 import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -184,6 +185,7 @@ public final class HealthGate {
                     + " cannot run, so ready pods count instead");
         }
         if (report.isHealthy()) {
+            checkRoom(guard, all, report);
             return;
         }
         if (continues(report.problem(), excuse(guard, all, report))) {
@@ -204,6 +206,28 @@ public final class HealthGate {
             timer.sleep(Waiter.POLL);
             report = servers.ask(all, guard.scope());
         }
+        checkRoom(guard, all, report);
+    }
+
+    /** A restarted replica needs a resync. A procedure that has begun continues, because stopping it frees no memory. */
+    private void checkRoom(Guard guard, List<Members> all, ServerHealth.Report report) {
+        if (guard.isPatient() || guard.isIrreversible()) {
+            return;
+        }
+        report.crowded().forEach((pod, usage) -> {
+            String symptom = "pod/" + pod + " has little room for a resync: " + usage.text();
+            boolean getsMore = guard.sets().stream()
+                    .map(Workload::new)
+                    .anyMatch(set -> set.pods().contains(pod) && ContainerUsage.memoryLimit(set) > usage.limit());
+            if (!continues(
+                    symptom, getsMore ? "it raises the memory limit" : options.isRepair() ? "of --repair" : "")) {
+                throw StoppedException.failedIn(
+                        namespaces(all),
+                        symptom + "\n  why: the primary forks for each restarted replica, and can be OOM-killed"
+                                + "\n  fix: apply a larger " + usage.option()
+                                + ". To continue anyway, wait for a time with few writes, and add --repair");
+            }
+        });
     }
 
     private String excuse(Guard guard, List<Members> all, ServerHealth.Report report) {

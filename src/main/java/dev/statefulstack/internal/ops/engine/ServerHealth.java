@@ -4,6 +4,8 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.model.health.Fact;
 import dev.statefulstack.internal.model.health.HealthCheck;
+import dev.statefulstack.internal.model.health.Usage;
+import dev.statefulstack.internal.model.health.UsageCheck;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.ParallelCalls;
@@ -30,6 +32,7 @@ public final class ServerHealth {
      * @param lag how much is left to replicate; 0 if that is unknown
      * @param suspects the pods that are degraded or do not answer, and {@link Fact#CLUSTER}
      * @param soleCopies the pods with the only copy of some data, if nothing else is wrong
+     * @param crowded the pods that lack the memory to resync another member, which does not make them unhealthy
      */
     public record Report(
             String problem,
@@ -39,13 +42,14 @@ public final class ServerHealth {
             int unchecked,
             long lag,
             Set<String> suspects,
-            Set<String> soleCopies) {
+            Set<String> soleCopies,
+            Map<String, Usage> crowded) {
         public boolean isHealthy() {
             return problem.isEmpty();
         }
     }
 
-    private record Query(Workload set, String pod, HealthCheck check) {}
+    private record Query(Workload set, String pod, HealthCheck check, List<UsageCheck> usage) {}
 
     private final Kube kube;
     private final List<Diagnostics> systems;
@@ -64,6 +68,7 @@ public final class ServerHealth {
         List<String> unanswered = new ArrayList<>();
         Set<String> suspects = new TreeSet<>();
         Map<String, String> soleCopies = new TreeMap<>();
+        Map<String, Usage> crowded = new TreeMap<>();
         long lag = 0;
         int unchecked = 0;
         boolean isForbidden = false;
@@ -88,6 +93,9 @@ public final class ServerHealth {
                 continue;
             }
             unchecked += isAnswered ? 0 : 1;
+            UsageCheck.read(query.usage(), query.check(), answer).stream()
+                    .filter(Usage::lacksRoom)
+                    .forEach(usage -> crowded.put(query.pod(), usage));
             for (Fact fact : query.check().facts().apply(answer)) {
                 hasFullVolume |= fact.kind() == Fact.Kind.VOLUME_FULL;
                 if (fact.kind() == Fact.Kind.DEGRADED
@@ -122,7 +130,8 @@ public final class ServerHealth {
                 unchecked,
                 lag,
                 suspects,
-                soleCopies.keySet());
+                soleCopies.keySet(),
+                crowded);
     }
 
     private List<Query> queries(List<Members> sets) {
@@ -132,7 +141,10 @@ public final class ServerHealth {
             for (Diagnostics system : systems) {
                 for (String pod : system.owns().test(members.set()) ? members.names() : List.<String>of()) {
                     Workload set = members.expectedBy(pod);
-                    system.healthChecks().apply(set, pod).forEach(check -> queries.add(new Query(set, pod, check)));
+                    system.healthChecks()
+                            .apply(set, pod)
+                            .forEach(check -> queries.add(
+                                    new Query(set, pod, check, system.usage().apply(set))));
                 }
             }
         }

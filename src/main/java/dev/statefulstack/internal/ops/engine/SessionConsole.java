@@ -117,6 +117,11 @@ public record SessionConsole(Session session, Notes notes) implements Console {
 
     @Override
     public long throttle() {
-        return session.options.throttle();
+        return hasThrottle() ? session.options.throttle() : DEFAULT_THROTTLE;
+    }
+
+    @Override
+    public boolean hasThrottle() {
+        return session.options.throttle() != Options.NO_THROTTLE;
     }
 }

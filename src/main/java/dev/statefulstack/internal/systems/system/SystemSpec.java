@@ -547,6 +547,7 @@ public final class SystemSpec implements ServerFacts {
         return new Diagnostics(
                 changes()::owns,
                 this::allHealthChecks,
+                set -> administration != null && isStackMember(set) ? administration.usage(set) : List.of(),
                 fatalMessages,
                 logMessages,
                 replicated,

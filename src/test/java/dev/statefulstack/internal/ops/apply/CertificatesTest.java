@@ -7,7 +7,6 @@ import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.CertificateChange;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.manifest.Secrets;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Cluster;
@@ -63,7 +62,7 @@ class CertificatesTest {
                 isRepair,
                 skipsHealthChecks,
                 false,
-                Console.DEFAULT_THROTTLE);
+                Options.NO_THROTTLE);
     }
 
     private Certificates plan(String old, String now) {

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.etcd.EtcdStack;
-import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.engine.FakeCluster;
@@ -147,10 +146,30 @@ class HealthGateTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"300, 2Gi, false, false", "900, 2Gi, false, true", "900, 2Gi, true, false", "900, 4Gi, false, false"})
+    void aPrimaryWithoutRoomForItsForkCanStillGetMoreMemory(
+            long copied, String memory, boolean isRepair, boolean isBlocked) {
+        var db = StatefulStack.valkey("db").namespace("shop").replicas(3);
+        String sentinels = db.yaml().replaceFirst("\nkind: StatefulSet\n", "\n");
+        FakeCluster cluster = new FakeCluster()
+                .answers("statefulset/db", ok(set(db.yaml(), "RRR") + "---\n" + set(sentinels, "RRR")))
+                .answers("pod/db", ok(pods("db", "RRR") + pods("db-sentinel", "RRR")))
+                .answers(
+                        "valkey-cli",
+                        ok("master0:status=ok\nrole:master\nused_memory_rss:" + (1000 << 20) + "\naof_last_cow_size:"
+                                + (copied << 20)));
+
+        String message = blockage(
+                Plans.between(db.yaml(), db.memory(memory).config("hz", "20").yaml()), "apply", cluster, isRepair);
+
+        assertThat(message).matches(isBlocked ? "(?s).*memory in a resync 93% .*a larger .memory.size.*" : "");
+    }
+
     /** Why the gate blocks the step; empty if it passes. */
     private static String blockage(Plans plan, String step, FakeCluster cluster, boolean isRepair) {
         Options options = new Options(
-                Plans.TIMEOUT, true, true, List.of(), List.of(), isRepair, false, false, Console.DEFAULT_THROTTLE);
+                Plans.TIMEOUT, true, true, List.of(), List.of(), isRepair, false, false, Options.NO_THROTTLE);
         HealthGate gate =
                 new HealthGate(cluster.cluster(), cluster.waiter, cluster.log, options, Systems.diagnostics());
         try {

@@ -214,6 +214,9 @@ final class RunningShop implements Kube {
         if (call.contains("-- df ")) {
             return "/dev/sdb 10000000 1 " + (call.contains(" db-1 ") ? 5_900_000 : 8_800_000) + " 1% /data\n";
         }
+        if (call.contains("memory.stat")) {
+            return "anon 104857600\nshmem 524288000\nconnections 12\n";
+        }
         if (call.contains("-- python3")) {
             return PATRONI.formatted(call.contains(" db-1 ") ? "primary" : "replica");
         }

@@ -1,0 +1,106 @@
+package dev.statefulstack.internal.systems.system;
+
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.change.Effect;
+import dev.statefulstack.change.Remedy;
+import dev.statefulstack.change.StatefulSetPair;
+import dev.statefulstack.change.Verdicts;
+import dev.statefulstack.change.Versions;
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.Console;
+import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.action.Preconditions;
+import dev.statefulstack.internal.model.health.HealthCheck;
+import dev.statefulstack.internal.model.health.Usage;
+import dev.statefulstack.internal.model.health.UsageCheck;
+import dev.statefulstack.internal.model.manifest.Documents;
+import dev.statefulstack.internal.model.manifest.Workload;
+import java.util.List;
+
+/** A limit that follows the memory. {@code plan} reports when it falls, and {@code apply} refuses to lower it below what a server holds. */
+@Internal
+public abstract class Capacity {
+    private final Rule rule;
+    private final String name;
+    private final Usage.Resource resource;
+
+    protected Capacity(Rule rule, String name, Usage.Resource resource) {
+        this.rule = rule;
+        this.name = name;
+        this.resource = resource;
+    }
+
+    /** Returns the limit of a stack's StatefulSet; 0 if it is unknown or there is none. */
+    protected abstract long limit(Documents all, Workload set);
+
+    /** Returns the call that keeps the former limit, and its drawback; empty if that cannot work. */
+    protected abstract String keepingCall(Workload after, long was);
+
+    protected abstract UsageCheck usageCheck(Workload set);
+
+    /** Returns how much of the resource fits under a limit. */
+    protected long room(long limit) {
+        return limit;
+    }
+
+    /** Whether the servers drop what does not fit, as a cache does. */
+    protected boolean isCache(Documents all, Workload set) {
+        return false;
+    }
+
+    public final void compare(Versions versions, Verdicts verdicts) {
+        for (StatefulSetPair set : versions.sets()) {
+            long was = limit(versions.before(), set.before());
+            long is = limit(versions.after(), set.after());
+            if (is > 0 && is < was) {
+                String call = keepingCall(set.after(), was);
+                String fix = "raise .memory(size)" + (call.isEmpty() ? "" : ", or keep the former limit with " + call);
+                verdicts.add(
+                        Effect.AT_RISK,
+                        rule,
+                        set.pair().spot("spec", "template"),
+                        name + " " + resource.amount(was) + " -> " + resource.amount(is),
+                        remedy(set.before(), is, isCache(versions.after(), set.after()), fix));
+            }
+        }
+    }
+
+    private Remedy remedy(Workload set, long is, boolean isCache, String fix) {
+        String title = isCache
+                ? "The cache will evict the keys beyond " + text(is) + "."
+                : "Check that the servers hold less than " + text(room(is)) + ". statefulstack status " + set.name()
+                        + " shows it, and apply checks it.";
+        Remedy remedy = Remedy.fix(fix).before("lower-" + name + ":" + set.name(), title, List.of(Actions.notice()));
+        return isCache
+                ? remedy
+                : remedy.applyRequires(Preconditions.ofServers(set, console -> checkFit(console, set, is, fix)));
+    }
+
+    /** Asks only the ready servers: the change may be the rollback of a size that no Kubernetes node has, and it deletes no data. */
+    private void checkFit(Console console, Workload set, long limit, String fix) {
+        UsageCheck usage = usageCheck(set);
+        HealthCheck check = usage.check();
+        for (String pod : set.pods()) {
+            if (console.read("pod/" + pod).filter(Workload::isReadyPod).isEmpty()) {
+                console.say("warning: " + pod + " is not ready, so it is unknown how much it holds");
+                continue;
+            }
+            String answer = console.ask(
+                    new Operation.Exec(pod, check.container(), check.program(), List.of()),
+                    check.answer().pattern());
+            for (Usage each : usage.reader().apply(answer)) {
+                if (each.resource() == resource && each.used() > room(limit)) {
+                    throw console.failure(
+                            pod + " holds " + text(each.used()) + ", which is too much for a " + name + " of "
+                                    + resource.amount(limit),
+                            fix);
+                }
+            }
+        }
+    }
+
+    private String text(long number) {
+        return resource.amount(number) + (resource == Usage.Resource.CONNECTIONS ? " connections" : "");
+    }
+}

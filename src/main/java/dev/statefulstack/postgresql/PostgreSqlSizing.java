@@ -1,0 +1,65 @@
+package dev.statefulstack.postgresql;
+
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.stack.ConfigContract;
+import dev.statefulstack.stack.MemoryUse;
+import dev.statefulstack.stack.Settings;
+import dev.statefulstack.stack.Sizing;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/** Divides a member's memory. PostgreSQL has no limit for a session, so the model gives each one sort or hash at a time. */
+record PostgreSqlSizing(Settings settings) implements Sizing {
+    private static final String CONNECTIONS = "max_connections";
+    private static final String SHARED_BUFFERS = "shared_buffers";
+    private static final String WORK = "work_mem";
+    private static final String MAINTENANCE = "maintenance_work_mem";
+    private static final long SESSION_BYTES = 1536 << 10;
+
+    /** Returns the computed parameters, in megabytes. */
+    Map<String, Long> parameters() {
+        long memory = MemoryUse.limit(settings) / MIB;
+        Map<String, Long> all = new TreeMap<>();
+        all.put(SHARED_BUFFERS, memory / 4);
+        all.put("effective_cache_size", memory * 3 / 4);
+        all.put(MAINTENANCE, Math.min(memory / 16, 1024));
+        all.put(WORK, Math.max(1, Math.min(memory / 4 / connections(), 1024)));
+        return all;
+    }
+
+    @Override
+    public MemoryUse resident() {
+        return size(SHARED_BUFFERS, 8192);
+    }
+
+    @Override
+    public List<MemoryUse> fullServer() {
+        // Without huge pages, each process needs 8 bytes for each 4 KiB of shared memory that it has touched.
+        long pageTables = resident().bytes() / 512;
+        return List.of(
+                resident(),
+                new MemoryUse(WORK, connections() * size(WORK, 1024).bytes()),
+                new MemoryUse(CONNECTIONS, connections() * (SESSION_BYTES + pageTables)),
+                size(MAINTENANCE, 1024),
+                new MemoryUse("Patroni", 64 * MIB));
+    }
+
+    @Override
+    public List<Rule> ownRules() {
+        return List.of(PostgreSqlValidator.MEMORY);
+    }
+
+    private long connections() {
+        return Math.max(
+                1,
+                ConfigContract.number(
+                        PostgreSqlConfig.custom(settings.options()).get(CONNECTIONS), 100));
+    }
+
+    private MemoryUse size(String parameter, long plainUnit) {
+        return new MemoryUse(parameter, Objects.requireNonNull(parameters().get(parameter)) * MIB)
+                .orConfigured(PostgreSqlConfig.custom(settings.options()).get(parameter), plainUnit, "");
+    }
+}

@@ -1,0 +1,109 @@
+package dev.statefulstack.rabbitmq;
+
+import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.stack.ConfigContract;
+import dev.statefulstack.stack.MemoryUse;
+import dev.statefulstack.stack.Settings;
+import dev.statefulstack.stack.Sizing;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Divides a node's memory and volume. A memory alarm blocks publishers, but no new connections, so those get the memory above the
+ * watermark. The headroom is that of rabbitmq/cluster-operator internal/resource/configmap.go.
+ */
+record RabbitMqSizing(Settings settings) implements Sizing {
+    static final String CONNECTIONS = "connection_max";
+    static final String TOTAL = "total_memory_available_override_value";
+    static final String WATERMARK = "vm_memory_high_watermark";
+    static final String DECIMAL_UNITS = "[kmgt]b";
+
+    private static final long GIB = 1L << 30;
+    private static final long UPSTREAM_WAL_BYTES = 512 * MIB;
+
+    /** With one channel. */
+    private static final long TLS_CONNECTION_BYTES = 256 << 10;
+
+    private static final long PLAIN_CONNECTION_BYTES = 128 << 10;
+
+    /** The Erlang VM of a probe, a hook or a health check. */
+    private static final MemoryUse TOOLS = new MemoryUse("the CLI tools", 96 * MIB);
+
+    /** Returns the computed settings. The user's replace them. */
+    Map<String, String> limits() {
+        Map<String, String> lines = new LinkedHashMap<>();
+        if (Quantities.parseBytes(settings.resources().memory()) != null) {
+            lines.put(TOTAL, available() / MIB + "MiB");
+            // Quorum queues keep this log in memory too. Its default alone would raise a small node's alarm.
+            if (memory() / 4 < UPSTREAM_WAL_BYTES) {
+                lines.put("raft.wal_max_size_bytes", Long.toString(memory() / 4));
+            }
+            lines.put(CONNECTIONS, Long.toString(defaultConnections()));
+        }
+        Long disk = Quantities.parseBytes(settings.storageSize());
+        // An absolute limit would take precedence over the user's relative one.
+        if (disk != null && !custom().containsKey("disk_free_limit.relative")) {
+            lines.put("disk_free_limit.absolute", Math.min(disk / 5, 2 * GIB) / MIB + "MiB");
+        }
+        return lines;
+    }
+
+    /** Returns 0 if the user has lifted the limit. */
+    long connections() {
+        return custom().containsKey(CONNECTIONS)
+                ? ConfigContract.number(custom().get(CONNECTIONS), 0)
+                : defaultConnections();
+    }
+
+    /** Returns the memory that relative limits refer to. */
+    long total() {
+        return total(custom(), available());
+    }
+
+    @Override
+    public MemoryUse resident() {
+        return watermark(custom(), available());
+    }
+
+    /** Returns the memory that a node with these settings uses before it blocks publishers. */
+    static MemoryUse watermark(Map<String, String> config, long defaultTotal) {
+        return new MemoryUse(WATERMARK, 0)
+                .orConfigured(
+                        config.getOrDefault(WATERMARK + ".relative", "0.6"), total(config, defaultTotal), DECIMAL_UNITS)
+                .orConfigured(config.get(WATERMARK + ".absolute"), 1, DECIMAL_UNITS);
+    }
+
+    @Override
+    public List<MemoryUse> fullServer() {
+        return List.of(resident(), new MemoryUse(CONNECTIONS, connections() * connectionBytes()), TOOLS);
+    }
+
+    private static long total(Map<String, String> config, long byDefault) {
+        return new MemoryUse(TOTAL, byDefault)
+                .orConfigured(config.get(TOTAL), 1, DECIMAL_UNITS)
+                .bytes();
+    }
+
+    private long defaultConnections() {
+        return Math.max(memory() / 8, memory() - resident().bytes() - TOOLS.bytes()) / connectionBytes();
+    }
+
+    private long connectionBytes() {
+        return RabbitMqSecurityMode.of(settings.security()).clientTls().acceptsTls()
+                ? TLS_CONNECTION_BYTES
+                : PLAIN_CONNECTION_BYTES;
+    }
+
+    private long available() {
+        return memory() - Math.min(memory() / 5, 2 * GIB);
+    }
+
+    private long memory() {
+        return MemoryUse.limit(settings);
+    }
+
+    private Map<String, String> custom() {
+        return settings.options().sorted(RabbitMqStack.CONFIG);
+    }
+}

@@ -1,0 +1,120 @@
+package dev.statefulstack.valkey;
+
+import dev.statefulstack.change.Verdicts;
+import dev.statefulstack.change.Versions;
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.health.ContainerUsage;
+import dev.statefulstack.internal.model.health.HealthCheck;
+import dev.statefulstack.internal.model.health.Usage;
+import dev.statefulstack.internal.model.health.UsageCheck;
+import dev.statefulstack.internal.model.manifest.Documents;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Server;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.systems.system.Capacity;
+import dev.statefulstack.stack.ConfigContract;
+import java.util.List;
+
+/** The limits of a server that a change can lower. */
+final class ValkeyCapacities {
+    private static final Rule MEMORY = Rule.warning(
+            "valkey-maxmemory-lowered",
+            "a server that holds more than maxmemory rejects writes, or evicts keys if it is a cache",
+            "valkey.conf: maxmemory");
+
+    private static final Rule CLIENTS = Rule.warning(
+            "valkey-maxclients-lowered",
+            "at maxclients, a server refuses new clients, replicas and Sentinels",
+            "valkey.conf: maxclients");
+
+    static final List<Rule> RULES = List.of(MEMORY, CLIENTS);
+
+    private ValkeyCapacities() {}
+
+    static void compare(Versions versions, Verdicts verdicts) {
+        new MaxMemory().compare(versions, verdicts);
+        new MaxClients().compare(versions, verdicts);
+    }
+
+    /** The policies {@code volatile-*} evict only keys with an expiry, which may be too few. */
+    static boolean evicts(String policy) {
+        return policy.contains("allkeys-");
+    }
+
+    /** Unlike the health check, it takes no error for an answer. */
+    static UsageCheck usage(Workload set) {
+        HealthCheck info = Valkey.health(Server.of(set));
+        return new UsageCheck(
+                HealthCheck.of(info.container(), info.program(), "(?m)^role:", answer -> List.of()),
+                answer -> ValkeyHealth.usage(answer, set.replicas() > 1 ? ContainerUsage.memoryLimit(set) : 0));
+    }
+
+    private static final class MaxMemory extends Capacity {
+        MaxMemory() {
+            super(MEMORY, ValkeySizing.MAXMEMORY, Usage.Resource.MEMORY);
+        }
+
+        @Override
+        protected long limit(Documents all, Workload set) {
+            return ValkeySizing.size(ValkeySizing.MAXMEMORY, 0, directive(all, set, ValkeySizing.MAXMEMORY))
+                    .bytes();
+        }
+
+        @Override
+        protected String keepingCall(Workload after, long was) {
+            long memory = ContainerUsage.memoryLimit(after);
+            return memory > 0 && was > memory / 4 * 3
+                    ? ""
+                    : ".config(\"maxmemory\", \"" + was + "\"), which may leave too little memory for a resync";
+        }
+
+        @Override
+        protected UsageCheck usageCheck(Workload set) {
+            return usage(set);
+        }
+
+        @Override
+        protected boolean isCache(Documents all, Workload set) {
+            return evicts(directive(all, set, "maxmemory-policy"));
+        }
+    }
+
+    private static final class MaxClients extends Capacity {
+        MaxClients() {
+            super(CLIENTS, ValkeySizing.MAXCLIENTS, Usage.Resource.CONNECTIONS);
+        }
+
+        /** Older stacks set only {@code maxmemory}. */
+        @Override
+        protected long limit(Documents all, Workload set) {
+            return directive(all, set, ValkeySizing.MAXMEMORY).isEmpty()
+                    ? 0
+                    : ConfigContract.number(
+                            directive(all, set, ValkeySizing.MAXCLIENTS), ValkeySizing.UPSTREAM_CLIENTS);
+        }
+
+        @Override
+        protected String keepingCall(Workload after, long was) {
+            return ".config(\"maxclients\", \"" + was + "\"), which may not fit into the memory";
+        }
+
+        @Override
+        protected UsageCheck usageCheck(Workload set) {
+            return usage(set);
+        }
+    }
+
+    /** Returns a directive of a stack's configuration file; empty if there is none. */
+    private static String directive(Documents all, Workload set, String name) {
+        String system = set.document().system();
+        if (!set.document().isGenerated() || !Valkey.SPEC.images().contains(system)) {
+            return "";
+        }
+        return all.configMapsOf(set).stream()
+                .flatMap(config -> Nodes.text(config.root(), "data", "etc." + system + "." + system + ".conf")
+                        .lines())
+                .filter(line -> line.startsWith(name + " "))
+                .map(line -> line.substring(name.length()).strip())
+                .reduce("", (first, last) -> last);
+    }
+}
