@@ -166,7 +166,7 @@ record LoadProfile(
      * Enables the JVM's optimizing compiler for cryptography alone. The tests' images turn it off to start faster, but without its
      * intrinsics a core encrypts only 14 MB/s. On all other methods, it gives up at once.
      */
-    private static <S> S withFastTls(S stack, BiFunction<S, String, S> jvmOption) {
+    static <S> S withFastTls(S stack, BiFunction<S, String, S> jvmOption) {
         S result = stack;
         for (String option : List.of(
                 "TieredStopAtLevel=4",
@@ -178,6 +178,15 @@ record LoadProfile(
             result = jvmOption.apply(result, "-XX:" + option);
         }
         return result;
+    }
+
+    /** Returns the same data and load for another stack. */
+    LoadProfile on(ServerBase<?> other) {
+        return new LoadProfile(system, protocol, runs -> other, data, connections, writer);
+    }
+
+    LoadProfile withMemory(String memory) {
+        return on(stack.apply(false).memory(memory));
     }
 
     /** The defaults of these two acknowledge a write before a replica has it. */

@@ -2,11 +2,24 @@ package dev.statefulstack.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** Finds in seconds what would end a loaded scenario at its start. */
 class LoadProfileTest {
+    @Test
+    void theBenchmarksClientKnowsEachVariant() {
+        for (ServerBenchmark benchmark :
+                List.of(ServerBenchmark.POSTGRESQL, ServerBenchmark.VALKEY, ServerBenchmark.KAFKA)) {
+            String yaml = benchmark.yaml();
+            assertThat(benchmark.variants())
+                    .allMatch(variant -> yaml.contains(variant.toUpperCase(Locale.ROOT) + "_ADDRESS"));
+        }
+    }
+
     @ParameterizedTest
     @FieldSource("dev.statefulstack.nodes.LoadProfile#ALL")
     void theWriterHasTheLoginAndEachRevisionChangesTheServers(LoadProfile profile) {

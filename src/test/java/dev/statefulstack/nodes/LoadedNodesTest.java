@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 @Tag("release")
 class LoadedNodesTest {
     /** The node may reach every pod, as Prometheus may. */
-    private static final String SCRAPE = """
+    static final String SCRAPE = """
             kubectl -n production get pods -o go-template='{{range .items}}{{$address := .status.podIP}}{{range .spec.containers}}\
             {{range .ports}}{{.name}} {{$address}} {{.containerPort}}{{"\\n"}}{{end}}{{end}}{{end}}' | grep -E '(metrics|prometheus) ' |
               while read -r _ address port; do
                 [[ $address != *:* ]] || address=[$address]
-                curl -gfsS --noproxy '*' --max-time 60 "http://$address:$port/metrics" | grep -c '^# TYPE'
+                curl -gfsS --noproxy '*' --max-time 60 "http://$address:$port/metrics" | tee -a metrics.txt | grep -c '^# TYPE'
               done
             """;
 
@@ -78,20 +78,30 @@ class LoadedNodesTest {
         });
     }
 
-    private static void onFullServers(LoadProfile profile, Consumer<LoadedRun> stages) throws IOException {
+    static void onFullServers(LoadProfile profile, Consumer<LoadedRun> stages) throws IOException {
         try (LoadedRun run = new LoadedRun(profile)) {
             run.startAndFill();
             stages.accept(run);
         }
     }
 
+    static void rollByApply(LoadedRun run) {
+        run.stage("rolling update by apply", run::revise, () -> run.statefulstack("apply --yes manifests.yaml"));
+    }
+
+    static void rollByKubectl(LoadedRun run) {
+        run.stage("rolling update by kubectl", run::revise, () -> {
+            run.scenario.kubectl("apply -f manifests.yaml");
+            run.scenario.kubectl("rollout status statefulsets --timeout=14m >>apply.log");
+        });
+    }
+
     private static void disruptMembers(LoadedRun run, LoadProfile profile) {
         Scenario scenario = run.scenario;
-        run.stage("rolling update by apply", run::revise, () -> run.statefulstack("apply --yes manifests.yaml"));
-        run.stage("rolling update by kubectl", run::revise, () -> {
-            scenario.kubectl("apply -f manifests.yaml");
-            scenario.kubectl("rollout status statefulsets --timeout=14m >>apply.log");
-        });
+        rollByApply(run);
+        rollByKubectl(run);
+        // The manual recommends a throttle below the rate of the link.
+        String throttle = profile.equals(LoadProfile.KAFKA) ? " --throttle " + Throttle.MEMBERS * 2 / 3 + "M" : "";
         run.stage("drain", () -> drain(scenario, run.leader()));
         run.stage(
                 "killed leader",
@@ -112,15 +122,19 @@ class LoadedNodesTest {
                         scenario.restarting(run.leader() + "/cassandra");
                     }
                 },
-                () -> run.statefulstack("replace " + run.leader() + " --delete-data --yes -n production"));
+                () -> run.statefulstack("replace " + run.leader() + throttle + " --delete-data --yes -n production"));
+        checkStatusAndData(run);
+    }
+
+    static void checkStatusAndData(LoadedRun run) {
         run.stage("status", () -> run.statefulstack("status db -n production"));
         run.stage("metrics and data", () -> {
             run.load.assertComplete();
-            scenario.type(SCRAPE);
+            run.scenario.type(SCRAPE);
         });
     }
 
-    private static void backUpAndTest(LoadedRun run) {
+    static void backUpAndTest(LoadedRun run) {
         Runnable backUp = () -> run.statefulstack("backups --now manifests.yaml");
         run.stage("backup", backUp);
         run.stage(
@@ -130,7 +144,7 @@ class LoadedNodesTest {
     }
 
     /** The application stays, because its own restart would count as downtime. */
-    private static void drain(Scenario scenario, String pod) {
+    static void drain(Scenario scenario, String pod) {
         String node = scenario.kubectl("get pod " + pod + " -o jsonpath={.spec.nodeName}");
         try {
             scenario.type(

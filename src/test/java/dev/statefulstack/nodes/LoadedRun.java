@@ -50,11 +50,15 @@ final class LoadedRun implements AutoCloseable {
     }
 
     void startAndFill() {
+        startAndFill(yaml());
+    }
+
+    void startAndFill(String yaml) {
         scenario.type(NamespaceAdmin.allowMovingData(scenario.namespace));
         if (profile.equals(LoadProfile.ELASTICSEARCH)) {
-            new SharedDirectory(scenario).start(yaml());
+            new SharedDirectory(scenario).start(yaml);
         } else {
-            scenario.start(yaml());
+            scenario.start(yaml);
         }
         scenario.keepWriting(new Application(scenario, profile.protocol()));
         scenario.describeWorkload(load::describe);

@@ -1,6 +1,7 @@
 package dev.statefulstack.servers.load;
 
 import java.io.IOException;
+import java.lang.ref.Reference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,6 +23,8 @@ import java.util.stream.IntStream;
  * fill FIRST END SIZE                   stores a value under each number from FIRST to below END
  * overwrite FIRST END SIZE RATE SECONDS overwrites random ones, and prints how many
  * hold CONNECTIONS                      keeps idle connections open, and prints how many
+ * flood CONNECTIONS SECONDS             tries each connection once, prints how many are open, and keeps those
+ * flood-sockets CONNECTIONS SECONDS     the same with bare TLS connections to the address
  * count END                             prints how many values the servers have
  * </pre>
  */
@@ -55,6 +58,8 @@ public final class Main {
                 case "fill" -> load.fill(n[0], n[1], n[2]);
                 case "overwrite" -> load.overwrite(n[0], n[1], n[2], n[3], n[4]);
                 case "hold" -> load.hold(n[0]);
+                case "flood" -> flood(load.newDriver()::connect, n[0], n[1]);
+                case "flood-sockets" -> flood(() -> Login.idleSocket(Login.address(), ""), n[0], n[1]);
                 case "count" -> load.retry(driver -> System.out.println(driver.count(n[0])));
                 default -> throw new IllegalArgumentException(arguments[2]);
             }
@@ -128,6 +133,24 @@ public final class Main {
             System.out.println(put(random.ints(batch, first, end), size) + " writes");
             Thread.sleep(Math.max(0, next - System.nanoTime() / 1_000_000));
         }
+    }
+
+    /** Once the server is full, many clients come at once, because each may wait for its timeout. */
+    private static void flood(Callable<Callable<Boolean>> connect, int count, int seconds) throws Exception {
+        List<Callable<Boolean>> admitted = Collections.synchronizedList(new ArrayList<>());
+        Callable<Boolean> attempt = () -> admitted.add(connect.call());
+        ExecutorService threads = Executors.newCachedThreadPool();
+        for (int tried = 0; tried < count; ) {
+            int batch = Math.min(count - tried, tried - admitted.size() < 30 ? 10 : 500);
+            tried += threads.invokeAll(Collections.nCopies(batch, attempt)).size();
+        }
+        int open = 0;
+        for (Callable<Boolean> each : admitted) {
+            open += each.call() ? 1 : 0;
+        }
+        System.out.println(open);
+        Thread.sleep(1000L * seconds);
+        Reference.reachabilityFence(admitted);
     }
 
     private void hold(int count) throws Exception {
