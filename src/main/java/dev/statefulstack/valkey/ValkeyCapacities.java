@@ -11,7 +11,7 @@ import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.systems.system.Capacity;
+import dev.statefulstack.internal.systems.system.CapacityBase;
 import dev.statefulstack.stack.ConfigContract;
 import java.util.List;
 
@@ -46,10 +46,15 @@ final class ValkeyCapacities {
         HealthCheck info = Valkey.health(Server.of(set));
         return new UsageCheck(
                 HealthCheck.of(info.container(), info.program(), "(?m)^role:", answer -> List.of()),
-                answer -> ValkeyHealth.usage(answer, set.replicas() > 1 ? ContainerUsage.memoryLimit(set) : 0));
+                answer -> ValkeyHealth.usage(answer, set.replicas() > 1 ? Server.of(set).memoryLimit() : 0));
     }
 
-    private static final class MaxMemory extends Capacity {
+    /** Asks the kernel and the files, because a server or Sentinel at {@code maxclients} refuses the CLI too. */
+static UsageCheck connections(Workload set, String option) {
+ String limit = "grep -sh '^maxclients ' /etc/valkey/*.* /etc/redis/*.* | tail -n 1; ";
+ return new UsageCheck(ContainerUsage.question(set, "valkey|redis|sentinel", limit), answer -> List.of(new Usage(Usage.Resource.CONNECTIONS, ContainerUsage.connections(answer, 0).used(), UsageCheck.sum(answer, "^maxclients "), option))); }
+
+private static final class MaxMemory extends CapacityBase {
         MaxMemory() {
             super(MEMORY, ValkeySizing.MAXMEMORY, Usage.Resource.MEMORY);
         }
@@ -62,7 +67,7 @@ final class ValkeyCapacities {
 
         @Override
         protected String keepingCall(Workload after, long was) {
-            long memory = ContainerUsage.memoryLimit(after);
+            long memory = Server.of(after).memoryLimit();
             return memory > 0 && was > memory / 4 * 3
                     ? ""
                     : ".config(\"maxmemory\", \"" + was + "\"), which may leave too little memory for a resync";
@@ -79,7 +84,7 @@ final class ValkeyCapacities {
         }
     }
 
-    private static final class MaxClients extends Capacity {
+    private static final class MaxClients extends CapacityBase {
         MaxClients() {
             super(CLIENTS, ValkeySizing.MAXCLIENTS, Usage.Resource.CONNECTIONS);
         }

@@ -12,7 +12,9 @@ import java.util.regex.Pattern;
 
 /** Derives facts from the output of {@code INFO}. */
 final class ValkeyHealth {
-    private static final String REFUSED = "max number of clients reached";
+    static final String MORE_CLIENTS = ".memory(size) and .config(\"maxclients\", number)";
+
+private static final String REFUSED = "max number of clients reached";
 
     /** A server that is loading answers too. */
     static final String OF_SERVER = "(?m)^role:|" + REFUSED;
@@ -99,7 +101,7 @@ final class ValkeyHealth {
                         Usage.Resource.CONNECTIONS,
                         number(info, "connected_clients"),
                         number(info, "maxclients"),
-                        ".memory(size) and .config(\"maxclients\", number)"));
+                        MORE_CLIENTS));
     }
 
     /** Returns a bound that shrinks while a replica loads its files, receives a copy of unknown size, and loads that. */

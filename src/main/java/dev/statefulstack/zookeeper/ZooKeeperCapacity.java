@@ -8,11 +8,11 @@ import dev.statefulstack.internal.model.health.UsageCheck;
 import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.systems.system.Capacity;
+import dev.statefulstack.internal.systems.system.CapacityBase;
 import java.util.List;
 
 /** The heap, which must hold all data. */
-final class ZooKeeperCapacity extends Capacity {
+final class ZooKeeperCapacity extends CapacityBase {
     static final Rule RULE = Rule.warning(
             "zookeeper-heap-lowered", "a server cannot start if its data does not fit into its heap", "statefulstack");
 
@@ -61,7 +61,7 @@ final class ZooKeeperCapacity extends Capacity {
 
     @Override
     protected String keepingCall(Workload after, long was) {
-        return was > ContainerUsage.memoryLimit(after)
+        return was > Server.of(after).memoryLimit()
                 ? ""
                 : ".env(\"" + ZooKeeperSizing.HEAP + "\", \"" + (was >> 20)
                         + "\"), which may leave too little for the JVM";

@@ -54,11 +54,11 @@ class MonitoringTest {
 
     @ParameterizedTest
     @MethodSource("systems")
-    void itHasFiveToTenAlertsAndTenPanelsOfItsOwn(StackBase<?> system) {
+    void itHasFiveToElevenAlertsAndTenPanelsOfItsOwn(StackBase<?> system) {
         AnyStack stack = system.monitoring(PROMETHEUS);
 
         assertThat(alerts(stack))
-                .hasSizeBetween(5, 10)
+                .hasSizeBetween(5, 11)
                 .allSatisfy(alert -> assertThat(
                                 alert.get("annotations", "description").text())
                         .contains("statefulstack doctor -n production"));

@@ -39,7 +39,9 @@ final class BackupRun implements AutoCloseable {
         GivenCluster.skipTest("its S3 server runs beside the nodes");
         scenario = new Scenario(
                 namespace, Stream.concat(scripts.stream(), Stream.of("backup")).toList());
-        String folder = scenario.type("pwd").strip();
+        // The cluster reaches no package server.
+RealNodes.outside("bash", S3, "install");
+String folder = scenario.type("pwd").strip();
         server = RealNodes.get()
                 .command("bash", S3, "serve", folder + "/s3")
                 .redirectErrorStream(true)

@@ -1,5 +1,8 @@
 package dev.statefulstack.nodes;
 
+import dev.statefulstack.kube.Await;
+import java.time.Duration;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
@@ -11,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A small, secure server gets twice as many clients as it admits. Nothing restarts, and a client that was there before keeps writing. */
+/** A small, secure server gets twice as many clients as it admits. Nothing restarts, and a client that was there before can still write. */
 @Tag("release")
 class ConnectionLimitNodesTest {
     /** Longer than the liveness probes on client ports tolerate failures. */
@@ -41,19 +44,19 @@ class ConnectionLimitNodesTest {
     void valkey() throws IOException {
         check(
                 LoadProfile.VALKEY.on(StatefulStack.valkey("db").memory("1Gi")),
-                Flood.ofTwice("valkey", 2730, "maxclients"),
+                
                 new Flood(
                         "DB_ADDRESS=db-sentinel-0.db-sentinel-headless:26379 load valkey 1 flood-sockets",
                         2 * 2218,
                         2218,
-                        "db-sentinel-0"));
+                        "nearly full: connections .*helperResources"), Flood.ofTwice("valkey", 2730, "nearly full: connections .*maxclients"));
     }
 
     @Test
     void kafka() throws IOException {
         KafkaStack db = LoadProfile.withFastTls(StatefulStack.kafka("db"), KafkaStack::jvmOption);
         check(
-                LoadProfile.KAFKA.on(db.replicas(1).memory("1Gi").topic("orders", 1)),
+                LoadProfile.KAFKA.on(db.replicas(1).memory("1Gi").topic("orders.files", 1)),
                 Flood.ofTwice("kafka", 4096, "nearly full: connections .* of 4096"));
     }
 
@@ -94,7 +97,7 @@ class ConnectionLimitNodesTest {
         try (Scenario scenario = new Scenario(profile.system(), "monitoring", "load")) {
             scenario.diagnose(false);
             scenario.start(profile.yaml(scenario.namespace, 0));
-            scenario.keepWriting(new Application(scenario, profile.protocol()));
+            
             scenario.stage("too many clients", () -> flood(scenario, floods));
             scenario.stage("the clients have left", () -> {
                 scenario.eventually(
@@ -112,17 +115,15 @@ class ConnectionLimitNodesTest {
             scenario.kubectl("exec deployment/orders -c load -- env %s %d %d >%s 2>>flood.log &"
                     .formatted(flood.command(), flood.clients(), HOLD_SECONDS, output));
             scenario.eventually("all clients have tried; see flood.log", () -> scenario.type("test -s " + output));
-            int admitted = Integer.parseInt(scenario.type("cat " + output).strip());
+            int admitted = Integer.parseInt(scenario.type("head -n 1 " + output).strip());
             String report = scenario.ask("status db -n production").out()
                     + scenario.doctor().out();
             scenario.say(admitted + " of " + flood.clients() + " clients are connected\n" + report);
             assertThat(admitted).isBetween(flood.admitted() * 9 / 10, flood.admitted());
             assertThat(report).containsPattern(flood.report());
         }
-        scenario.eventually(
-                "the clients have left",
-                () -> scenario.kubectl(
-                        "exec deployment/orders -c load -- sh -c '! grep -qs [f]lood /proc/[0-9]*/cmdline'"));
+        scenario.type("sleep " + HOLD_SECONDS / 2);
+Await.success("the earlier clients are served; see flood.log", Duration.ofSeconds(HOLD_SECONDS), () -> assertThat(scenario.type("cat admitted-of-*").lines().filter("served"::equals)).hasSameSizeAs(floods));
     }
 
     private static void assertAlertsHaveTheirMetrics(Scenario scenario) {

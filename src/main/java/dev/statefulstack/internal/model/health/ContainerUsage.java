@@ -24,14 +24,14 @@ public final class ContainerUsage {
 
     /** Returns the check of a server that may fill its container, and whose connections are counted elsewhere or do not matter. */
     public static UsageCheck of(Workload set) {
-        return new UsageCheck(question(set, "", ""), answer -> List.of(memory(answer, memoryLimit(set))));
+        return new UsageCheck(question(set, "", ""), answer -> List.of(memory(answer, Server.of(set).memoryLimit())));
     }
 
     /** The same with the connections, of which the server admits this number. */
     public static UsageCheck of(Workload set, String ports, long connections) {
         return new UsageCheck(
                 question(set, ports, ""),
-                answer -> List.of(memory(answer, memoryLimit(set)), connections(answer, connections)));
+                answer -> List.of(memory(answer, Server.of(set).memoryLimit()), connections(answer, connections)));
     }
 
     /**
@@ -68,9 +68,5 @@ public final class ContainerUsage {
                 Usage.MORE_MEMORY + ", unless .config sets it");
     }
 
-    /** Returns the limit of the server's container; 0 for none. */
-    public static long memoryLimit(Workload set) {
-        return Objects.requireNonNullElse(
-                Quantities.parseBytes(Server.of(set).text("resources", "limits", "memory")), 0L);
-    }
+    
 }

@@ -1,5 +1,8 @@
 package dev.statefulstack.internal.model.manifest;
 
+import dev.statefulstack.plan.Quantities;
+import java.util.Objects;
+
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.Names;
@@ -161,6 +164,9 @@ public abstract class ServerContainer {
     public final int replicas() {
         return set.replicas();
     }
+
+/** Returns the memory limit in bytes; 0 for none. */
+public final long memoryLimit() { return Objects.requireNonNullElse(Quantities.parseBytes(text("resources", "limits", "memory")), 0L); }
 
     /** Returns the ordinal of the named pod, or null if the StatefulSet has no such pod. */
     public final @Nullable Integer ordinal(String pod) {

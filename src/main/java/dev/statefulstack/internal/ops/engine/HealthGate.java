@@ -1,5 +1,7 @@
 package dev.statefulstack.internal.ops.engine;
 
+import dev.statefulstack.internal.model.manifest.Server;
+
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.health.ContainerUsage;
@@ -218,7 +220,7 @@ public final class HealthGate {
             String symptom = "pod/" + pod + " has little room for a resync: " + usage.text();
             boolean getsMore = guard.sets().stream()
                     .map(Workload::new)
-                    .anyMatch(set -> set.pods().contains(pod) && ContainerUsage.memoryLimit(set) > usage.limit());
+                    .anyMatch(set -> set.pods().contains(pod) && Server.of(set).memoryLimit() > usage.limit());
             if (!continues(
                     symptom, getsMore ? "it raises the memory limit" : options.isRepair() ? "of --repair" : "")) {
                 throw StoppedException.failedIn(

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
  * fill FIRST END SIZE                   stores a value under each number from FIRST to below END
  * overwrite FIRST END SIZE RATE SECONDS overwrites random ones, and prints how many
  * hold CONNECTIONS                      keeps idle connections open, and prints how many
- * flood CONNECTIONS SECONDS             tries each connection once, prints how many are open, and keeps those
+ * flood CONNECTIONS SECONDS             tries each connection once, prints how many are open, keeps those, and then writes
  * flood-sockets CONNECTIONS SECONDS     the same with bare TLS connections to the address
  * count END                             prints how many values the servers have
  * </pre>
@@ -38,6 +38,10 @@ public final class Main {
     private final String system;
     private final int objects;
     private Driver driver;
+
+    private interface Connector {
+        Callable<Boolean> connect(Driver driver) throws Exception;
+    }
 
     private interface Request {
         void send(Driver driver) throws Exception;
@@ -58,8 +62,8 @@ public final class Main {
                 case "fill" -> load.fill(n[0], n[1], n[2]);
                 case "overwrite" -> load.overwrite(n[0], n[1], n[2], n[3], n[4]);
                 case "hold" -> load.hold(n[0]);
-                case "flood" -> flood(load.newDriver()::connect, n[0], n[1]);
-                case "flood-sockets" -> flood(() -> Login.idleSocket(Login.address(), ""), n[0], n[1]);
+                case "flood" -> load.flood(Driver::connect, n[0], n[1]);
+                case "flood-sockets" -> load.flood(driver -> Login.idleSocket(Login.address(), ""), n[0], n[1]);
                 case "count" -> load.retry(driver -> System.out.println(driver.count(n[0])));
                 default -> throw new IllegalArgumentException(arguments[2]);
             }
@@ -136,9 +140,11 @@ public final class Main {
     }
 
     /** Once the server is full, many clients come at once, because each may wait for its timeout. */
-    private static void flood(Callable<Callable<Boolean>> connect, int count, int seconds) throws Exception {
+    private void flood(Connector connector, int count, int seconds) throws Exception {
+        retry(Driver::prepare);
+        put(IntStream.of(0), 1);
         List<Callable<Boolean>> admitted = Collections.synchronizedList(new ArrayList<>());
-        Callable<Boolean> attempt = () -> admitted.add(connect.call());
+        Callable<Boolean> attempt = () -> admitted.add(connector.connect(driver));
         ExecutorService threads = Executors.newCachedThreadPool();
         for (int tried = 0; tried < count; ) {
             int batch = Math.min(count - tried, tried - admitted.size() < 30 ? 10 : 500);
@@ -150,6 +156,9 @@ public final class Main {
         }
         System.out.println(open);
         Thread.sleep(1000L * seconds);
+        // No retry, which would need a new connection.
+        driver.put(Map.of(0, new byte[1]));
+        System.out.println("served");
         Reference.reachabilityFence(admitted);
     }
 

@@ -20,12 +20,12 @@ import java.util.List;
 
 /** A limit that follows the memory. {@code plan} reports when it falls, and {@code apply} refuses to lower it below what a server holds. */
 @Internal
-public abstract class Capacity {
+public abstract class CapacityBase {
     private final Rule rule;
     private final String name;
     private final Usage.Resource resource;
 
-    protected Capacity(Rule rule, String name, Usage.Resource resource) {
+    protected CapacityBase(Rule rule, String name, Usage.Resource resource) {
         this.rule = rule;
         this.name = name;
         this.resource = resource;
