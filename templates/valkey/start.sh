@@ -77,8 +77,8 @@ prepare_old_primary() {
   limit=$(ask "$primary" 6379 info memory | field maxmemory)
   limit=$((${limit:-0} / 5))
   ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
-  # It has no room for a fork that copies all pages. One that writes to the local disk ends sooner than one that waits for the network.
-  ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no >/dev/null || true
+  # It has no room for a fork that copies all pages. One that waits for neither the network nor compression ends much sooner.
+  ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no rdbcompression no >/dev/null || true
 }
 
 may_start=may_start_with_data waited=0 priority='' yield_until=''

@@ -48,7 +48,7 @@ record ConnectSizing(Settings settings) implements Sizing {
         }
         int workers = Math.max(1, settings.replicas() - 1);
         return List.of(
-                new MemoryUse(BUFFER, buffers / workers),
+                new MemoryUse("its share of tasks.max, each with " + BUFFER, buffers / workers),
                 new MemoryUse("the captures' queues", queues / workers),
                 new MemoryUse("the worker and its plugins", 128 * MIB));
     }

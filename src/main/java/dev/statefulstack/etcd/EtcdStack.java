@@ -206,7 +206,9 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
                     "use a duration such as \"30m\" or \"24h\""));
         }
         Setting<String> setting = settings.options().setting(QUOTA_SIZE);
-        String text = setting == null ? null : setting.value();
+        if (EtcdSizing.isFarAboveMemory(quota(settings), settings) && !settings.isDevelopment()) {
+report.add(settings.finding(QUOTA_OVER_MEMORY, setting == null ? settings.memorySetting() : setting, "the quota is " + (quota(settings) >> 20) + "Mi and the memory " + settings.resources().memory(), "raise .memory(size), or set .quota(size) to at most eight times that")); }
+String text = setting == null ? null : setting.value();
         if (text == null) {
             return;
         }
@@ -224,14 +226,7 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
                     setting,
                     "the quota is " + text + " and the volume " + settings.storageSize(),
                     "use at most half of the volume, or raise .storage(size)"));
-        } else if (EtcdSizing.isFarAboveMemory(quota, settings)) {
-            report.add(settings.finding(
-                    QUOTA_OVER_MEMORY,
-                    setting,
-                    "the quota is " + text + " and the memory "
-                            + settings.resources().memory(),
-                    "raise .memory(size), ideally to the size of the database"));
-        }
+        } 
     }
 
     @Override

@@ -403,8 +403,8 @@ final class KafkaValidator extends ChecksBase {
                 add(
                         HEAP_SMALL,
                         memorySetting,
-                        "the heap is half of the memory, " + memoryText,
-                        "use .memory(\"512Mi\") or more");
+                        "the heap is half of the memory of " + memoryText,
+                        "use .memory(\"1Gi\") or more");
             }
             return;
         }

@@ -1,5 +1,7 @@
 package dev.statefulstack.stack;
 
+import java.util.stream.Stream;
+
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.Quantities;
@@ -104,11 +106,16 @@ final class ConfigContractValidator extends ChecksBase {
                     keys + " is " + mebibytes(sum) + ", more than " + budget.percent() + "% of the "
                             + budget.capacity().name().toLowerCase(Locale.ROOT) + " of " + mebibytes((double) capacity)
                             + ": " + budget.effect(),
-                    fix(settings, largest, "lower it to " + mebibytes(allowed) + " or less, or raise " + larger));
+                    fix(settings, largest, (isPartOfSizing(largest) ? "remove the call, so that the value follows the memory" : "lower it to " + mebibytes(allowed) + " or less") + ", or raise " + larger));
         }
     }
 
-    /** Only a share of the heap is a size. A percentage of a volume fits any volume. */
+    /** The largest value that its own budget allows would not fit beside the other parts. */
+private boolean isPartOfSizing(Setting<?> call) {
+ Sizing sizing = stack.sizing(settings);
+ return Stream.concat(sizing.fullServer().stream(), sizing.fullHeap().stream()).anyMatch(part -> part.isSetBy(call)); }
+
+/** Only a share of the heap is a size. A percentage of a volume fits any volume. */
     private double bytes(String value, Size size, Capacity capacity) {
         return capacity == Capacity.HEAP && value.matches("\\d+(\\.\\d+)?%")
                 ? Double.parseDouble(value.replace("%", "")) * (double) bytes(capacity) / 100

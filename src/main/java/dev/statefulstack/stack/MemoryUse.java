@@ -15,11 +15,16 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public record MemoryUse(String what, long bytes) {
-    public static MemoryUse ofHeap(long bytes) {
-        return new MemoryUse("the heap", bytes);
+    static final String HEAP = "the heap";
+
+public static MemoryUse ofHeap(long bytes) {
+        return new MemoryUse(HEAP, bytes);
     }
 
-    /** Returns the members' memory limit in bytes. */
+    /** Whether the call configures this part, or a variant of it such as {@code .absolute}. */
+boolean isSetBy(Setting<?> call) { return call.isConfig() && (call.argument(0) + ".").startsWith(what + "."); }
+
+/** Returns the members' memory limit in bytes. */
     public static long limit(Settings settings) {
         return Objects.requireNonNull(Quantities.parseBytes(settings.resources().memory()));
     }

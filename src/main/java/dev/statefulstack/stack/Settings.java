@@ -232,7 +232,10 @@ public final class Settings {
         return cores == null ? 0 : cores.longValue();
     }
 
-    /** Returns the user's value of a variable: null if there is none, and empty if only the pod knows it. */
+    /** Whether a development environment has replaced the sizes. */
+public boolean isDevelopment() { return options().find(CommonOptions.DEVELOPMENT) != null; }
+
+/** Returns the user's value of a variable: null if there is none, and empty if only the pod knows it. */
     public @Nullable String envText(String name) {
         for (Setting<Env> call : envSettings()) {
             if (call.get().name().equals(name)) {

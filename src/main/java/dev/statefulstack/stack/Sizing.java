@@ -23,7 +23,10 @@ public interface Sizing {
         return List.of();
     }
 
-    /** Returns the system's own rules for a lack of memory. A stack with such a finding needs no second one. */
+    /** Returns what the server writes from its memory to its volume. */
+default List<MemoryUse> fullVolume() { return List.of(); }
+
+/** Returns the system's own rules for a lack of memory. A stack with such a finding needs no second one. */
     default List<Rule> ownRules() {
         return List.of();
     }

@@ -1,5 +1,8 @@
 package dev.statefulstack.stack;
 
+import java.util.Objects;
+import dev.statefulstack.plan.Quantities;
+
 import dev.statefulstack.check.Report;
 import java.util.Comparator;
 import java.util.List;
@@ -16,13 +19,13 @@ final class SizingValidator extends ChecksBase {
     }
 
     void run() {
-        checkFit(sizing.fullServer(), MemoryUse.limit(settings), "be OOM-killed", "raise .memory(size)");
+        checkFit(sizing.fullServer(), MemoryUse.limit(settings), "be OOM-killed", "raise .memory(size)" + (sizing.resident().what().equals(MemoryUse.HEAP) ? ", or lower the heap if you set it" : ""));
         checkFit(
                 sizing.fullHeap(),
                 sizing.resident().bytes(),
                 "run out of heap",
                 "raise .memory(size), and the heap if you set it");
-    }
+if (!sizing.fullVolume().isEmpty()) { checkFit(sizing.fullVolume(), Objects.requireNonNull(Quantities.parseBytes(settings.storageSize())), "fill its volume", "raise .storage(size)"); } }
 
     private void checkFit(List<MemoryUse> parts, long limit, String effect, String raise) {
         double sum = 0;
@@ -36,13 +39,13 @@ final class SizingValidator extends ChecksBase {
         }
         Setting<?> call = largestCall(parts);
         // A development environment sets the memory, and its servers are never full.
-        if (call == null && settings.options().find(CommonOptions.DEVELOPMENT) != null) {
+        if (call == null && settings.isDevelopment()) {
             return;
         }
         add(
                 ConfigContractValidator.TOO_LARGE,
                 call == null ? settings.memorySetting() : call,
-                "a full server can " + effect + ", because it needs " + (long) (sum / Sizing.MIB) + "Mi and has "
+                "a full server can " + effect + ", because it needs " + (long) Math.ceil(sum / Sizing.MIB) + "Mi and has "
                         + limit / Sizing.MIB + "Mi: "
                         + parts.stream()
                                 .filter(part -> part.bytes() > 0)
@@ -56,7 +59,7 @@ final class SizingValidator extends ChecksBase {
         return parts.stream()
                 .sorted(Comparator.comparingLong(MemoryUse::bytes).reversed())
                 .flatMap(part -> settings.options().everything().stream()
-                        .filter(call -> call.isConfig() && part.what().equals(call.argument(0))))
+                        .filter(part::isSetBy))
                 .findFirst()
                 .orElse(null);
     }

@@ -53,7 +53,8 @@ final class ValkeyContract {
                     "a rewrite needs room for the old and the new files",
                     Size.inBytes("maxmemory|auto-aof-rewrite-min-size"));
         }
-        return contract;
+        contract.impairs(ValkeySizing.MAXMEMORY, "0", "a full server is OOM-killed instead of rejecting writes");
+return contract;
     }
 
     private static void failover(ConfigContract contract, Settings settings, ValkeyFiles files) {

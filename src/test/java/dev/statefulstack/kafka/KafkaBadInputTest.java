@@ -184,7 +184,7 @@ class KafkaBadInputTest {
                 error(GOOD.heap("4g"), "quantity-illegal", "'4g'", "write \"4Gi\""),
                 error(GOOD.heap("512"), "kafka-heap-too-small", ".heap(\"512\")", "which is 512 bytes", "256Mi"),
                 error(GOOD.heap("128Mi"), "kafka-heap-too-small", "the heap is 128Mi", "OutOfMemoryError"),
-                error(GOOD.memory("256Mi"), "kafka-heap-too-small", "half of the memory, 256Mi", ".memory(\"512Mi\")"),
+                error(GOOD.memory("256Mi"), "kafka-heap-too-small", "half of the memory of 256Mi", ".memory(\"1Gi\")"),
                 error(GOOD.memory("512"), "quantity-without-unit", "'512' is 512 bytes", "means bytes"),
                 error(GOOD.storage("100"), "quantity-without-unit", ".storage(\"100\")", "'100' is 100 bytes"),
                 error(

@@ -68,7 +68,7 @@ public abstract class CapacityBase {
 
     private Remedy remedy(Workload set, long is, boolean isCache, String fix) {
         String title = isCache
-                ? "The cache will evict the keys beyond " + text(is) + "."
+                ? "The cache " + set.name() + " will evict the keys beyond " + text(is) + "."
                 : "Check that the servers hold less than " + text(room(is)) + ". statefulstack status " + set.name()
                         + " shows it, and apply checks it.";
         Remedy remedy = Remedy.fix(fix).before("lower-" + name + ":" + set.name(), title, List.of(Actions.notice()));
