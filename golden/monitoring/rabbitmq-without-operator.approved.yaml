@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: queue-config-e8c9fde27b
+  name: queue-config-f5c5c4d0dc
   namespace: production
   labels:
     app.kubernetes.io/instance: queue
@@ -21,7 +21,7 @@ data:
     cluster_formation.target_cluster_size_hint = 1
     default_queue_type = quorum
     total_memory_available_override_value = 1638MiB
-    connection_max = 3875
+    connection_max = 6201
     disk_free_limit.absolute = 2048MiB
     auth_mechanisms.1 = PLAIN
     auth_mechanisms.2 = AMQPLAIN
@@ -435,7 +435,7 @@ data:
           summary: "production/queue: {{ $labels.pod }} cannot reach {{ $value }} of its cluster peers."
           description: "A quorum queue is unavailable when half of its replicas are down. To diagnose: statefulstack doctor -n production --ask-servers"
       - alert: RabbitMQConnectionsNearlyUsed
-        expr: sum by (pod) (rabbitmq_connections{namespace="production",service=~"queue-headless|queue-tls-probe"}) > 0.8 * 3875
+        expr: sum by (pod) (rabbitmq_connections{namespace="production",service=~"queue-headless|queue-tls-probe"}) > 0.8 * 6201
         for: 5m
         labels:
           namespace: production
@@ -611,7 +611,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: e8c9fde27bb3848eff1916f2d5b9c0fbd24871512cd3da71a2366a96ac86d803
+        statefulstack.dev/config-checksum: f5c5c4d0dc87f8395e44998b3acb12cfdd597ae45a6aa9913fab83720b1da1f7
     spec:
       terminationGracePeriodSeconds: 180
       automountServiceAccountToken: false
@@ -742,7 +742,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: queue-config-e8c9fde27b
+          name: queue-config-f5c5c4d0dc
       - name: secret-files
         emptyDir:
           medium: Memory

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: valkey-config-29299ffcde
+  name: valkey-config-5c8da459c6
   namespace: production
   labels:
     app.kubernetes.io/instance: valkey
@@ -352,8 +352,8 @@ data:
       limit=$(ask "$primary" 6379 info memory | field maxmemory)
       limit=$((${limit:-0} / 5))
       ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
-      # It has no room for a fork that copies all pages. One that writes to the local disk ends sooner than one that waits for the network.
-      ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no >/dev/null || true
+      # It has no room for a fork that copies all pages. One that waits for neither the network nor compression ends much sooner.
+      ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no rdbcompression no >/dev/null || true
     }
 
     may_start=may_start_with_data waited=0 priority='' yield_until=''
@@ -715,7 +715,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "29299ffcdee3998e1228b3fb6d04a6c04621fc08311d367ac4559203c0663bea"
+        statefulstack.dev/config-checksum: "5c8da459c6f9e17633e03d91685e3b09beb7d0b6c2c5389b6ef36a19610fe3cb"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -854,7 +854,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: valkey-config-29299ffcde
+          name: valkey-config-5c8da459c6
       - name: members
         configMap:
           name: valkey-members

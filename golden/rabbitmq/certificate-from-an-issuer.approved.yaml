@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-c1c0002e32
+  name: rabbitmq-config-286ba15f3e
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -96,7 +96,7 @@ data:
     cluster_formation.target_cluster_size_hint = 3
     default_queue_type = quorum
     total_memory_available_override_value = 1638MiB
-    connection_max = 3875
+    connection_max = 6201
     disk_free_limit.absolute = 2048MiB
     auth_mechanisms.1 = PLAIN
     auth_mechanisms.2 = AMQPLAIN
@@ -505,7 +505,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: c1c0002e32e441e8bf004520115d300eca18483b850f82cf85c480a68fe8c321
+        statefulstack.dev/config-checksum: "286ba15f3e8866624ad03a9a755b0f2581ba9550ad4e280df891bb8db405ac00"
     spec:
       terminationGracePeriodSeconds: 180
       automountServiceAccountToken: false
@@ -656,7 +656,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: rabbitmq-config-c1c0002e32
+          name: rabbitmq-config-286ba15f3e
       - name: secret-files
         emptyDir:
           medium: Memory

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-b787c3bfca
+  name: rabbitmq-config-a3cbdc7f11
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -95,7 +95,7 @@ data:
     cluster_formation.discovery_retry_limit = unlimited
     cluster_formation.target_cluster_size_hint = 3
     total_memory_available_override_value = 1638MiB
-    connection_max = 7751
+    connection_max = 12402
     disk_free_limit.absolute = 2048MiB
     auth_mechanisms.1 = PLAIN
     auth_mechanisms.2 = AMQPLAIN
@@ -469,7 +469,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: b787c3bfca07e06381519b9926eff5a6aaae5efd2fdcf7d7d1af536e25af49a6
+        statefulstack.dev/config-checksum: a3cbdc7f11072c693f7ee3833d0216406531807926c5bc53de96a55a57251941
     spec:
       terminationGracePeriodSeconds: 180
       automountServiceAccountToken: false
@@ -619,7 +619,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: rabbitmq-config-b787c3bfca
+          name: rabbitmq-config-a3cbdc7f11
       - name: secret-files
         emptyDir:
           medium: Memory

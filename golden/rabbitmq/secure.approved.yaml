@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-527ae3b0e6
+  name: rabbitmq-config-25bf52c0cc
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -97,7 +97,7 @@ data:
     cluster_formation.target_cluster_size_hint = 3
     default_queue_type = quorum
     total_memory_available_override_value = 1638MiB
-    connection_max = 3875
+    connection_max = 6201
     disk_free_limit.absolute = 2048MiB
     auth_mechanisms.1 = PLAIN
     auth_mechanisms.2 = AMQPLAIN
@@ -915,7 +915,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: "527ae3b0e6ea9209e134c285565a9cb530aaa3d1c81e49924f5d9b040ad63435"
+        statefulstack.dev/config-checksum: "25bf52c0cc6e52fe55a0c30bd1e3af3c2f28b2ba4e1fe874979eb5bcdeddd6ec"
     spec:
       terminationGracePeriodSeconds: 180
       automountServiceAccountToken: false
@@ -1077,7 +1077,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: rabbitmq-config-527ae3b0e6
+          name: rabbitmq-config-25bf52c0cc
       - name: secret-files
         emptyDir:
           medium: Memory
@@ -1147,7 +1147,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rabbitmq-reconcile-79b39192
+  name: rabbitmq-reconcile-a7e9bee8
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -1815,5 +1815,5 @@ spec:
         description: "At the limit, new clients cannot connect. Look for a client that leaks connections, or raise .memory(...). To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/rabbitmq: {{ $labels.pod }} uses more than 80% of connection_max."
       alert: RabbitMQConnectionsNearlyUsed
-      expr: sum by (pod) (rabbitmq_connections{namespace="production",service=~"rabbitmq-headless|rabbitmq-tls-probe"}) > 0.8 * 3875
+      expr: sum by (pod) (rabbitmq_connections{namespace="production",service=~"rabbitmq-headless|rabbitmq-tls-probe"}) > 0.8 * 6201
       for: 5m

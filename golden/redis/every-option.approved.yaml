@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-a15eb60be5
+  name: cache-config-0226b0e8ac
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -378,8 +378,8 @@ data:
       limit=$(ask "$primary" 6379 info memory | field maxmemory)
       limit=$((${limit:-0} / 5))
       ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
-      # It has no room for a fork that copies all pages. One that writes to the local disk ends sooner than one that waits for the network.
-      ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no >/dev/null || true
+      # It has no room for a fork that copies all pages. One that waits for neither the network nor compression ends much sooner.
+      ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no rdbcompression no >/dev/null || true
     }
 
     may_start=may_start_with_data waited=0 priority='' yield_until=''
@@ -784,7 +784,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: a15eb60be5564141df91a66303c703638eec98ba3620b4949fb02aa62a2238b0
+        statefulstack.dev/config-checksum: "0226b0e8ac2fa39bab0ddb5e3f7da7974e2b7de34ed261cedbe782289e1b76f8"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -926,7 +926,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-a15eb60be5
+          name: cache-config-0226b0e8ac
       - name: secret-etc-redis-tls
         secret:
           secretName: cache-tls

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-8be9ff317a
+  name: cache-config-bc0662223f
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -366,8 +366,8 @@ data:
       limit=$(ask "$primary" 6379 info memory | field maxmemory)
       limit=$((${limit:-0} / 5))
       ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
-      # It has no room for a fork that copies all pages. One that writes to the local disk ends sooner than one that waits for the network.
-      ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no >/dev/null || true
+      # It has no room for a fork that copies all pages. One that waits for neither the network nor compression ends much sooner.
+      ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no rdbcompression no >/dev/null || true
     }
 
     may_start=may_start_with_data waited=0 priority='' yield_until=''
@@ -648,7 +648,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: "8be9ff317a301912b29fd278c85b0cf7d4422f7fe3cb22eeb4675160cffb231b"
+        statefulstack.dev/config-checksum: bc0662223f305cb9d02cb992d1fb71443c7e19c6289d1e5cde380201ea800f04
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -787,7 +787,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-8be9ff317a
+          name: cache-config-bc0662223f
       - name: members
         configMap:
           name: cache-members

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-b5e75663d3
+  name: cache-config-5add9a82dd
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -352,8 +352,8 @@ data:
       limit=$(ask "$primary" 6379 info memory | field maxmemory)
       limit=$((${limit:-0} / 5))
       ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
-      # It has no room for a fork that copies all pages. One that writes to the local disk ends sooner than one that waits for the network.
-      ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no >/dev/null || true
+      # It has no room for a fork that copies all pages. One that waits for neither the network nor compression ends much sooner.
+      ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no rdbcompression no >/dev/null || true
     }
 
     may_start=may_start_with_data waited=0 priority='' yield_until=''
@@ -1310,7 +1310,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: b5e75663d37278f4b8335de3d4f928340094f254729e4eabed2dfc65ce593305
+        statefulstack.dev/config-checksum: "5add9a82dda7a83dc540bf647d9e7c1deaf037de275ce0664b9165481c1d2ac0"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1637,7 +1637,7 @@ spec:
           sizeLimit: 64Mi
       - name: config
         configMap:
-          name: cache-config-b5e75663d3
+          name: cache-config-5add9a82dd
       - name: members
         configMap:
           name: cache-members
@@ -1881,7 +1881,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: cache-first-backup-dfeba0e3
+  name: cache-first-backup-785fd49e
   namespace: production
   labels:
     app.kubernetes.io/instance: cache

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-a50a1df720
+  name: cache-config-48d890a3ef
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -359,8 +359,8 @@ data:
       limit=$(ask "$primary" 6379 info memory | field maxmemory)
       limit=$((${limit:-0} / 5))
       ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
-      # It has no room for a fork that copies all pages. One that writes to the local disk ends sooner than one that waits for the network.
-      ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no >/dev/null || true
+      # It has no room for a fork that copies all pages. One that waits for neither the network nor compression ends much sooner.
+      ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no rdbcompression no >/dev/null || true
     }
 
     may_start=may_start_with_data waited=0 priority='' yield_until=''
@@ -710,7 +710,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: a50a1df7206d36004e03c041c8f1af2875b19025188d6fa3d2aea333b8f3452e
+        statefulstack.dev/config-checksum: "48d890a3ef9970d51ac8345af6edc937c52081cbb2847280fedbeaed6f9b37b5"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -852,7 +852,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-a50a1df720
+          name: cache-config-48d890a3ef
       - name: secret-etc-valkey-tls
         secret:
           secretName: cache-tls

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: sessions-config-16104f67c2
+  name: sessions-config-eb517284c8
   namespace: platform
   labels:
     app.kubernetes.io/instance: sessions
@@ -358,8 +358,8 @@ data:
       limit=$(ask "$primary" 6379 info memory | field maxmemory)
       limit=$((${limit:-0} / 5))
       ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
-      # It has no room for a fork that copies all pages. One that writes to the local disk ends sooner than one that waits for the network.
-      ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no >/dev/null || true
+      # It has no room for a fork that copies all pages. One that waits for neither the network nor compression ends much sooner.
+      ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no rdbcompression no >/dev/null || true
     }
 
     may_start=may_start_with_data waited=0 priority='' yield_until=''
@@ -786,7 +786,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "16104f67c2c6b58a855390c57237556be1bc2b2ba8fda87585d24c310dde2f6e"
+        statefulstack.dev/config-checksum: eb517284c8b56853a1f6eb610bf79b850a9adbd05481cadf4ebb5fc839473d36
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -928,7 +928,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: sessions-config-16104f67c2
+          name: sessions-config-eb517284c8
       - name: secret-etc-valkey-tls
         secret:
           secretName: sessions-tls

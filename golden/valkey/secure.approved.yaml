@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-40e1ed98e2
+  name: cache-config-dde3afff06
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -401,8 +401,8 @@ data:
       limit=$(ask "$primary" 6379 info memory | field maxmemory)
       limit=$((${limit:-0} / 5))
       ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
-      # It has no room for a fork that copies all pages. One that writes to the local disk ends sooner than one that waits for the network.
-      ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no >/dev/null || true
+      # It has no room for a fork that copies all pages. One that waits for neither the network nor compression ends much sooner.
+      ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no rdbcompression no >/dev/null || true
     }
 
     may_start=may_start_with_data waited=0 priority='' yield_until=''
@@ -1021,7 +1021,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "40e1ed98e2a47f7619dda7c7d59fd3956b3f49cb474af7d864c70a10a6e5f0d9"
+        statefulstack.dev/config-checksum: dde3afff06e761925c4a6d50a9b4dae4c55368c9933c5863c0a44a20da1f1177
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1195,7 +1195,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-40e1ed98e2
+          name: cache-config-dde3afff06
       - name: secret-etc-valkey-tls
         secret:
           secretName: cache-tls

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-928a5e787f
+  name: cache-config-55c136f8a9
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -293,8 +293,8 @@ data:
       limit=$(ask "$primary" 6379 info memory | field maxmemory)
       limit=$((${limit:-0} / 5))
       ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
-      # It has no room for a fork that copies all pages. One that writes to the local disk ends sooner than one that waits for the network.
-      ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no >/dev/null || true
+      # It has no room for a fork that copies all pages. One that waits for neither the network nor compression ends much sooner.
+      ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no rdbcompression no >/dev/null || true
     }
 
     may_start=may_start_with_data waited=0 priority='' yield_until=''
@@ -588,7 +588,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "928a5e787f71744ac5e78b79720e9d1241bc68e95494c9424a0c06e641c5abad"
+        statefulstack.dev/config-checksum: "55c136f8a9f0d3b6eab0c581a00242bc97322675e4c5d382615a26a934125388"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -727,7 +727,7 @@ spec:
           sizeLimit: 2Gi
       - name: config
         configMap:
-          name: cache-config-928a5e787f
+          name: cache-config-55c136f8a9
       - name: members
         configMap:
           name: cache-members

@@ -22,10 +22,10 @@ record RabbitMqSizing(Settings settings) implements Sizing {
     private static final long GIB = 1L << 30;
     private static final long UPSTREAM_WAL_BYTES = 512 * MIB;
 
-    /** With one channel. */
-    private static final long TLS_CONNECTION_BYTES = 256 << 10;
+    /** An idle one took 118 KiB. The rest is for a channel. */
+    private static final long TLS_CONNECTION_BYTES = 160 << 10;
 
-    private static final long PLAIN_CONNECTION_BYTES = 128 << 10;
+    private static final long PLAIN_CONNECTION_BYTES = 80 << 10;
 
     /** The Erlang VM of a probe, a hook or a health check. */
     private static final MemoryUse TOOLS = new MemoryUse("the CLI tools", 96 * MIB);

@@ -83,8 +83,8 @@ class ConfigContractTest {
             valkey               | maxmemory                         | 1750mb        | 1750m         | exceeds | OOM-killed
             postgresql           | password_encryption               | md5           | scram-sha-256 | impairs | SCRAM
             postgresql max_connections=30 | superuser_reserved_connections    | 30            | 29            | breaks  | does not start
-            postgresql           | shared_buffers                    | 500000        | 3GB           | memory  | 3906Mi
-            postgresql work_mem=1GB | shared_buffers                    | 3GB           | 2GB           | memory  | work_mem +
+            postgresql           | shared_buffers                    | 500000        | 2GB           | memory  | 3906Mi
+            postgresql maintenance_work_mem=1GB | shared_buffers                    | 3GB           | 1GB           | memory  | work_mem +
             postgresql           | max_wal_size                      | 16384         | 4 GB          | exceeds | volume
             rabbitmq             | disk_free_limit.absolute          | 8500MiB       | 8500MB        | exceeds | publishers
             rabbitmq             | vm_memory_high_watermark.absolute | 4GB           | 2GB           | exceeds | OOM-killed

@@ -217,7 +217,7 @@ final class Servers {
     /** Runs the questions that {@code status} asks in one call. */
     private Kube.Result batch(ObjectNode pod, String command) {
         return SimulatedCluster.ok(Stream.of(command.substring(command.indexOf("$? sh ") + "$? sh ".length())
-                        .split(" (?=role|health )"))
+                        .split(" (?=role|health |sh -c (grep|printf mntr))"))
                 .map(program -> exec(pod, program, ""))
                 .map(result -> result.output() + "\n" + END_OF_PROGRAM + " " + result.exitCode() + "\n")
                 .collect(Collectors.joining()));
