@@ -207,8 +207,14 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
         }
         Setting<String> setting = settings.options().setting(QUOTA_SIZE);
         if (EtcdSizing.isFarAboveMemory(quota(settings), settings) && !settings.isDevelopment()) {
-report.add(settings.finding(QUOTA_OVER_MEMORY, setting == null ? settings.memorySetting() : setting, "the quota is " + (quota(settings) >> 20) + "Mi and the memory " + settings.resources().memory(), "raise .memory(size), or set .quota(size) to at most eight times that")); }
-String text = setting == null ? null : setting.value();
+            report.add(settings.finding(
+                    QUOTA_OVER_MEMORY,
+                    setting == null ? settings.memorySetting() : setting,
+                    "the quota is " + (quota(settings) >> 20) + "Mi and the memory "
+                            + settings.resources().memory(),
+                    "raise .memory(size), or set .quota(size) to at most eight times that"));
+        }
+        String text = setting == null ? null : setting.value();
         if (text == null) {
             return;
         }
@@ -226,7 +232,7 @@ String text = setting == null ? null : setting.value();
                     setting,
                     "the quota is " + text + " and the volume " + settings.storageSize(),
                     "use at most half of the volume, or raise .storage(size)"));
-        } 
+        }
     }
 
     @Override

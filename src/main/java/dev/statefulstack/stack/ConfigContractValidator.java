@@ -1,7 +1,5 @@
 package dev.statefulstack.stack;
 
-import java.util.stream.Stream;
-
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.Quantities;
@@ -14,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /** Checks the calls of {@code config} against the system's {@link ConfigContract}. It runs only with valid options. */
 final class ConfigContractValidator extends ChecksBase {
@@ -106,16 +105,24 @@ final class ConfigContractValidator extends ChecksBase {
                     keys + " is " + mebibytes(sum) + ", more than " + budget.percent() + "% of the "
                             + budget.capacity().name().toLowerCase(Locale.ROOT) + " of " + mebibytes((double) capacity)
                             + ": " + budget.effect(),
-                    fix(settings, largest, (isPartOfSizing(largest) ? "remove the call, so that the value follows the memory" : "lower it to " + mebibytes(allowed) + " or less") + ", or raise " + larger));
+                    fix(
+                            settings,
+                            largest,
+                            (isPartOfSizing(largest)
+                                            ? "remove the call, so that the value follows the memory"
+                                            : "lower it to " + mebibytes(allowed) + " or less")
+                                    + ", or raise " + larger));
         }
     }
 
     /** The largest value that its own budget allows would not fit beside the other parts. */
-private boolean isPartOfSizing(Setting<?> call) {
- Sizing sizing = stack.sizing(settings);
- return Stream.concat(sizing.fullServer().stream(), sizing.fullHeap().stream()).anyMatch(part -> part.isSetBy(call)); }
+    private boolean isPartOfSizing(Setting<?> call) {
+        Sizing sizing = stack.sizing(settings);
+        return Stream.concat(sizing.fullServer().stream(), sizing.fullHeap().stream())
+                .anyMatch(part -> part.isSetBy(call));
+    }
 
-/** Only a share of the heap is a size. A percentage of a volume fits any volume. */
+    /** Only a share of the heap is a size. A percentage of a volume fits any volume. */
     private double bytes(String value, Size size, Capacity capacity) {
         return capacity == Capacity.HEAP && value.matches("\\d+(\\.\\d+)?%")
                 ? Double.parseDouble(value.replace("%", "")) * (double) bytes(capacity) / 100

@@ -17,14 +17,16 @@ import org.jspecify.annotations.Nullable;
 public record MemoryUse(String what, long bytes) {
     static final String HEAP = "the heap";
 
-public static MemoryUse ofHeap(long bytes) {
+    public static MemoryUse ofHeap(long bytes) {
         return new MemoryUse(HEAP, bytes);
     }
 
     /** Whether the call configures this part, or a variant of it such as {@code .absolute}. */
-boolean isSetBy(Setting<?> call) { return call.isConfig() && (call.argument(0) + ".").startsWith(what + "."); }
+    boolean isSetBy(Setting<?> call) {
+        return call.isConfig() && (call.argument(0) + ".").startsWith(what + ".");
+    }
 
-/** Returns the members' memory limit in bytes. */
+    /** Returns the members' memory limit in bytes. */
     public static long limit(Settings settings) {
         return Objects.requireNonNull(Quantities.parseBytes(settings.resources().memory()));
     }

@@ -233,9 +233,11 @@ public final class Settings {
     }
 
     /** Whether a development environment has replaced the sizes. */
-public boolean isDevelopment() { return options().find(CommonOptions.DEVELOPMENT) != null; }
+    public boolean isDevelopment() {
+        return options().find(CommonOptions.DEVELOPMENT) != null;
+    }
 
-/** Returns the user's value of a variable: null if there is none, and empty if only the pod knows it. */
+    /** Returns the user's value of a variable: null if there is none, and empty if only the pod knows it. */
     public @Nullable String envText(String name) {
         for (Setting<Env> call : envSettings()) {
             if (call.get().name().equals(name)) {

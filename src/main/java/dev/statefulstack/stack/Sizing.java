@@ -24,9 +24,11 @@ public interface Sizing {
     }
 
     /** Returns what the server writes from its memory to its volume. */
-default List<MemoryUse> fullVolume() { return List.of(); }
+    default List<MemoryUse> fullVolume() {
+        return List.of();
+    }
 
-/** Returns the system's own rules for a lack of memory. A stack with such a finding needs no second one. */
+    /** Returns the system's own rules for a lack of memory. A stack with such a finding needs no second one. */
     default List<Rule> ownRules() {
         return List.of();
     }

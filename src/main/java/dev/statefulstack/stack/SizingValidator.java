@@ -1,11 +1,10 @@
 package dev.statefulstack.stack;
 
-import java.util.Objects;
-import dev.statefulstack.plan.Quantities;
-
 import dev.statefulstack.check.Report;
+import dev.statefulstack.plan.Quantities;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -19,13 +18,25 @@ final class SizingValidator extends ChecksBase {
     }
 
     void run() {
-        checkFit(sizing.fullServer(), MemoryUse.limit(settings), "be OOM-killed", "raise .memory(size)" + (sizing.resident().what().equals(MemoryUse.HEAP) ? ", or lower the heap if you set it" : ""));
+        checkFit(
+                sizing.fullServer(),
+                MemoryUse.limit(settings),
+                "be OOM-killed",
+                "raise .memory(size)"
+                        + (sizing.resident().what().equals(MemoryUse.HEAP) ? ", or lower the heap if you set it" : ""));
         checkFit(
                 sizing.fullHeap(),
                 sizing.resident().bytes(),
                 "run out of heap",
                 "raise .memory(size), and the heap if you set it");
-if (!sizing.fullVolume().isEmpty()) { checkFit(sizing.fullVolume(), Objects.requireNonNull(Quantities.parseBytes(settings.storageSize())), "fill its volume", "raise .storage(size)"); } }
+        if (!sizing.fullVolume().isEmpty()) {
+            checkFit(
+                    sizing.fullVolume(),
+                    Objects.requireNonNull(Quantities.parseBytes(settings.storageSize())),
+                    "fill its volume",
+                    "raise .storage(size)");
+        }
+    }
 
     private void checkFit(List<MemoryUse> parts, long limit, String effect, String raise) {
         double sum = 0;
@@ -45,7 +56,8 @@ if (!sizing.fullVolume().isEmpty()) { checkFit(sizing.fullVolume(), Objects.requ
         add(
                 ConfigContractValidator.TOO_LARGE,
                 call == null ? settings.memorySetting() : call,
-                "a full server can " + effect + ", because it needs " + (long) Math.ceil(sum / Sizing.MIB) + "Mi and has "
+                "a full server can " + effect + ", because it needs " + (long) Math.ceil(sum / Sizing.MIB)
+                        + "Mi and has "
                         + limit / Sizing.MIB + "Mi: "
                         + parts.stream()
                                 .filter(part -> part.bytes() > 0)
@@ -58,8 +70,7 @@ if (!sizing.fullVolume().isEmpty()) { checkFit(sizing.fullVolume(), Objects.requ
     private @Nullable Setting<?> largestCall(List<MemoryUse> parts) {
         return parts.stream()
                 .sorted(Comparator.comparingLong(MemoryUse::bytes).reversed())
-                .flatMap(part -> settings.options().everything().stream()
-                        .filter(part::isSetBy))
+                .flatMap(part -> settings.options().everything().stream().filter(part::isSetBy))
                 .findFirst()
                 .orElse(null);
     }

@@ -58,7 +58,9 @@ final class ValkeyAdministration implements Administration {
 
     @Override
     public List<UsageCheck> usage(Workload set) {
-        return servesClients(set) ? List.of(ValkeyCapacities.connections(set, ValkeyHealth.MORE_CLIENTS), ValkeyCapacities.usage(set)) : List.of(ValkeyCapacities.connections(set, ".helperResources(\"sentinel\", cpu, memory)"));
+        return servesClients(set)
+                ? List.of(ValkeyCapacities.connections(set, ValkeyHealth.MORE_CLIENTS), ValkeyCapacities.usage(set))
+                : List.of(ValkeyCapacities.connections(set, ".helperResources(\"sentinel\", cpu, memory)"));
     }
 
     @Override

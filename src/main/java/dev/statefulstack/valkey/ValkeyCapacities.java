@@ -46,15 +46,23 @@ final class ValkeyCapacities {
         HealthCheck info = Valkey.health(Server.of(set));
         return new UsageCheck(
                 HealthCheck.of(info.container(), info.program(), "(?m)^role:", answer -> List.of()),
-                answer -> ValkeyHealth.usage(answer, set.replicas() > 1 ? Server.of(set).memoryLimit() : 0));
+                answer -> ValkeyHealth.usage(
+                        answer, set.replicas() > 1 ? Server.of(set).memoryLimit() : 0));
     }
 
     /** Asks the kernel and the files, because a server or Sentinel at {@code maxclients} refuses the CLI too. */
-static UsageCheck connections(Workload set, String option) {
- String limit = "grep -sh '^maxclients ' /etc/valkey/*.* /etc/redis/*.* | tail -n 1; ";
- return new UsageCheck(ContainerUsage.question(set, "valkey|redis|sentinel", limit), answer -> List.of(new Usage(Usage.Resource.CONNECTIONS, ContainerUsage.connections(answer, 0).used(), UsageCheck.sum(answer, "^maxclients "), option))); }
+    static UsageCheck connections(Workload set, String option) {
+        String limit = "grep -sh '^maxclients ' /etc/valkey/*.* /etc/redis/*.* | tail -n 1; ";
+        return new UsageCheck(
+                ContainerUsage.question(set, "valkey|redis|sentinel", limit),
+                answer -> List.of(new Usage(
+                        Usage.Resource.CONNECTIONS,
+                        ContainerUsage.connections(answer, 0).used(),
+                        UsageCheck.sum(answer, "^maxclients "),
+                        option)));
+    }
 
-private static final class MaxMemory extends CapacityBase {
+    private static final class MaxMemory extends CapacityBase {
         MaxMemory() {
             super(MEMORY, ValkeySizing.MAXMEMORY, Usage.Resource.MEMORY);
         }

@@ -54,7 +54,7 @@ final class ValkeyContract {
                     Size.inBytes("maxmemory|auto-aof-rewrite-min-size"));
         }
         contract.impairs(ValkeySizing.MAXMEMORY, "0", "a full server is OOM-killed instead of rejecting writes");
-return contract;
+        return contract;
     }
 
     private static void failover(ConfigContract contract, Settings settings, ValkeyFiles files) {

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 final class ValkeyHealth {
     static final String MORE_CLIENTS = ".memory(size) and .config(\"maxclients\", number)";
 
-private static final String REFUSED = "max number of clients reached";
+    private static final String REFUSED = "max number of clients reached";
 
     /** A server that is loading answers too. */
     static final String OF_SERVER = "(?m)^role:|" + REFUSED;

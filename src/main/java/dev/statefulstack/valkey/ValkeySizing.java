@@ -63,9 +63,11 @@ record ValkeySizing(Settings settings) implements Sizing {
     }
 
     @Override
-public List<MemoryUse> fullVolume() { return settings.options().find(ValkeyStack.WITHOUT_DISK) == null ? List.of(resident()) : List.of(); }
+    public List<MemoryUse> fullVolume() {
+        return settings.options().find(ValkeyStack.WITHOUT_DISK) == null ? List.of(resident()) : List.of();
+    }
 
-/** It does not follow the servers' memory, so that a change of that restarts no Sentinel. */
+    /** It does not follow the servers' memory, so that a change of that restarts no Sentinel. */
     String sentinelMemory() {
         return settings.helperResources(SENTINEL).map(Resources::memory).orElse("128Mi");
     }

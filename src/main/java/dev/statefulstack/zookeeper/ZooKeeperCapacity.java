@@ -1,7 +1,6 @@
 package dev.statefulstack.zookeeper;
 
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.model.health.ContainerUsage;
 import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.internal.model.health.UsageCheck;

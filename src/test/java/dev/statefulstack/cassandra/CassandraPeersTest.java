@@ -47,7 +47,8 @@ class CassandraPeersTest {
         expected.put("MAX_DIRECT_MEMORY_SIZE", "2048M");
         expected.put(
                 "JVM_EXTRA_OPTS",
-                "-XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics" + " -Dcassandra.config.allow_system_properties=true -Dcassandra.settings.native_transport_max_concurrent_connections=16384");
+                "-XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics"
+                        + " -Dcassandra.config.allow_system_properties=true -Dcassandra.settings.native_transport_max_concurrent_connections=16384");
 
         assertThat(env(THREE, "cassandra")).containsExactlyEntriesOf(expected);
     }

@@ -51,7 +51,8 @@ class CassandraValuesTest {
         assertThat(env(without))
                 .containsEntry(
                         "JVM_EXTRA_OPTS",
-                        "-XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics" + " -Dcassandra.config.allow_system_properties=true -Dcassandra.settings.native_transport_max_concurrent_connections=16384");
+                        "-XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics"
+                                + " -Dcassandra.config.allow_system_properties=true -Dcassandra.settings.native_transport_max_concurrent_connections=16384");
         assertThat(GOOD.image("cassandra:5.0.7").yaml()).doesNotContain("repair");
     }
 

@@ -290,7 +290,8 @@ class KafkaTenFailuresTest {
                 Container kafka = container(set);
                 boolean serves = !set.getMetadata().getName().equals("kafka-controller");
                 assertThat(kafka.getStartupProbe().getTcpSocket().getPort().getStrVal())
-                        .isEqualTo(serves ? "internal" : "controller"); assertThat(kafka.getStartupProbe().getFailureThreshold()).isEqualTo(8640);
+                        .isEqualTo(serves ? "internal" : "controller");
+                assertThat(kafka.getStartupProbe().getFailureThreshold()).isEqualTo(8640);
                 assertThat(kafka.getLivenessProbe().getTcpSocket().getPort().getStrVal())
                         .isNotEqualTo("kafka");
                 assertThat(kafka.getReadinessProbe().getExec().getCommand().get(2))

@@ -40,8 +40,8 @@ final class BackupRun implements AutoCloseable {
         scenario = new Scenario(
                 namespace, Stream.concat(scripts.stream(), Stream.of("backup")).toList());
         // The cluster reaches no package server.
-RealNodes.outside("bash", S3, "install");
-String folder = scenario.type("pwd").strip();
+        RealNodes.outside("bash", S3, "install");
+        String folder = scenario.type("pwd").strip();
         server = RealNodes.get()
                 .command("bash", S3, "serve", folder + "/s3")
                 .redirectErrorStream(true)

@@ -1,15 +1,14 @@
 package dev.statefulstack.nodes;
 
-import dev.statefulstack.kube.Await;
-import java.time.Duration;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.elasticsearch.ElasticsearchStack;
 import dev.statefulstack.kafka.KafkaStack;
+import dev.statefulstack.kube.Await;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,12 +43,12 @@ class ConnectionLimitNodesTest {
     void valkey() throws IOException {
         check(
                 LoadProfile.VALKEY.on(StatefulStack.valkey("db").memory("1Gi")),
-                
                 new Flood(
-                        "DB_ADDRESS=db-sentinel-0.db-sentinel-headless:26379 load valkey 1 flood-sockets",
+                        "DB_ADDRESS=db-sentinel-0.db-sentinel-headless.production.svc.cluster.local:26379 load valkey 1 flood-sockets",
                         2 * 2218,
                         2218,
-                        "nearly full: connections .*helperResources"), Flood.ofTwice("valkey", 2730, "nearly full: connections .*maxclients"));
+                        "nearly full: connections .*helperResources"),
+                Flood.ofTwice("valkey", 2730, "nearly full: connections .*maxclients"));
     }
 
     @Test
@@ -97,7 +96,7 @@ class ConnectionLimitNodesTest {
         try (Scenario scenario = new Scenario(profile.system(), "monitoring", "load")) {
             scenario.diagnose(false);
             scenario.start(profile.yaml(scenario.namespace, 0));
-            
+
             scenario.stage("too many clients", () -> flood(scenario, floods));
             scenario.stage("the clients have left", () -> {
                 scenario.eventually(
@@ -112,18 +111,23 @@ class ConnectionLimitNodesTest {
     private static void flood(Scenario scenario, Flood... floods) {
         for (Flood flood : floods) {
             String output = "admitted-of-" + flood.clients();
-            scenario.kubectl("exec deployment/orders -c load -- env %s %d %d >%s 2>>flood.log &"
-                    .formatted(flood.command(), flood.clients(), HOLD_SECONDS, output));
+            scenario.type(
+                    "(kubectl -n production exec deployment/orders -c load -- env %s %d %d || echo 0) >%s 2>>flood.log &"
+                            .formatted(flood.command(), flood.clients(), HOLD_SECONDS, output));
             scenario.eventually("all clients have tried; see flood.log", () -> scenario.type("test -s " + output));
             int admitted = Integer.parseInt(scenario.type("head -n 1 " + output).strip());
             String report = scenario.ask("status db -n production").out()
                     + scenario.doctor().out();
             scenario.say(admitted + " of " + flood.clients() + " clients are connected\n" + report);
-            assertThat(admitted).isBetween(flood.admitted() * 9 / 10, flood.admitted());
+            assertThat(admitted).as("see flood.log").isBetween(flood.admitted() * 9 / 10, flood.admitted());
             assertThat(report).containsPattern(flood.report());
         }
         scenario.type("sleep " + HOLD_SECONDS / 2);
-Await.success("the earlier clients are served; see flood.log", Duration.ofSeconds(HOLD_SECONDS), () -> assertThat(scenario.type("cat admitted-of-*").lines().filter("served"::equals)).hasSameSizeAs(floods));
+        Await.success(
+                "the earlier clients are served; see flood.log",
+                Duration.ofSeconds(HOLD_SECONDS),
+                () -> assertThat(scenario.type("cat admitted-of-*").lines().filter("served"::equals))
+                        .hasSameSizeAs(floods));
     }
 
     private static void assertAlertsHaveTheirMetrics(Scenario scenario) {

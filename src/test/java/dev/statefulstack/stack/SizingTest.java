@@ -151,11 +151,13 @@ class SizingTest {
                         "run out of heap"),
                 Arguments.of(
                         StatefulStack.zookeeper("db").env("ZK_SERVER_HEAP", "2000"), capacity, "2000Mi for the heap"),
+                Arguments.of(StatefulStack.etcd("db").memory("512Mi"), "etcd-quota-far-above-memory", "5120Mi"),
+                Arguments.of(VALKEY.memory("64Gi"), capacity, "raise .storage(size)"),
+                Arguments.of(VALKEY.config("maxmemory", "0"), "setting-impairs-stack", "OOM-killed"),
                 Arguments.of(
-                        StatefulStack.etcd("db").memory("512Mi"), "etcd-quota-far-above-memory", "5120Mi"),
-Arguments.of(VALKEY.memory("64Gi"), capacity, "raise .storage(size)"),
-Arguments.of(VALKEY.config("maxmemory", "0"), "setting-impairs-stack", "OOM-killed"),
-Arguments.of(StatefulStack.rabbitmq("db").config("vm_memory_high_watermark.absolute", "4GB"), capacity, "remove the call"),
+                        StatefulStack.rabbitmq("db").config("vm_memory_high_watermark.absolute", "4GB"),
+                        capacity,
+                        "remove the call"),
                 Arguments.of(KAFKA.grace(30), "setting-impairs-stack", "600 seconds"),
                 Arguments.of(KAFKA.dedicatedControllers(3).startup(Probe.tcp("kafka")), "probe-port-unknown", "kafka"));
     }
@@ -174,9 +176,17 @@ Arguments.of(StatefulStack.rabbitmq("db").config("vm_memory_high_watermark.absol
     void theTasksOfConnectMustFitWhileAWorkerIsDown() {
         KafkaConnectStack busy = CONNECT.connector("sink", "a.Sink", Map.of("topics", "a", "tasks.max", "40"));
 
-        assertThat(Environment.only(KAFKA, busy.replicas(2)).stacks().get(1).findings().toString())
+        assertThat(Environment.only(KAFKA, busy.replicas(2))
+                        .stacks()
+                        .get(1)
+                        .findings()
+                        .toString())
                 .contains("1280Mi for its share of tasks.max");
-        assertThat(Environment.only(KAFKA, busy.replicas(3)).stacks().get(1).findings().toString())
+        assertThat(Environment.only(KAFKA, busy.replicas(3))
+                        .stacks()
+                        .get(1)
+                        .findings()
+                        .toString())
                 .doesNotContain("setting-exceeds-capacity");
     }
 

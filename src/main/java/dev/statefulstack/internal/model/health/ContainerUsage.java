@@ -4,9 +4,7 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Quantities;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** Reads a server's memory and connections from the kernel. That starts no JVM, and works while the server refuses connections. */
@@ -24,7 +22,9 @@ public final class ContainerUsage {
 
     /** Returns the check of a server that may fill its container, and whose connections are counted elsewhere or do not matter. */
     public static UsageCheck of(Workload set) {
-        return new UsageCheck(question(set, "", ""), answer -> List.of(memory(answer, Server.of(set).memoryLimit())));
+        return new UsageCheck(
+                question(set, "", ""),
+                answer -> List.of(memory(answer, Server.of(set).memoryLimit())));
     }
 
     /** The same with the connections, of which the server admits this number. */
@@ -67,6 +67,4 @@ public final class ContainerUsage {
                 limit > 0 ? limit : Usage.NO_LIMIT,
                 Usage.MORE_MEMORY + ", unless .config sets it");
     }
-
-    
 }

@@ -1,17 +1,16 @@
 package dev.statefulstack.internal.model.manifest;
 
-import dev.statefulstack.plan.Quantities;
-import java.util.Objects;
-
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.Names;
+import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import dev.statefulstack.tree.ScalarNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -165,8 +164,10 @@ public abstract class ServerContainer {
         return set.replicas();
     }
 
-/** Returns the memory limit in bytes; 0 for none. */
-public final long memoryLimit() { return Objects.requireNonNullElse(Quantities.parseBytes(text("resources", "limits", "memory")), 0L); }
+    /** Returns the memory limit in bytes; 0 for none. */
+    public final long memoryLimit() {
+        return Objects.requireNonNullElse(Quantities.parseBytes(text("resources", "limits", "memory")), 0L);
+    }
 
     /** Returns the ordinal of the named pod, or null if the StatefulSet has no such pod. */
     public final @Nullable Integer ordinal(String pod) {

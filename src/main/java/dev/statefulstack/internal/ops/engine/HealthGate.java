@@ -1,12 +1,10 @@
 package dev.statefulstack.internal.ops.engine;
 
-import dev.statefulstack.internal.model.manifest.Server;
-
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Counts;
-import dev.statefulstack.internal.model.health.ContainerUsage;
 import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Kube;
