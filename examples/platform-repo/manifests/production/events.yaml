@@ -612,6 +612,8 @@ spec:
           value: -server -XX:+UseG1GC -XX:MaxGCPauseMillis=20 -XX:InitiatingHeapOccupancyPercent=35 -XX:+ExplicitGCInvokesConcurrent -Djava.awt.headless=true
         - name: EXTRA_ARGS
           value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/opt/kafka/logs/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M -Dsun.net.inetaddr.ttl=1 -XX:-UseBASE64Intrinsics
+        - name: KAFKA_MAX_CONNECTIONS
+          value: "262144"
         - name: KAFKA_MAX_DECOMPRESSED_MESSAGE_BYTES
           value: "16777216"
         resources:
@@ -649,7 +651,7 @@ spec:
             - bash
             - -c
             - |
-              timeout 5 bash -c ': <>/dev/tcp/127.0.0.1/9092' || exit 1
+              timeout 5 bash -c 'grep -qs ":2384 0*:0000 0A" /proc/net/tcp* || : <>/dev/tcp/127.0.0.1/9092' || exit 1
               # Each container gets a new /dev, so an older marker is from before a restart.
               [ /dev/shm/caught-up -nt /dev ] && exit
               lag=$(bash /mnt/shared/config/broker-caught-up.sh 2>&1)
@@ -679,7 +681,7 @@ spec:
           failureThreshold: 8640
           periodSeconds: 10
           tcpSocket:
-            port: kafka
+            port: internal
           timeoutSeconds: 5
       volumes:
       - name: config
