@@ -99,10 +99,7 @@ class ConnectionLimitNodesTest {
 
             scenario.stage("too many clients", () -> flood(scenario, floods));
             scenario.stage("the clients have left", () -> {
-                scenario.eventually(
-                        "the stack is healthy",
-                        () -> scenario.say(
-                                scenario.ask("status db -n production").success()));
+                scenario.say(Await.success("the stack is healthy", Duration.ofMinutes(1), () -> scenario.ask("status db -n production").success()));
                 assertAlertsHaveTheirMetrics(scenario);
             });
         }

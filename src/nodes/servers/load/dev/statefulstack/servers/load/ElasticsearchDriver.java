@@ -21,7 +21,8 @@ final class ElasticsearchDriver implements Driver {
         String existing = http.send("GET", "/orders-*", login, "");
         for (int index = 0; index < indices; index++) {
             if (!existing.contains("\"orders-" + index + "\"")) {
-                http.send("PUT", "/orders-" + index, login, "{\"mappings\": {\"properties\": {\"value\": {\"type\": \"binary\"}}}}");
+                http.send("PUT", "/orders-" + index, login,
+                        "{\"settings\": {\"auto_expand_replicas\": \"0-1\"}, \"mappings\": {\"properties\": {\"value\": {\"type\": \"binary\"}}}}");
             }
         }
     }
