@@ -100,8 +100,8 @@ class LoadedNodesTest {
         Scenario scenario = run.scenario;
         rollByApply(run);
         rollByKubectl(run);
-        // The manual recommends a throttle below the rate of the link.
-        String throttle = profile.equals(LoadProfile.KAFKA) ? " --throttle " + Throttle.MEMBERS * 2 / 3 + "M" : "";
+        // The manual recommends this share of the link.
+        String throttle = profile.equals(LoadProfile.KAFKA) ? " --throttle " + Throttle.MEMBERS / 3 + "M" : "";
         run.stage("drain", () -> drain(scenario, run.leader()));
         run.stage(
                 "killed leader",
