@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: valkey-config-5c8da459c6
+  name: valkey-config-2678e374d4
   namespace: production
   labels:
     app.kubernetes.io/instance: valkey
@@ -21,8 +21,9 @@ data:
     . /etc/valkey/lib.sh
     info=$(ask 127.0.0.1 6379 info replication | tr -d '\r')
     case $info in *role:*) ;; *) exec sh /etc/valkey/responds.sh 6379 ;; esac
-    find_primary 2 || exit 0
     follows=$(echo "$info" | field master_host)
+    ! is_named_primary "${follows:-$SELF}" || exit 0
+    find_primary 2 || exit 0
     [ "${follows:-$SELF}" = "$primary" ]
   etc.valkey.aof.sh: |
     # aof.sh SERVER...: runs the server, and keeps a full disk from damaging its append-only files.
@@ -55,7 +56,7 @@ data:
       [ "${free:-0}" -gt $((${used:-0} / 1024)) ]
     }
 
-    # Starting the CLI costs ten times as much as this. A quota may not show here, so every twelfth round asks anyway.
+    # Starting the CLI costs more CPU than this. A quota may not show here, so every twelfth round asks anyway.
     is_worth_asking() {
       round=$((${round:-0} + 1))
       $damaged || [ $((round % 12)) = 0 ] || ! [ "$(stat -fc %a /data)" -gt 16384 ]
@@ -219,6 +220,16 @@ data:
         replicas=$(echo "$reply" | field num-slaves)
       done
       [ "$answers" -ge "$1" ]
+    }
+
+    # is_named_primary HOST: whether the first Sentinel that answers names it. Each call costs a process and a TLS handshake.
+    is_named_primary() {
+      for sentinel in $sentinels; do
+        reply=$(ask "$sentinel" 26379 sentinel master valkey) || continue
+        [ "$(echo "$reply" | field ip)" = "$1" ]
+        return
+      done
+      return 1
     }
 
     # The kubelet updates the file when the number of servers changes.
@@ -437,7 +448,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: valkey-sentinel-config-64a2e7c1ff
+  name: valkey-sentinel-config-b90593dc9b
   namespace: production
   labels:
     app.kubernetes.io/instance: valkey
@@ -483,6 +494,16 @@ data:
         replicas=$(echo "$reply" | field num-slaves)
       done
       [ "$answers" -ge "$1" ]
+    }
+
+    # is_named_primary HOST: whether the first Sentinel that answers names it. Each call costs a process and a TLS handshake.
+    is_named_primary() {
+      for sentinel in $sentinels; do
+        reply=$(ask "$sentinel" 26379 sentinel master valkey) || continue
+        [ "$(echo "$reply" | field ip)" = "$1" ]
+        return
+      done
+      return 1
     }
 
     # The kubelet updates the file when the number of servers changes.
@@ -715,7 +736,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "5c8da459c6f9e17633e03d91685e3b09beb7d0b6c2c5389b6ef36a19610fe3cb"
+        statefulstack.dev/config-checksum: "2678e374d4d54439693ca15824f1a5c06be433736fc1c2f7d43aa486de4e2052"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -854,7 +875,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: valkey-config-5c8da459c6
+          name: valkey-config-2678e374d4
       - name: members
         configMap:
           name: valkey-members
@@ -1045,7 +1066,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "64a2e7c1ff402ba74a81dd0945202a74f68ee7cb0a59f5e33003f5db43cf1ff2"
+        statefulstack.dev/config-checksum: b90593dc9be6c63490068d5fe8de8500248b62b83de453a534506ab730f5e90d
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1116,8 +1137,8 @@ spec:
             - sh
             - -c
             - . /etc/valkey/lib.sh; [ "$(ask 127.0.0.1 26379 ping)" = PONG ]
-          failureThreshold: 3
-          periodSeconds: 10
+          failureThreshold: 2
+          periodSeconds: 20
           timeoutSeconds: 5
         terminationMessagePolicy: FallbackToLogsOnError
         securityContext:
@@ -1129,7 +1150,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: valkey-sentinel-config-64a2e7c1ff
+          name: valkey-sentinel-config-b90593dc9b
       - name: members
         configMap:
           name: valkey-members

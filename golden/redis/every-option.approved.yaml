@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-0226b0e8ac
+  name: cache-config-1f0041f727
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -21,8 +21,9 @@ data:
     . /etc/redis/lib.sh
     info=$(ask 127.0.0.1 6379 info replication | tr -d '\r')
     case $info in *role:*) ;; *) exec sh /etc/redis/responds.sh 6379 ;; esac
-    find_primary 2 || exit 0
     follows=$(echo "$info" | field master_host)
+    ! is_named_primary "${follows:-$SELF}" || exit 0
+    find_primary 2 || exit 0
     [ "${follows:-$SELF}" = "$primary" ]
   etc.redis.aof.sh: |
     # aof.sh SERVER...: runs the server, and keeps a full disk from damaging its append-only files.
@@ -55,7 +56,7 @@ data:
       [ "${free:-0}" -gt $((${used:-0} / 1024)) ]
     }
 
-    # Starting the CLI costs ten times as much as this. A quota may not show here, so every twelfth round asks anyway.
+    # Starting the CLI costs more CPU than this. A quota may not show here, so every twelfth round asks anyway.
     is_worth_asking() {
       round=$((${round:-0} + 1))
       $damaged || [ $((round % 12)) = 0 ] || ! [ "$(stat -fc %a /data)" -gt 16384 ]
@@ -225,6 +226,16 @@ data:
         replicas=$(echo "$reply" | field num-slaves)
       done
       [ "$answers" -ge "$1" ]
+    }
+
+    # is_named_primary HOST: whether the first Sentinel that answers names it. Each call costs a process and a TLS handshake.
+    is_named_primary() {
+      for sentinel in $sentinels; do
+        reply=$(ask "$sentinel" 26379 sentinel master cache) || continue
+        [ "$(echo "$reply" | field ip)" = "$1" ]
+        return
+      done
+      return 1
     }
 
     # The kubelet updates the file when the number of servers changes.
@@ -514,7 +525,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-652911c9d9
+  name: cache-sentinel-config-f61b9c3c66
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -560,6 +571,16 @@ data:
         replicas=$(echo "$reply" | field num-slaves)
       done
       [ "$answers" -ge "$1" ]
+    }
+
+    # is_named_primary HOST: whether the first Sentinel that answers names it. Each call costs a process and a TLS handshake.
+    is_named_primary() {
+      for sentinel in $sentinels; do
+        reply=$(ask "$sentinel" 26379 sentinel master cache) || continue
+        [ "$(echo "$reply" | field ip)" = "$1" ]
+        return
+      done
+      return 1
     }
 
     # The kubelet updates the file when the number of servers changes.
@@ -784,7 +805,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: "0226b0e8ac2fa39bab0ddb5e3f7da7974e2b7de34ed261cedbe782289e1b76f8"
+        statefulstack.dev/config-checksum: "1f0041f727dd014a528bb49b86cc78b19ecd0982081c582b3d32e76e25ac823b"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -926,7 +947,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-0226b0e8ac
+          name: cache-config-1f0041f727
       - name: secret-etc-redis-tls
         secret:
           secretName: cache-tls
@@ -1258,7 +1279,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: "652911c9d91672e2833fd88ba939eeea6447e456bb64a13ccb56aabd71e3e605"
+        statefulstack.dev/config-checksum: f61b9c3c66d86f99a211d5c1abe809a4f55886372ca77bea8faa974db7b98b9d
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1332,8 +1353,8 @@ spec:
             - sh
             - -c
             - . /etc/redis/lib.sh; [ "$(ask 127.0.0.1 26379 ping)" = PONG ]
-          failureThreshold: 3
-          periodSeconds: 10
+          failureThreshold: 2
+          periodSeconds: 20
           timeoutSeconds: 5
         terminationMessagePolicy: FallbackToLogsOnError
         securityContext:
@@ -1345,7 +1366,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-sentinel-config-652911c9d9
+          name: cache-sentinel-config-f61b9c3c66
       - name: secret-etc-redis-tls
         secret:
           secretName: cache-tls

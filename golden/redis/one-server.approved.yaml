@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-ffda2d4302
+  name: cache-config-c5d201d3fe
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -46,7 +46,7 @@ data:
       [ "${free:-0}" -gt $((${used:-0} / 1024)) ]
     }
 
-    # Starting the CLI costs ten times as much as this. A quota may not show here, so every twelfth round asks anyway.
+    # Starting the CLI costs more CPU than this. A quota may not show here, so every twelfth round asks anyway.
     is_worth_asking() {
       round=$((${round:-0} + 1))
       $damaged || [ $((round % 12)) = 0 ] || ! [ "$(stat -fc %a /data)" -gt 16384 ]
@@ -170,7 +170,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: ffda2d43029281585cd0c18a1642030f3c6a68ec7992dba54e4688776b9fa006
+        statefulstack.dev/config-checksum: c5d201d3fe820b7f5c8c0f6393ecafe0c6a01b3dcd35dbfbce5b764e85552ec4
     spec:
       terminationGracePeriodSeconds: 30
       automountServiceAccountToken: false
@@ -260,7 +260,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-ffda2d4302
+          name: cache-config-c5d201d3fe
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-82276c4e9a
+  name: cache-config-78402a4249
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -47,7 +47,7 @@ data:
       [ "${free:-0}" -gt $((${used:-0} / 1024)) ]
     }
 
-    # Starting the CLI costs ten times as much as this. A quota may not show here, so every twelfth round asks anyway.
+    # Starting the CLI costs more CPU than this. A quota may not show here, so every twelfth round asks anyway.
     is_worth_asking() {
       round=$((${round:-0} + 1))
       $damaged || [ $((round % 12)) = 0 ] || ! [ "$(stat -fc %a /data)" -gt 16384 ]
@@ -290,7 +290,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: "82276c4e9a7cd64999b913fa0e6f6bb294a13aa5aa08aa5d7490502ed655aebe"
+        statefulstack.dev/config-checksum: "78402a4249e824a7eeff7ddbe82459b227d618a53ac7a64ee5e606cd2a8f41f5"
     spec:
       terminationGracePeriodSeconds: 30
       automountServiceAccountToken: false
@@ -420,7 +420,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-82276c4e9a
+          name: cache-config-78402a4249
       - name: secret-etc-redis-tls
         secret:
           secretName: cache-tls

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-bc0662223f
+  name: cache-config-e0179241a4
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -21,8 +21,9 @@ data:
     . /etc/redis/lib.sh
     info=$(ask 127.0.0.1 6379 info replication | tr -d '\r')
     case $info in *role:*) ;; *) exec sh /etc/redis/responds.sh 6379 ;; esac
-    find_primary 2 || exit 0
     follows=$(echo "$info" | field master_host)
+    ! is_named_primary "${follows:-$SELF}" || exit 0
+    find_primary 2 || exit 0
     [ "${follows:-$SELF}" = "$primary" ]
   etc.redis.aof.sh: |
     # aof.sh SERVER...: runs the server, and keeps a full disk from damaging its append-only files.
@@ -55,7 +56,7 @@ data:
       [ "${free:-0}" -gt $((${used:-0} / 1024)) ]
     }
 
-    # Starting the CLI costs ten times as much as this. A quota may not show here, so every twelfth round asks anyway.
+    # Starting the CLI costs more CPU than this. A quota may not show here, so every twelfth round asks anyway.
     is_worth_asking() {
       round=$((${round:-0} + 1))
       $damaged || [ $((round % 12)) = 0 ] || ! [ "$(stat -fc %a /data)" -gt 16384 ]
@@ -219,6 +220,16 @@ data:
         replicas=$(echo "$reply" | field num-slaves)
       done
       [ "$answers" -ge "$1" ]
+    }
+
+    # is_named_primary HOST: whether the first Sentinel that answers names it. Each call costs a process and a TLS handshake.
+    is_named_primary() {
+      for sentinel in $sentinels; do
+        reply=$(ask "$sentinel" 26379 sentinel master cache) || continue
+        [ "$(echo "$reply" | field ip)" = "$1" ]
+        return
+      done
+      return 1
     }
 
     # The kubelet updates the file when the number of servers changes.
@@ -437,7 +448,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-d6e5d1c705
+  name: cache-sentinel-config-749a419543
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -483,6 +494,16 @@ data:
         replicas=$(echo "$reply" | field num-slaves)
       done
       [ "$answers" -ge "$1" ]
+    }
+
+    # is_named_primary HOST: whether the first Sentinel that answers names it. Each call costs a process and a TLS handshake.
+    is_named_primary() {
+      for sentinel in $sentinels; do
+        reply=$(ask "$sentinel" 26379 sentinel master cache) || continue
+        [ "$(echo "$reply" | field ip)" = "$1" ]
+        return
+      done
+      return 1
     }
 
     # The kubelet updates the file when the number of servers changes.
@@ -648,7 +669,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: bc0662223f305cb9d02cb992d1fb71443c7e19c6289d1e5cde380201ea800f04
+        statefulstack.dev/config-checksum: e0179241a435b4759c4714c124b497ed3ac44a2c85dc7123427adc43fffd556d
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -787,7 +808,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-bc0662223f
+          name: cache-config-e0179241a4
       - name: members
         configMap:
           name: cache-members
@@ -866,7 +887,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: d6e5d1c705a402542f7857d8c7d52519e19038247d72af505936fed91fa224a9
+        statefulstack.dev/config-checksum: "749a419543567b078bd98390fd450e74e85c3f248c8c057248740e46c2a88903"
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -937,8 +958,8 @@ spec:
             - sh
             - -c
             - . /etc/redis/lib.sh; [ "$(ask 127.0.0.1 26379 ping)" = PONG ]
-          failureThreshold: 3
-          periodSeconds: 10
+          failureThreshold: 2
+          periodSeconds: 20
           timeoutSeconds: 5
         terminationMessagePolicy: FallbackToLogsOnError
         securityContext:
@@ -950,7 +971,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-sentinel-config-d6e5d1c705
+          name: cache-sentinel-config-749a419543
       - name: members
         configMap:
           name: cache-members

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-48d890a3ef
+  name: cache-config-6a513e51d0
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -21,8 +21,9 @@ data:
     . /etc/valkey/lib.sh
     info=$(ask 127.0.0.1 6379 info replication | tr -d '\r')
     case $info in *role:*) ;; *) exec sh /etc/valkey/responds.sh 6379 ;; esac
-    find_primary 2 || exit 0
     follows=$(echo "$info" | field master_host)
+    ! is_named_primary "${follows:-$SELF}" || exit 0
+    find_primary 2 || exit 0
     [ "${follows:-$SELF}" = "$primary" ]
   etc.valkey.aof.sh: |
     # aof.sh SERVER...: runs the server, and keeps a full disk from damaging its append-only files.
@@ -55,7 +56,7 @@ data:
       [ "${free:-0}" -gt $((${used:-0} / 1024)) ]
     }
 
-    # Starting the CLI costs ten times as much as this. A quota may not show here, so every twelfth round asks anyway.
+    # Starting the CLI costs more CPU than this. A quota may not show here, so every twelfth round asks anyway.
     is_worth_asking() {
       round=$((${round:-0} + 1))
       $damaged || [ $((round % 12)) = 0 ] || ! [ "$(stat -fc %a /data)" -gt 16384 ]
@@ -226,6 +227,16 @@ data:
         replicas=$(echo "$reply" | field num-slaves)
       done
       [ "$answers" -ge "$1" ]
+    }
+
+    # is_named_primary HOST: whether the first Sentinel that answers names it. Each call costs a process and a TLS handshake.
+    is_named_primary() {
+      for sentinel in $sentinels; do
+        reply=$(ask "$sentinel" 26379 sentinel master cache) || continue
+        [ "$(echo "$reply" | field ip)" = "$1" ]
+        return
+      done
+      return 1
     }
 
     # The kubelet updates the file when the number of servers changes.
@@ -451,7 +462,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-58cccb3654
+  name: cache-sentinel-config-0171f1f227
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -497,6 +508,16 @@ data:
         replicas=$(echo "$reply" | field num-slaves)
       done
       [ "$answers" -ge "$1" ]
+    }
+
+    # is_named_primary HOST: whether the first Sentinel that answers names it. Each call costs a process and a TLS handshake.
+    is_named_primary() {
+      for sentinel in $sentinels; do
+        reply=$(ask "$sentinel" 26379 sentinel master cache) || continue
+        [ "$(echo "$reply" | field ip)" = "$1" ]
+        return
+      done
+      return 1
     }
 
     # The kubelet updates the file when the number of servers changes.
@@ -710,7 +731,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "48d890a3ef9970d51ac8345af6edc937c52081cbb2847280fedbeaed6f9b37b5"
+        statefulstack.dev/config-checksum: "6a513e51d075e0e2aa17cdf666216a2115bda918e7b55ff916fcfc8b60f45164"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -852,7 +873,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-48d890a3ef
+          name: cache-config-6a513e51d0
       - name: secret-etc-valkey-tls
         secret:
           secretName: cache-tls
@@ -934,7 +955,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "58cccb3654c4595acab87d83b9ce61b4ac1f7f2b527b39273376fa7a23c32d9d"
+        statefulstack.dev/config-checksum: "0171f1f22794ce8a213a7dba8c349ea3a3e4be30fbd29a42881e66b30f926793"
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1008,8 +1029,8 @@ spec:
             - sh
             - -c
             - . /etc/valkey/lib.sh; [ "$(ask 127.0.0.1 26379 ping)" = PONG ]
-          failureThreshold: 3
-          periodSeconds: 10
+          failureThreshold: 2
+          periodSeconds: 20
           timeoutSeconds: 5
         terminationMessagePolicy: FallbackToLogsOnError
         securityContext:
@@ -1021,7 +1042,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-sentinel-config-58cccb3654
+          name: cache-sentinel-config-0171f1f227
       - name: secret-etc-valkey-tls
         secret:
           secretName: cache-tls

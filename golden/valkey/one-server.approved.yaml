@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-97bd56eb8c
+  name: cache-config-35c3ee3e2b
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -46,7 +46,7 @@ data:
       [ "${free:-0}" -gt $((${used:-0} / 1024)) ]
     }
 
-    # Starting the CLI costs ten times as much as this. A quota may not show here, so every twelfth round asks anyway.
+    # Starting the CLI costs more CPU than this. A quota may not show here, so every twelfth round asks anyway.
     is_worth_asking() {
       round=$((${round:-0} + 1))
       $damaged || [ $((round % 12)) = 0 ] || ! [ "$(stat -fc %a /data)" -gt 16384 ]
@@ -170,7 +170,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "97bd56eb8c1ef157ca0a22f11cd54d07f12a887aae433e12b5371de8c5011b0e"
+        statefulstack.dev/config-checksum: "35c3ee3e2bd2fb9d6ddb3f5a2eedb8d2287cada7279215592821b8582329935c"
     spec:
       terminationGracePeriodSeconds: 30
       automountServiceAccountToken: false
@@ -260,7 +260,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-97bd56eb8c
+          name: cache-config-35c3ee3e2b
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch

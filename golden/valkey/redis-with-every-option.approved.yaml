@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: sessions-config-eb517284c8
+  name: sessions-config-9e2ad533d9
   namespace: platform
   labels:
     app.kubernetes.io/instance: sessions
@@ -21,8 +21,9 @@ data:
     . /etc/valkey/lib.sh
     info=$(ask 127.0.0.1 6379 info replication | tr -d '\r')
     case $info in *role:*) ;; *) exec sh /etc/valkey/responds.sh 6379 ;; esac
-    find_primary 2 || exit 0
     follows=$(echo "$info" | field master_host)
+    ! is_named_primary "${follows:-$SELF}" || exit 0
+    find_primary 2 || exit 0
     [ "${follows:-$SELF}" = "$primary" ]
   etc.valkey.aof.sh: |
     # aof.sh SERVER...: runs the server, and keeps a full disk from damaging its append-only files.
@@ -55,7 +56,7 @@ data:
       [ "${free:-0}" -gt $((${used:-0} / 1024)) ]
     }
 
-    # Starting the CLI costs ten times as much as this. A quota may not show here, so every twelfth round asks anyway.
+    # Starting the CLI costs more CPU than this. A quota may not show here, so every twelfth round asks anyway.
     is_worth_asking() {
       round=$((${round:-0} + 1))
       $damaged || [ $((round % 12)) = 0 ] || ! [ "$(stat -fc %a /data)" -gt 16384 ]
@@ -225,6 +226,16 @@ data:
         replicas=$(echo "$reply" | field num-slaves)
       done
       [ "$answers" -ge "$1" ]
+    }
+
+    # is_named_primary HOST: whether the first Sentinel that answers names it. Each call costs a process and a TLS handshake.
+    is_named_primary() {
+      for sentinel in $sentinels; do
+        reply=$(ask "$sentinel" 26379 sentinel master sessions) || continue
+        [ "$(echo "$reply" | field ip)" = "$1" ]
+        return
+      done
+      return 1
     }
 
     # The kubelet updates the file when the number of servers changes.
@@ -516,7 +527,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: sessions-sentinel-config-7902cda6f4
+  name: sessions-sentinel-config-3c2dffa26b
   namespace: platform
   labels:
     app.kubernetes.io/instance: sessions
@@ -562,6 +573,16 @@ data:
         replicas=$(echo "$reply" | field num-slaves)
       done
       [ "$answers" -ge "$1" ]
+    }
+
+    # is_named_primary HOST: whether the first Sentinel that answers names it. Each call costs a process and a TLS handshake.
+    is_named_primary() {
+      for sentinel in $sentinels; do
+        reply=$(ask "$sentinel" 26379 sentinel master sessions) || continue
+        [ "$(echo "$reply" | field ip)" = "$1" ]
+        return
+      done
+      return 1
     }
 
     # The kubelet updates the file when the number of servers changes.
@@ -786,7 +807,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: eb517284c8b56853a1f6eb610bf79b850a9adbd05481cadf4ebb5fc839473d36
+        statefulstack.dev/config-checksum: "9e2ad533d9e3f5d305896c8a3d2dc00b33c061d4801b0868c3ef36831a3ca21b"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -928,7 +949,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: sessions-config-eb517284c8
+          name: sessions-config-9e2ad533d9
       - name: secret-etc-valkey-tls
         secret:
           secretName: sessions-tls
@@ -1261,7 +1282,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "7902cda6f4fb00d051743f73625fb25c00f36e0682c184ab1018d7c453bae85e"
+        statefulstack.dev/config-checksum: "3c2dffa26bff6ed972da23e4488795e4302ae86df7df78f976bb87350bffc220"
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1335,8 +1356,8 @@ spec:
             - sh
             - -c
             - . /etc/valkey/lib.sh; [ "$(ask 127.0.0.1 26379 ping)" = PONG ]
-          failureThreshold: 3
-          periodSeconds: 10
+          failureThreshold: 2
+          periodSeconds: 20
           timeoutSeconds: 5
         terminationMessagePolicy: FallbackToLogsOnError
         securityContext:
@@ -1348,7 +1369,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: sessions-sentinel-config-7902cda6f4
+          name: sessions-sentinel-config-3c2dffa26b
       - name: secret-etc-valkey-tls
         secret:
           secretName: sessions-tls

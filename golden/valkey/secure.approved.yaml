@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-dde3afff06
+  name: cache-config-5ef799af8d
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -22,8 +22,9 @@ data:
     . /etc/valkey/lib.sh
     info=$(ask 127.0.0.1 6379 info replication | tr -d '\r')
     case $info in *role:*) ;; *) exec sh /etc/valkey/responds.sh 6379 ;; esac
-    find_primary 2 || exit 0
     follows=$(echo "$info" | field master_host)
+    ! is_named_primary "${follows:-$SELF}" || exit 0
+    find_primary 2 || exit 0
     [ "${follows:-$SELF}" = "$primary" ]
   etc.valkey.aof.sh: |
     # aof.sh SERVER...: runs the server, and keeps a full disk from damaging its append-only files.
@@ -56,7 +57,7 @@ data:
       [ "${free:-0}" -gt $((${used:-0} / 1024)) ]
     }
 
-    # Starting the CLI costs ten times as much as this. A quota may not show here, so every twelfth round asks anyway.
+    # Starting the CLI costs more CPU than this. A quota may not show here, so every twelfth round asks anyway.
     is_worth_asking() {
       round=$((${round:-0} + 1))
       $damaged || [ $((round % 12)) = 0 ] || ! [ "$(stat -fc %a /data)" -gt 16384 ]
@@ -265,6 +266,16 @@ data:
         replicas=$(echo "$reply" | field num-slaves)
       done
       [ "$answers" -ge "$1" ]
+    }
+
+    # is_named_primary HOST: whether the first Sentinel that answers names it. Each call costs a process and a TLS handshake.
+    is_named_primary() {
+      for sentinel in $sentinels; do
+        reply=$(ask "$sentinel" 26379 sentinel master cache) || continue
+        [ "$(echo "$reply" | field ip)" = "$1" ]
+        return
+      done
+      return 1
     }
 
     # The kubelet updates the file when the number of servers changes.
@@ -598,7 +609,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-fffc53d22a
+  name: cache-sentinel-config-86b5d0289b
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -683,6 +694,16 @@ data:
         replicas=$(echo "$reply" | field num-slaves)
       done
       [ "$answers" -ge "$1" ]
+    }
+
+    # is_named_primary HOST: whether the first Sentinel that answers names it. Each call costs a process and a TLS handshake.
+    is_named_primary() {
+      for sentinel in $sentinels; do
+        reply=$(ask "$sentinel" 26379 sentinel master cache) || continue
+        [ "$(echo "$reply" | field ip)" = "$1" ]
+        return
+      done
+      return 1
     }
 
     # The kubelet updates the file when the number of servers changes.
@@ -1021,7 +1042,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: dde3afff06e761925c4a6d50a9b4dae4c55368c9933c5863c0a44a20da1f1177
+        statefulstack.dev/config-checksum: "5ef799af8da308fe016c55bb21030e0381e241e4bdb69bc163eb41f6d1f737de"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1195,7 +1216,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-dde3afff06
+          name: cache-config-5ef799af8d
       - name: secret-etc-valkey-tls
         secret:
           secretName: cache-tls
@@ -1552,7 +1573,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: fffc53d22a5678d6f36b5641149a692ab060d8fe75f68a5afaecff482129e530
+        statefulstack.dev/config-checksum: "86b5d0289b41e351caa33484c3e6bbae99a06f5d8c2d33a3bfa85576c0d8db28"
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1655,8 +1676,8 @@ spec:
             - sh
             - -c
             - . /etc/valkey/lib.sh; [ "$(ask 127.0.0.1 26379 ping)" = PONG ]
-          failureThreshold: 3
-          periodSeconds: 10
+          failureThreshold: 2
+          periodSeconds: 20
           timeoutSeconds: 5
         terminationMessagePolicy: FallbackToLogsOnError
         securityContext:
@@ -1668,7 +1689,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-sentinel-config-fffc53d22a
+          name: cache-sentinel-config-86b5d0289b
       - name: secret-etc-valkey-tls
         secret:
           secretName: cache-tls

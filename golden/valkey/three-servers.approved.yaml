@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-5add9a82dd
+  name: cache-config-5c1c3a4dd2
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -21,8 +21,9 @@ data:
     . /etc/valkey/lib.sh
     info=$(ask 127.0.0.1 6379 info replication | tr -d '\r')
     case $info in *role:*) ;; *) exec sh /etc/valkey/responds.sh 6379 ;; esac
-    find_primary 2 || exit 0
     follows=$(echo "$info" | field master_host)
+    ! is_named_primary "${follows:-$SELF}" || exit 0
+    find_primary 2 || exit 0
     [ "${follows:-$SELF}" = "$primary" ]
   etc.valkey.aof.sh: |
     # aof.sh SERVER...: runs the server, and keeps a full disk from damaging its append-only files.
@@ -55,7 +56,7 @@ data:
       [ "${free:-0}" -gt $((${used:-0} / 1024)) ]
     }
 
-    # Starting the CLI costs ten times as much as this. A quota may not show here, so every twelfth round asks anyway.
+    # Starting the CLI costs more CPU than this. A quota may not show here, so every twelfth round asks anyway.
     is_worth_asking() {
       round=$((${round:-0} + 1))
       $damaged || [ $((round % 12)) = 0 ] || ! [ "$(stat -fc %a /data)" -gt 16384 ]
@@ -219,6 +220,16 @@ data:
         replicas=$(echo "$reply" | field num-slaves)
       done
       [ "$answers" -ge "$1" ]
+    }
+
+    # is_named_primary HOST: whether the first Sentinel that answers names it. Each call costs a process and a TLS handshake.
+    is_named_primary() {
+      for sentinel in $sentinels; do
+        reply=$(ask "$sentinel" 26379 sentinel master cache) || continue
+        [ "$(echo "$reply" | field ip)" = "$1" ]
+        return
+      done
+      return 1
     }
 
     # The kubelet updates the file when the number of servers changes.
@@ -437,7 +448,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-a1fb3e42b0
+  name: cache-sentinel-config-809a89f15d
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -483,6 +494,16 @@ data:
         replicas=$(echo "$reply" | field num-slaves)
       done
       [ "$answers" -ge "$1" ]
+    }
+
+    # is_named_primary HOST: whether the first Sentinel that answers names it. Each call costs a process and a TLS handshake.
+    is_named_primary() {
+      for sentinel in $sentinels; do
+        reply=$(ask "$sentinel" 26379 sentinel master cache) || continue
+        [ "$(echo "$reply" | field ip)" = "$1" ]
+        return
+      done
+      return 1
     }
 
     # The kubelet updates the file when the number of servers changes.
@@ -648,7 +669,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "5add9a82dda7a83dc540bf647d9e7c1deaf037de275ce0664b9165481c1d2ac0"
+        statefulstack.dev/config-checksum: "5c1c3a4dd246e44d8e9e4b4c74d0b2f2d762a82f519d77b6ca072eae9fa1e465"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -787,7 +808,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-5add9a82dd
+          name: cache-config-5c1c3a4dd2
       - name: members
         configMap:
           name: cache-members
@@ -866,7 +887,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: a1fb3e42b028cc9391272b6e8af18c8dee550cdb0fc699503454da0cf59a360b
+        statefulstack.dev/config-checksum: "809a89f15d78c4392a19e53fbc204de4583b72861c14493c8922081a6ab8e76b"
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -937,8 +958,8 @@ spec:
             - sh
             - -c
             - . /etc/valkey/lib.sh; [ "$(ask 127.0.0.1 26379 ping)" = PONG ]
-          failureThreshold: 3
-          periodSeconds: 10
+          failureThreshold: 2
+          periodSeconds: 20
           timeoutSeconds: 5
         terminationMessagePolicy: FallbackToLogsOnError
         securityContext:
@@ -950,7 +971,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-sentinel-config-a1fb3e42b0
+          name: cache-sentinel-config-809a89f15d
       - name: members
         configMap:
           name: cache-members

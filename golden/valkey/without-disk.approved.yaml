@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-55c136f8a9
+  name: cache-config-ac83c55c88
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -21,8 +21,9 @@ data:
     . /etc/valkey/lib.sh
     info=$(ask 127.0.0.1 6379 info replication | tr -d '\r')
     case $info in *role:*) ;; *) exec sh /etc/valkey/responds.sh 6379 ;; esac
-    find_primary 2 || exit 0
     follows=$(echo "$info" | field master_host)
+    ! is_named_primary "${follows:-$SELF}" || exit 0
+    find_primary 2 || exit 0
     [ "${follows:-$SELF}" = "$primary" ]
   etc.valkey.before-stop.sh: |
     # Runs before a pod stops: a primary hands over first, so that no acknowledged write is lost. It gives up after 30 seconds.
@@ -160,6 +161,16 @@ data:
         replicas=$(echo "$reply" | field num-slaves)
       done
       [ "$answers" -ge "$1" ]
+    }
+
+    # is_named_primary HOST: whether the first Sentinel that answers names it. Each call costs a process and a TLS handshake.
+    is_named_primary() {
+      for sentinel in $sentinels; do
+        reply=$(ask "$sentinel" 26379 sentinel master cache) || continue
+        [ "$(echo "$reply" | field ip)" = "$1" ]
+        return
+      done
+      return 1
     }
 
     # The kubelet updates the file when the number of servers changes.
@@ -377,7 +388,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-a1fb3e42b0
+  name: cache-sentinel-config-809a89f15d
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -423,6 +434,16 @@ data:
         replicas=$(echo "$reply" | field num-slaves)
       done
       [ "$answers" -ge "$1" ]
+    }
+
+    # is_named_primary HOST: whether the first Sentinel that answers names it. Each call costs a process and a TLS handshake.
+    is_named_primary() {
+      for sentinel in $sentinels; do
+        reply=$(ask "$sentinel" 26379 sentinel master cache) || continue
+        [ "$(echo "$reply" | field ip)" = "$1" ]
+        return
+      done
+      return 1
     }
 
     # The kubelet updates the file when the number of servers changes.
@@ -588,7 +609,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "55c136f8a9f0d3b6eab0c581a00242bc97322675e4c5d382615a26a934125388"
+        statefulstack.dev/config-checksum: ac83c55c88662f31dd895523418e9aaf773dab027d2f8052bd7adeb5653fad2c
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -727,7 +748,7 @@ spec:
           sizeLimit: 2Gi
       - name: config
         configMap:
-          name: cache-config-55c136f8a9
+          name: cache-config-ac83c55c88
       - name: members
         configMap:
           name: cache-members
@@ -795,7 +816,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: a1fb3e42b028cc9391272b6e8af18c8dee550cdb0fc699503454da0cf59a360b
+        statefulstack.dev/config-checksum: "809a89f15d78c4392a19e53fbc204de4583b72861c14493c8922081a6ab8e76b"
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -867,8 +888,8 @@ spec:
             - sh
             - -c
             - . /etc/valkey/lib.sh; [ "$(ask 127.0.0.1 26379 ping)" = PONG ]
-          failureThreshold: 3
-          periodSeconds: 10
+          failureThreshold: 2
+          periodSeconds: 20
           timeoutSeconds: 5
         terminationMessagePolicy: FallbackToLogsOnError
         securityContext:
@@ -883,7 +904,7 @@ spec:
           sizeLimit: 1Gi
       - name: config
         configMap:
-          name: cache-sentinel-config-a1fb3e42b0
+          name: cache-sentinel-config-809a89f15d
       - name: members
         configMap:
           name: cache-members

@@ -3,6 +3,7 @@
 . @{folder}lib.sh
 info=$(ask 127.0.0.1 6379 info replication | tr -d '\r')
 case $info in *role:*) ;; *) exec sh @{folder}responds.sh 6379 ;; esac
-find_primary 2 || exit 0
 follows=$(echo "$info" | field master_host)
+! is_named_primary "${follows:-$SELF}" || exit 0
+find_primary 2 || exit 0
 [ "${follows:-$SELF}" = "$primary" ]

@@ -28,7 +28,7 @@ has_room() {
   [ "${free:-0}" -gt $((${used:-0} / 1024)) ]
 }
 
-# Starting the CLI costs ten times as much as this. A quota may not show here, so every twelfth round asks anyway.
+# Starting the CLI costs more CPU than this. A quota may not show here, so every twelfth round asks anyway.
 is_worth_asking() {
   round=$((${round:-0} + 1))
   $damaged || [ $((round % 12)) = 0 ] || ! [ "$(stat -fc %a /data)" -gt 16384 ]

@@ -28,6 +28,16 @@ find_primary() {
   [ "$answers" -ge "$1" ]
 }
 
+# is_named_primary HOST: whether the first Sentinel that answers names it. Each call costs a process and a TLS handshake.
+is_named_primary() {
+  for sentinel in $sentinels; do
+    reply=$(ask "$sentinel" 26379 sentinel master @{name}) || continue
+    [ "$(echo "$reply" | field ip)" = "$1" ]
+    return
+  done
+  return 1
+}
+
 # The kubelet updates the file when the number of servers changes.
 servers() { cat @{members}; }
 

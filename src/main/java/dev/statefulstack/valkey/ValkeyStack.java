@@ -471,7 +471,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
                 .file(files.path("sentinel.sh"), files.sentinel())
                 .file(files.path(ValkeyFiles.RESPONDS), files.responds())
                 .file(files.path("alive.sh"), files.script("sentinel-alive.sh"))
-                .readiness(pong)
+                .readiness(pong.every(20).failures(2))
                 .liveness(Probe.exec(SH, files.path("alive.sh"))
                         .every(LIVENESS_SECONDS)
                         .timeout(15)
