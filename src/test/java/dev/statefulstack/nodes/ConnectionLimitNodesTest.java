@@ -99,7 +99,10 @@ class ConnectionLimitNodesTest {
 
             scenario.stage("too many clients", () -> flood(scenario, floods));
             scenario.stage("the clients have left", () -> {
-                scenario.say(Await.success("the stack is healthy", Duration.ofMinutes(1), () -> scenario.ask("status db -n production").success()));
+                scenario.say(Await.success(
+                        "the stack is healthy",
+                        Duration.ofMinutes(1),
+                        () -> scenario.ask("status db -n production").success()));
                 assertAlertsHaveTheirMetrics(scenario);
             });
         }

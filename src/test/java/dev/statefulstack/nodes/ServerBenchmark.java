@@ -2,6 +2,7 @@ package dev.statefulstack.nodes;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.application.ApplicationStack;
+import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.ServerBase;
@@ -48,25 +49,29 @@ record ServerBenchmark(
             """,
             "([\\d.]+) requests per second");
 
-    /** The tests' images turn the optimizing compiler off, so servers and clients turn it on again. */
+    /** Compiling all of a short-lived client would take more CPU than its records. */
+    private static final String JVM_OPTIONS =
+            "KAFKA_OPTS='" + LoadProfile.withFastTls("", (all, option) -> all + " " + option) + "'";
+
     static final ServerBenchmark KAFKA = new ServerBenchmark(
             "kafka",
-            name -> StatefulStack.kafka(name).topic("orders", 1).jvmOption("-XX:TieredStopAtLevel=4"),
+            name -> LoadProfile.withFastTls(StatefulStack.kafka(name).topic("orders", 1), KafkaStack::jvmOption),
             9092,
             """
             printf '%s\\n' process.roles=broker,controller node.id=1 controller.quorum.voters=1@localhost:9093 log.dirs=/tmp/data \\
               listeners=PLAINTEXT://:9092,CONTROLLER://:9093 advertised.listeners=PLAINTEXT://upstream:9092 \\
               controller.listener.names=CONTROLLER >/tmp/server.properties
             /opt/kafka/bin/kafka-storage.sh format -t MTIzNDU2Nzg5MDEyMzQ1Ng -c /tmp/server.properties
-            KAFKA_OPTS=-XX:TieredStopAtLevel=4 exec /opt/kafka/bin/kafka-server-start.sh /tmp/server.properties
-            """,
+            JVM_OPTIONS exec /opt/kafka/bin/kafka-server-start.sh /tmp/server.properties
+            """.replace("JVM_OPTIONS", JVM_OPTIONS),
             """
             echo bootstrap.servers=$ADDRESS >$STATE
             [ -z "$CA_FILE" ] || printf '%s\\n' security.protocol=SASL_SSL ssl.truststore.type=PEM ssl.truststore.location=$CA_FILE \\
               sasl.mechanism=SCRAM-SHA-512 "sasl.jaas.config=$SECURE_SASL_JAAS_CONFIG" >>$STATE
-            LOG_DIR=/tmp KAFKA_OPTS=-XX:TieredStopAtLevel=4 /opt/kafka/bin/kafka-producer-perf-test.sh --topic orders \\
-              --num-records 150000 --record-size 1000 --throughput -1 --command-config $STATE
-            """,
+            echo batch.size=65536 >>$STATE
+            LOG_DIR=/tmp JVM_OPTIONS /opt/kafka/bin/kafka-producer-perf-test.sh --topic orders \\
+              --num-records 60000 --record-size 1000 --throughput -1 --command-config $STATE
+            """.replace("JVM_OPTIONS", JVM_OPTIONS),
             "([\\d.]+) records/sec");
 
     /** It has the resources of a default member, and is reached through a Service too. */
