@@ -18,6 +18,10 @@ final class SizingValidator extends ChecksBase {
     }
 
     void run() {
+        // A development environment sets the memory, and its servers are never full.
+        if (settings.isDevelopment()) {
+            return;
+        }
         checkFit(
                 sizing.fullServer(),
                 MemoryUse.limit(settings),
@@ -49,10 +53,6 @@ final class SizingValidator extends ChecksBase {
             return;
         }
         Setting<?> call = largestCall(parts);
-        // A development environment sets the memory, and its servers are never full.
-        if (call == null && settings.isDevelopment()) {
-            return;
-        }
         add(
                 ConfigContractValidator.TOO_LARGE,
                 call == null ? settings.memorySetting() : call,
