@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.DnsLabels;
 import dev.statefulstack.Resources;
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.plan.BootstrapGate;
 import dev.statefulstack.plan.DnsRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,13 +29,19 @@ class KafkaPropertyTest {
         return Arbitraries.of(1, 3, 4, 5);
     }
 
+    /** Every broker already listens on the port of the bootstrap gate. */
+    @Provide
+    Arbitrary<Integer> freePorts() {
+        return Arbitraries.integers().between(1024, 65535).filter(port -> port != BootstrapGate.PORT.number());
+    }
+
     @Property(tries = 200)
     void everyVoterIsANodeThatTheClusterWillHaveAndEveryNodeVotes(
             @ForAll("labels") String name,
             @ForAll("labels") String namespace,
             @ForAll("sizes") int replicas,
             @ForAll @IntRange(max = 100_000) int first,
-            @ForAll @IntRange(min = 1024, max = 65535) int controllerPort) {
+            @ForAll("freePorts") int controllerPort) {
         KafkaStack stack = StatefulStack.kafka(name)
                 .namespace(namespace)
                 .replicas(replicas)
