@@ -639,6 +639,8 @@ spec:
           value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/var/log/kafka/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M -Dsun.net.inetaddr.ttl=1 -XX:-UseBASE64Intrinsics
         - name: KAFKA_MAX_CONNECTIONS
           value: "8192"
+        - name: KAFKA_REPLICA_FETCH_MAX_BYTES
+          value: "262144"
         resources:
           limits:
             memory: 2Gi

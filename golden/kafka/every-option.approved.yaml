@@ -623,6 +623,8 @@ spec:
           value: "72"
         - name: KAFKA_MAX_CONNECTIONS
           value: "196608"
+        - name: KAFKA_REPLICA_FETCH_MAX_BYTES
+          value: "262144"
         - name: TZ
           value: UTC
         - name: KAFKA_OPTS

@@ -862,6 +862,8 @@ spec:
           value: -name kafkaServer -XX:+ExitOnOutOfMemoryError -Xlog:gc*:file=/var/log/kafka/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M -Dsun.net.inetaddr.ttl=1 -javaagent:/usr/share/java/cp-base-new/jmx_prometheus_javaagent-1.1.0.jar=9404:/etc/statefulstack/metrics/metrics.yaml -XX:-UseBASE64Intrinsics
         - name: KAFKA_MAX_CONNECTIONS
           value: "65536"
+        - name: KAFKA_REPLICA_FETCH_MAX_BYTES
+          value: "262144"
         resources:
           limits:
             memory: 2Gi

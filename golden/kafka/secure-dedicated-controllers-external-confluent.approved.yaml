@@ -1832,6 +1832,8 @@ spec:
           value: org.apache.kafka.metadata.authorizer.StandardAuthorizer
         - name: KAFKA_MAX_CONNECTIONS
           value: "8192"
+        - name: KAFKA_REPLICA_FETCH_MAX_BYTES
+          value: "262144"
         - name: KAFKA_SUPER_USERS
           value: User:CN=kafka;User:admin
         resources:

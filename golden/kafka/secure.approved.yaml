@@ -1702,6 +1702,8 @@ spec:
           value: "8192"
         - name: KAFKA_MAX_DECOMPRESSED_MESSAGE_BYTES
           value: "16777216"
+        - name: KAFKA_REPLICA_FETCH_MAX_BYTES
+          value: "262144"
         - name: KAFKA_SUPER_USERS
           value: User:CN=kafka;User:admin
         resources:

@@ -10,9 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /** An empty broker keeps its id, and copies its partitions from their leaders. */
 final class KafkaRebuild implements Rebuild {
-    /** One setting lists the throttled replicas of a topic, and holds at most 32,767 characters. */
-    private static final int THROTTLED_PARTITIONS = 1000;
-
     private static int id(Pod pod) {
         return KafkaAdministration.server(pod.set()).idOfPod(pod.name());
     }
@@ -70,45 +67,6 @@ final class KafkaRebuild implements Rebuild {
             }
         }
         return sole;
-    }
-
-    /**
-     * A follower fetches its partitions in turn, so writes to those that are back in the ISR wait behind all others. Leaders skip the
-     * others while they exceed a throttle. A reassignment that changes nothing sets that for all topics in one call.
-     */
-    @Override
-    public void throttle(Scene scene) {
-        Console console = scene.console();
-        BrokerTools tools = tools(console, scene.peer());
-        BrokerTools.Topics state = tools.topics();
-        int id = id(scene.member());
-        List<Partition.Move> copies = state.partitions().stream()
-                .filter(partition -> partition.replicas().contains(id) && partition.number() < THROTTLED_PARTITIONS)
-                .map(Partition::currentMove)
-                .toList();
-        long sources = copies.stream()
-                        .flatMap(copy -> copy.replicas().stream())
-                        .distinct()
-                        .count()
-                - 1;
-        if (sources < 1) {
-            return;
-        }
-        if (!scene.isUp()) {
-            console.await(() -> tools.racks().containsKey(id) ? "" : "waiting for broker " + id + " to register");
-        }
-        new BatchSettings(console, tools).save(copies, state);
-        tools.reassign(copies, "--execute", "--additional", "--throttle=" + console.throttle() / sources);
-        console.say("throttled the copy to " + Counts.bytes(console.throttle())
-                + "/s. If it falls behind the writes, run the command again with a higher --throttle, or none");
-    }
-
-    @Override
-    public void unthrottle(Console console, List<Workload> sets) {
-        if (BatchSettings.areOwed(console)) {
-            BrokerTools tools = BrokerTools.ofAny(console, KafkaAdministration.brokers(sets));
-            new BatchSettings(console, tools).restore(tools.topics());
-        }
     }
 
     @Override

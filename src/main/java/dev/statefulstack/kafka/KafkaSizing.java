@@ -24,10 +24,18 @@ record KafkaSizing(Settings settings) implements Sizing {
 
     private static final long PLAIN_CONNECTION_BYTES = 8 << 10;
 
+    /**
+     * A follower that catches up fetches this much of each partition in turn. From the turn in which it reaches a partition's end,
+     * writes with acks=all wait for its next one, for up to replica.lag.time.max.ms. A larger batch is still fetched. Source:
+     * apache/kafka Partition.scala, maybeIncrementLeaderHW.
+     */
+    private static final long REPLICA_FETCH_BYTES = 256 << 10;
+
     /** Returns the computed settings, without those that the user sets. */
     Map<String, String> ofBrokers() {
         Map<String, String> config = new TreeMap<>();
         putIfAbove(0, config, CONNECTIONS, defaultConnections());
+        putIfAbove(0, config, "replica.fetch.max.bytes", REPLICA_FETCH_BYTES);
         // After a crash, a broker does nothing but read its unflushed segments.
         putIfAbove(2, config, "num.recovery.threads.per.data.dir", settings.wholeCores());
         return config;

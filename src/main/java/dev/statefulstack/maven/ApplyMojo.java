@@ -38,7 +38,7 @@ public final class ApplyMojo extends ProcedureMojoBase {
     @Parameter(property = "statefulstack.details", defaultValue = "false")
     private boolean details;
 
-    /** How fast a Kafka broker copies partitions, in bytes per second. Default: 50Mi in a reassignment, and no limit on a new volume. */
+    /** How fast a Kafka broker copies reassigned partitions, in bytes per second. Default: 50Mi. */
     @Parameter(property = "statefulstack.throttle")
     private @Nullable String throttle;
 

@@ -443,6 +443,7 @@ public final class Fabric8Baseline {
                         + " -Dsun.net.inetaddr.ttl=1 -XX:-UseBASE64Intrinsics"));
         env.add(text("KAFKA_MAX_CONNECTIONS", "65536"));
         env.add(text("KAFKA_MAX_DECOMPRESSED_MESSAGE_BYTES", "16777216"));
+        env.add(text("KAFKA_REPLICA_FETCH_MAX_BYTES", "262144"));
         return env;
     }
 

@@ -100,8 +100,6 @@ class LoadedNodesTest {
         Scenario scenario = run.scenario;
         rollByApply(run);
         rollByKubectl(run);
-        // The manual recommends this share of the link.
-        String throttle = profile.equals(LoadProfile.KAFKA) ? " --throttle " + Throttle.MEMBERS / 3 + "M" : "";
         run.stage("drain", () -> drain(scenario, run.leader()));
         run.stage(
                 "killed leader",
@@ -122,7 +120,7 @@ class LoadedNodesTest {
                         scenario.restarting(run.leader() + "/cassandra");
                     }
                 },
-                () -> run.statefulstack("replace " + run.leader() + throttle + " --delete-data --yes -n production"));
+                () -> run.statefulstack("replace " + run.leader() + " --delete-data --yes -n production"));
         checkStatusAndData(run);
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.ops.apply.Apply;
 import dev.statefulstack.internal.ops.engine.Options;
 import dev.statefulstack.internal.systems.catalog.Systems;
@@ -27,7 +28,15 @@ class CassandraUpgradeTest {
 
     private static Procedure withoutFlag(CassandraStack stack) {
         Options options = new Options(
-                Procedure.YES.timeout(), false, false, List.of(), List.of(), false, false, false, Options.NO_THROTTLE);
+                Procedure.YES.timeout(),
+                false,
+                false,
+                List.of(),
+                List.of(),
+                false,
+                false,
+                false,
+                Console.DEFAULT_THROTTLE);
         Snapshot manifests =
                 Snapshot.ofFiles("", Map.of("shop.yaml", stack.yaml())).withWholeStacks();
         return new Procedure("", "", (cluster, user, out) -> {

@@ -171,8 +171,6 @@ class FaultSweepTest {
                         Procedure.replace("data moves: the primary", DB.yaml(), "db-1"),
                         Procedure.replace("data moves: an etcd member", ETCD.yaml(), "etcd-2"),
                         Procedure.replace("data moves: a Kafka voter", KAFKA.yaml(), "kafka-1"),
-                        Procedure.replace(
-                                "data moves: a Kafka broker with a throttle", KAFKA.yaml(), "kafka-1", 1 << 20),
                         apply(
                                 "data moves: another class",
                                 DB.replicas(2).yaml(),

@@ -7,6 +7,7 @@ import dev.statefulstack.change.StackSystems;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.ops.apply.Apply;
 import dev.statefulstack.internal.ops.backups.Backups;
@@ -43,7 +44,7 @@ import java.util.function.Function;
 record Procedure(String name, String before, Command command) {
     /** The user permits everything but a repair. */
     static final Options YES = new Options(
-            Duration.ofSeconds(90), true, true, List.of(), List.of(), false, false, false, Options.NO_THROTTLE);
+            Duration.ofSeconds(90), true, true, List.of(), List.of(), false, false, false, Console.DEFAULT_THROTTLE);
 
     static final List<SystemComparison> SYSTEMS =
             Actions.concat(List.of(new StackSystems(Leaders.SYSTEMS)), Systems.changes());
@@ -63,7 +64,7 @@ record Procedure(String name, String before, Command command) {
 
     static Procedure apply(String name, String before, Snapshot manifests, String... risks) {
         Options options = new Options(
-                YES.timeout(), true, true, List.of(), List.of(risks), false, false, false, Options.NO_THROTTLE);
+                YES.timeout(), true, true, List.of(), List.of(risks), false, false, false, Console.DEFAULT_THROTTLE);
         return new Procedure(name, before, (cluster, user, out) -> {
             new Apply(cluster, SYSTEMS, Servers.DIAGNOSTICS, options, user, out).run(manifests);
             return true;
@@ -103,12 +104,8 @@ record Procedure(String name, String before, Command command) {
     }
 
     static Procedure replace(String name, String yaml, String pod, String... risks) {
-        return replace(name, yaml, pod, Options.NO_THROTTLE, risks);
-    }
-
-    static Procedure replace(String name, String yaml, String pod, long throttle, String... risks) {
-        Options options =
-                new Options(YES.timeout(), true, false, List.of(), List.of(risks), false, false, false, throttle);
+        Options options = new Options(
+                YES.timeout(), true, false, List.of(), List.of(risks), false, false, false, Console.DEFAULT_THROTTLE);
         return new Procedure(name, yaml, (cluster, user, out) -> {
             LiveStack stack = stack(cluster);
             // Each run is another replacement, so the user first looks whether one is left to do.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.manifest.TrackingMarks;
 import dev.statefulstack.internal.ops.apply.Apply;
 import dev.statefulstack.internal.ops.cluster.Kube;
@@ -252,7 +253,15 @@ class RolloutTest {
     void besideAnActiveGitOpsToolKubernetesRolls() {
         set().withObject("/metadata/labels").put(TrackingMarks.FLUX_NAME, "shop");
         Options options = new Options(
-                Procedure.YES.timeout(), false, false, List.of(), List.of(), false, false, true, Options.NO_THROTTLE);
+                Procedure.YES.timeout(),
+                false,
+                false,
+                List.of(),
+                List.of(),
+                false,
+                false,
+                true,
+                Console.DEFAULT_THROTTLE);
         Procedure ignoring = new Procedure("", "", (live, user, out) -> {
             new Apply(live, Procedure.SYSTEMS, Servers.DIAGNOSTICS, options, user, out)
                     .run(Snapshot.ofText("shop.yaml", DB.cpu("3").yaml()));

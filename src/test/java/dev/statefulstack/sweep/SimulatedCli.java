@@ -1,6 +1,7 @@
 package dev.statefulstack.sweep;
 
 import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.ops.apply.Apply;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Kube;
@@ -36,7 +37,7 @@ record SimulatedCli(Cluster cluster, Instant now, PrintStream out) implements Us
                 command.has("--repair"),
                 false,
                 false,
-                Options.NO_THROTTLE);
+                Console.DEFAULT_THROTTLE);
         switch (command.verb()) {
             case "apply" ->
                 new Apply(cluster, Procedure.SYSTEMS, Servers.DIAGNOSTICS, options, this, out)

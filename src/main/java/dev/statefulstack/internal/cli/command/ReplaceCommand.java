@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.cli.command;
 
+import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.ops.engine.Options;
 import dev.statefulstack.internal.ops.members.Replace;
 import dev.statefulstack.internal.systems.catalog.Systems;
@@ -54,14 +55,11 @@ final class ReplaceCommand implements Callable<Integer> {
     @Mixin
     private final DisruptionOptions flags = new DisruptionOptions();
 
-    @Mixin
-    private final ThrottleOption throttle = new ThrottleOption();
-
     @Override
     public Integer call() {
         Commands commands = Objects.requireNonNull(main);
         return Terminal.exitCode(commands, "replace", () -> {
-            Options options = flags.with(deleteData, false, List.of(), acceptedRisks, throttle.bytesPerSecond());
+            Options options = flags.with(deleteData, false, List.of(), acceptedRisks, Console.DEFAULT_THROTTLE);
             StackInput.Named named = input.ofPod(commands.err);
             Replace.run(
                     named.cluster(),

@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.engine.Options;
 import java.time.Duration;
@@ -24,7 +25,7 @@ class SessionOptions {
 
     /** Returns the options of a command that has no flags for risks. */
     Options options() {
-        return with(false, false, List.of(), List.of(), Options.NO_THROTTLE);
+        return with(false, false, List.of(), List.of(), Console.DEFAULT_THROTTLE);
     }
 
     Options with(

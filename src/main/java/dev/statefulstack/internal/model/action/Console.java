@@ -41,9 +41,4 @@ public interface Console {
 
     /** Returns the bytes per second at which a member may copy data. */
     long throttle();
-
-    /** Whether the user has set the {@link #throttle}. */
-    default boolean hasThrottle() {
-        return false;
-    }
 }

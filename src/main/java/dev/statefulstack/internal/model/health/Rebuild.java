@@ -90,9 +90,6 @@ public interface Rebuild {
     /** Runs before the member stops. */
     default void prepare(Scene scene) {}
 
-    /** Limits the copy to {@link Console#throttle}, where the system can. It runs before a member stops, or else when that has restarted. */
-    default void throttle(Scene scene) {}
-
     /**
      * Whether the new pod waits until all others have the leader's log. An empty voter has forgotten what it acknowledged, and could
      * elect a member that lacks it.
@@ -106,9 +103,6 @@ public interface Rebuild {
 
     /** Returns when the ready member has its data, as far as roles and health checks do not show that. */
     default void awaitData(Scene scene) {}
-
-    /** Ends the {@link #throttle} of this or an interrupted run. It asks no server if there is none. */
-    default void unthrottle(Console console, List<Workload> sets) {}
 
     /** Returns the obstacle for this number of members with data. */
     static @Nullable Obstacle withoutCopy(int members) {

@@ -12,7 +12,7 @@ import java.util.List;
  * @param acceptedRisks the ids of rules whose verdicts no step resolves
  * @param isRepair whether the change may disrupt an unhealthy system
  * @param skipsHealthChecks whether ready pods count as healthy without an answer from their servers
- * @param throttle the bytes per second at which a member may copy data, or {@link #NO_THROTTLE}
+ * @param throttle the bytes per second at which a member may copy data
  */
 @Internal
 public record Options(
@@ -25,8 +25,6 @@ public record Options(
         boolean skipsHealthChecks,
         boolean ignoresGitOps,
         long throttle) {
-    /** The user has set none, so each procedure has its default. */
-    public static final long NO_THROTTLE = 0;
 
     public Options {
         done = List.copyOf(done);

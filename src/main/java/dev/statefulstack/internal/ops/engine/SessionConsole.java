@@ -117,11 +117,6 @@ public record SessionConsole(Session session, Notes notes) implements Console {
 
     @Override
     public long throttle() {
-        return hasThrottle() ? session.options.throttle() : DEFAULT_THROTTLE;
-    }
-
-    @Override
-    public boolean hasThrottle() {
-        return session.options.throttle() != Options.NO_THROTTLE;
+        return session.options.throttle();
     }
 }

@@ -51,7 +51,6 @@ public final class Replacement {
     private final Map<String, String> old = new TreeMap<>();
 
     private boolean isInMove;
-    private boolean isThrottled;
 
     Replacement(Session session, RunningStack stack, String pod) {
         this.session = session;
@@ -164,26 +163,13 @@ public final class Replacement {
             session.hadWork();
             discard(claims);
         }
-        if (!isThrottled) {
-            throttle();
-        }
         boolean hasLostData = !console.recall(LOSS).isEmpty();
         console.say("waiting until " + pod + " has caught up");
         checks.awaitCaughtUp(hasLostData, ignored, old.values());
         close(hasLostData);
     }
 
-    /** Replaces the throttle of an interrupted run with that of this one. */
-    private void throttle() {
-        rebuild.unthrottle(console, stack.found().sets());
-        isThrottled = console.hasThrottle();
-        if (isThrottled) {
-            rebuild.throttle(checks.scene());
-        }
-    }
-
     private void close(boolean keepsVolumes) {
-        rebuild.unthrottle(console, stack.found().sets());
         old.values().forEach(volume -> volumes.release(volume, keepsVolumes));
         if (postponed().isEmpty()) {
             notes(session, stack).delete();
@@ -270,10 +256,6 @@ public final class Replacement {
         console.remember(MEMBER, note.toString());
         if (losesData) {
             console.remember(LOSS, "accepted");
-        }
-        if (console.hasThrottle() && checks.scene().isUp()) {
-            throttle();
-            checks.checkHealth();
         }
     }
 

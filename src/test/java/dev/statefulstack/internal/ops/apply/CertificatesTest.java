@@ -7,6 +7,7 @@ import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.CertificateChange;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.manifest.Secrets;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Cluster;
@@ -62,7 +63,7 @@ class CertificatesTest {
                 isRepair,
                 skipsHealthChecks,
                 false,
-                Options.NO_THROTTLE);
+                Console.DEFAULT_THROTTLE);
     }
 
     private Certificates plan(String old, String now) {

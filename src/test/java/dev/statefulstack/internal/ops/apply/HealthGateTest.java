@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.internal.model.action.Console;
 import static dev.statefulstack.internal.ops.engine.FakeCluster.error;
 import static dev.statefulstack.internal.ops.engine.FakeCluster.ok;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -169,7 +170,7 @@ class HealthGateTest {
     /** Why the gate blocks the step; empty if it passes. */
     private static String blockage(Plans plan, String step, FakeCluster cluster, boolean isRepair) {
         Options options = new Options(
-                Plans.TIMEOUT, true, true, List.of(), List.of(), isRepair, false, false, Options.NO_THROTTLE);
+                Plans.TIMEOUT, true, true, List.of(), List.of(), isRepair, false, false, Console.DEFAULT_THROTTLE);
         HealthGate gate =
                 new HealthGate(cluster.cluster(), cluster.waiter, cluster.log, options, Systems.diagnostics());
         try {

@@ -3,6 +3,7 @@ package dev.statefulstack.internal.ops.apply;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.Turn;
+import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.ops.engine.Options;
 import dev.statefulstack.internal.ops.engine.Survey;
 import dev.statefulstack.internal.ops.engine.Target;
@@ -18,7 +19,7 @@ import java.util.Objects;
 record Plans(Change change, Target target, Schedule schedule) {
     static final Duration TIMEOUT = Duration.ofMinutes(5);
     static final Options YES =
-            new Options(TIMEOUT, false, false, List.of(), List.of(), false, false, false, Options.NO_THROTTLE);
+            new Options(TIMEOUT, false, false, List.of(), List.of(), false, false, false, Console.DEFAULT_THROTTLE);
 
     static Plans between(String old, String now) {
         KubernetesVersion version = Objects.requireNonNull(KubernetesVersion.parse(KubernetesVersion.DEFAULT));

@@ -7,6 +7,7 @@ import dev.statefulstack.Golden;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.etcd.EtcdStack;
+import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.ops.engine.Options;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.rabbitmq.RabbitMqStack;
@@ -62,9 +63,9 @@ class ScheduleTest {
         int step = plan.step(command);
         boolean deletes = flag.equals("--delete-data");
         Options right = new Options(
-                Plans.TIMEOUT, deletes, !deletes, List.of(), List.of(), false, false, false, Options.NO_THROTTLE);
+                Plans.TIMEOUT, deletes, !deletes, List.of(), List.of(), false, false, false, Console.DEFAULT_THROTTLE);
         Options wrong = new Options(
-                Plans.TIMEOUT, !deletes, deletes, List.of(), List.of(), true, true, true, Options.NO_THROTTLE);
+                Plans.TIMEOUT, !deletes, deletes, List.of(), List.of(), true, true, true, Console.DEFAULT_THROTTLE);
 
         assertThat(plan.schedule().obstacle(step, right)).isEmpty();
         for (Options options : List.of(Plans.YES, wrong)) {
@@ -88,7 +89,7 @@ class ScheduleTest {
                 false,
                 false,
                 false,
-                Options.NO_THROTTLE);
+                Console.DEFAULT_THROTTLE);
 
         assertThat(schedule.obstacle(0, Plans.YES)).contains("needs a person", "--done " + schedule.id(0));
         assertThat(schedule.obstacle(0, done)).isEmpty();
