@@ -725,6 +725,23 @@ data:
     # Runs once a minute.
     tick() { :; }
 
+    # bounded MEBIBYTES COMMAND...: in the agent, the command gets the container's memory less this much. It then fails by itself, where
+    # an OOM kill could end the whole container, and so make the server's pod unready.
+    bounded() (
+      if [ -n "${AGENT_MEMORY-}" ]; then
+        # shellcheck disable=SC3045
+        ulimit -d $(((AGENT_MEMORY > 2 * $1 ? AGENT_MEMORY - $1 : AGENT_MEMORY / 2) * 1024))
+      fi
+      shift
+      exec "$@"
+    )
+
+    # check_memory LOG: fails if a bounded command has reached its limit.
+    check_memory() {
+      [ -z "${AGENT_MEMORY-}" ] || ! grep -qE 'out of memory|cannot allocate memory|unable to (re)?allocate' "$1" ||
+        fail "the backup needs more than the agent's ${AGENT_MEMORY}Mi: raise that with .helperResources(\"backup-agent\", cpu, memory)"
+    }
+
     sign() { printf '%s %s' "$(cat "$agent_key_file")" "$1" | sha256sum | cut -c1-64; }
 
     # ask HOST NAME [ARGUMENT]: prints the output of agent_NAME. It polls, because proxies close idle connections.
@@ -736,7 +753,7 @@ data:
           failures=0
           case $answer in
             done*) echo "$answer" | sed 1d && return ;;
-            running*) ;;
+            running*) note_progress "$1" "${answer#running}" ;;
             *) fail "${1%%.*}: $(echo "$answer" | tail -n 1 | sed 's/^error: //')" ;;
           esac
         else
@@ -752,6 +769,8 @@ data:
       mkdir -p "$tmp/requests" "$tmp/www/cgi-bin"
       printf '#!%s sh\nexec %s sh %s request\n' "$busybox" "$busybox" "$0" >"$tmp/www/cgi-bin/agent"
       chmod +x "$tmp/www/cgi-bin/agent"
+      AGENT_MEMORY=$(memory_limit)
+      export AGENT_MEMORY
       # The pod is not ready while this container is down, so nothing may end it.
       set +e
       while :; do
@@ -783,7 +802,7 @@ data:
         sleep 1
       fi
       if [ ! -e "$result.status" ]; then
-        echo running
+        echo "running $(read_by_tools)"
       elif [ "$(cat "$result.status")" = 0 ]; then
         echo 'done'
         cat "$result.out"
@@ -794,21 +813,199 @@ data:
     }
 
     command_run() { "agent_$1" "$2"; }
-  archive_end.py: |
-    """archive_end.py START: prints how far a WAL archive can be replayed from that file, as TIME VERSION GAP.
+  archive.sh: |
+    # shellcheck shell=dash disable=SC2034,SC2154
+    # The WAL archive: how files get there and back, and its gaps. pgBackRest's workers copy several files ahead of PostgreSQL's calls.
+    archivers=4
+    # This file exists from a gap until a backup has closed it. It has the newest WAL file to drop. PostgreSQL ignores it in this
+    # directory, which status and the exporter can list.
+    gap=$data/pg_wal/archive_status/gap.open
 
-    The input is pgBackRest's JSON listing, with one file on each line. TIME is when the last reachable file was uploaded, and VERSION is
-    PostgreSQL's major version. GAP is the file after which something is missing. Each is a dash if there is none.
+    is_at_most() { awk -v one="$1" -v other="$2" 'BEGIN { exit one "" > other "" }'; }
+
+    # ---- in the server
+
+    # Succeeds if less than 15% of the volume is free, within bounds, and the WAL that waits takes more than that. The reserve is above
+    # max_wal_size, because only a checkpoint frees a dropped file.
+    is_short_of_space() {
+      stat -f -c '%a %b %S' "$volume" | awk -v files="$1" '{
+          free = $1 * $3 / 1048576; reserve = $2 * $3 / 1048576 * 0.15
+          exit !(free < (reserve < 128 ? 128 : reserve > 32768 ? 32768 : reserve) && files > 4 && files * 16 > free)
+        }'
+    }
+
+    # is_dropped FILE. No WAL between a gap and the next backup can be replayed, so all that waits goes at once. pgBackRest's own limit
+    # would ignore the free space, and not tell the agent.
+    is_dropped() {
+      local last
+      if [ -e "$gap" ] && is_at_most "$1" "$(cat "$gap")"; then return; fi
+      set -- "${gap%/*}"/*.ready
+      is_short_of_space $# || return
+      for last; do :; done
+      basename "$last" .ready >"$gap"
+      # Its workers would still upload those files.
+      pkill -f archive-push: || true
+      say "dropping $# WAL files that wait for the backup store, because the volume is nearly full. A new backup will close the gap"
+    }
+
+    # PostgreSQL keeps each WAL file until this succeeds. pgBackRest requires its name in archive_command.
+    # Source: pgbackrest/pgbackrest src/command/archive/push/push.c.
+    command_pgbackrest_push() {
+      local status
+      history=$(own_history)
+      # Most files of a backlog are already uploaded, and starting pgBackRest for each would take a part of their time.
+      [ ! -e "$spool/archive/$history/out/${1##*/}.ok" ] || return 0
+      # The code 82 is a timeout. The workers continue meanwhile, and the volume fills.
+      for _ in $(seq 60); do
+        if is_dropped "${1##*/}"; then return; fi
+        use store
+        create_stanza
+        status=0
+        backrest --pg1-path="$data" --compress-type=zst --archive-async --process-max="$archivers" --archive-timeout=5 \
+          archive-push "$1" >"$tmp/push.log" 2>&1 || status=$?
+        [ "$status" = 82 ] || break
+      done
+      [ "$status" = 0 ] || fail_with "$tmp/push.log"
+    }
+
+    # ---- in a restore
+
+    # PostgreSQL takes an exit code up to 125 for the end of the archive, and would start without the remaining commits. pgBackRest
+    # exits with 1 at the end, and with a higher code after an error.
+    command_fetch() {
+      local status=0
+      # On the volume, a fetched file is renamed instead of copied.
+      history=$2 spool=$volume/restoring/spool
+      trap 'exit 255' EXIT
+      use "$1"
+      configure_backrest
+      trap - EXIT
+      pgbackrest --pg1-path="$PWD" --archive-async --process-max="$archivers" --archive-get-queue-max="$((archivers * 64))MiB" \
+        --archive-timeout=900 archive-get "$3" "$4" || status=$?
+      [ "$status" -le 1 ] || status=255
+      exit "$status"
+    }
+
+    # ---- in the Jobs
+
+    # replay START...: prints how far the archive reaches from each of these WAL files, as TIME VERSION GAP. archive_end.py explains them.
+    replay() {
+      configure_backrest
+      backrest repo-ls --recurse --output=json "archive/$history" | tr '}' '\n' | python3 "$here/archive_end.py" "$@"
+    }
+
+    # archive_end REF: the same from a backup.
+    archive_end() {
+      local start
+      start=$(backrest info --set="$1" | sed -n 's#.*wal start/stop: \([0-9A-F]*\) .*#\1#p')
+      [ -n "$start" ] || fail "pgBackRest has no backup $1 in $location"
+      replay "$start"
+    }
+
+    # list_gaps BACKUPS: prints "gap HISTORY FROM UNTIL" for the times between two backups of $history that cannot be restored.
+    list_gaps() {
+      local starts ends
+      starts=$({ backrest info && echo "$1"; } | awk -v history="$history" '
+        / backup: / { label = $3 }
+        /wal start\/stop: [0-9A-F]/ { start[label] = $3 }
+        $2 "" == history "" && $3 in start { print $1, start[$3] }')
+      [ -n "$starts" ] || return 0
+      # shellcheck disable=SC2046
+      ends=$(replay $(echo "$starts" | cut -d' ' -f2)) || return
+      # The first eight digits of a WAL file's name are its timeline.
+      printf '%s\n' "$starts" "$ends" | awk -v history="$history" '
+        NF == 2 { time[++count] = $1; start[count] = $2; next }
+        ++i < count && $3 != "-" && substr($3, 9) "" < substr(start[i + 1], 9) "" {
+          from = $1 > time[i] ? $1 : time[i]
+          if (from < time[i + 1]) print "gap", history, from, time[i + 1]
+        }'
+    }
+
+    # ---- in the agent
+
+    is_archived() { [ "$(sql "SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready' AND name <= '$1.ready'")" = 0 ]; }
+
+    # The test recovers up to this restore point, which proves that the archive has no gap.
+    agent_mark() {
+      local file
+      file=$(sql "SELECT pg_walfile_name(pg_create_restore_point('$1'))")
+      sql 'SELECT pg_switch_wal()' >/dev/null
+      await 'the WAL to be archived' is_archived "$file"
+    }
+
+    # A recovery to a time needs a commit after that time. Dropped files and a primary that died leave gaps, which only a backup closes.
+    tick() {
+      local state
+      [ ! -d "${gap%/*}" ] || find "${gap%/*}" -name 'gap-*.closed' -mtime +6 -delete
+      if ! is_primary; then
+        # Whoever is promoted checks the archive.
+        [ ! -e "$gap" ] || [ "$(sql 'SELECT pg_is_in_recovery()' 2>/dev/null)" != t ] || rm -f "$volume/archive-checked" "$gap"
+        return
+      fi
+      sql 'SELECT pg_current_xact_id()' >/dev/null
+      exec 8>"$tmp/tick.lock"
+      flock -n 8 || return 0
+      state="$(own_history) $(sql 'SELECT substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8)')"
+      if [ -e "$gap" ] || [ "$state" != "$(cat "$volume/archive-checked" 2>/dev/null)" ]; then close_gap "$state"; fi
+    }
+
+    close_gap() {
+      local dropped end
+      dropped=$(cat "$gap" 2>/dev/null) || dropped=''
+      use store
+      history=${1% *}
+      agent_mark statefulstack-check
+      # After a switchover, the new primary takes the backup. One that runs already may close the gap too.
+      is_primary && flock -n "$tmp/backup.lock" true || return 0
+      ref=$(backups_of "$history" | tail -n 1 | cut -d' ' -f3)
+      # The first backup is the Job's.
+      [ -n "$ref" ] || return 0
+      end=$(archive_end "$ref")
+      if [ "${end##* }" != - ]; then
+        : >>"$gap"
+        say "the WAL archive has a gap after ${end##* }: taking a backup"
+        command_backup
+      fi
+      if [ -e "$gap" ]; then
+        # More has been dropped meanwhile.
+        [ "$(cat "$gap")" = "$dropped" ] || return 0
+        mv "$gap" "${gap%.open}-$(date +%s).closed"
+      fi
+      echo "$1" >"$volume/archive-checked"
+    }
+  archive_end.py: |
+    """archive_end.py START...: prints how far a WAL archive can be replayed from each of these files, as TIME VERSION GAP.
+
+    The input is pgBackRest's JSON listing, with one file on each line. GAP is the file after which something is missing, and VERSION is
+    PostgreSQL's major version. TIME is the last commit before a gap, or else when the last file was uploaded. Each is a dash if there is none.
     """
 
+    import ctypes
+    import functools
+    import os
     import re
+    import subprocess
     import sys
+    import tempfile
     import time
+    from pathlib import Path
+    from typing import NamedTuple
 
-    SEGMENT = re.compile(r'"(\d+)-\d+\\?/.*/([0-9A-F]{24})-[0-9a-f]{40}.*"time":(\d+)')
+    SEGMENT = re.compile(r'"((\d+)-\d+\\?/.*/([0-9A-F]{24})-[0-9a-f]{40}[^"]*).*"time":(\d+)')
     HISTORY = re.compile(r"/([0-9A-F]{8})\.history")
-    # Of initdb's default size, 16 MB.
+    COMMIT = re.compile(r"desc: COMMIT (\d{4}-\d\d-\d\d) (\d\d:\d\d:\d\d)")
+    # Of initdb's default size.
+    SEGMENT_BYTES = 16 << 20
     SEGMENTS_PER_LOG = 256
+    # How many files before a gap are searched for a commit.
+    SEARCHED = 16
+
+
+    class Segment(NamedTuple):
+        number: int
+        name: str
+        path: str
+        uploaded: int
 
 
     def number(name: str) -> int:
@@ -820,29 +1017,70 @@ data:
         return int(name[:8], 16)
 
 
-    def main() -> None:
-        start = sys.argv[1]
-        uploaded: dict[str, int] = {}
-        histories: set[int] = set()
-        version = "-"
-        for line in sys.stdin:
-            if found := SEGMENT.search(line):
-                version = found[1]
-                if found[2] >= start:
-                    uploaded[found[2]] = int(found[3])
-            elif found := HISTORY.search(line):
-                histories.add(timeline(found[1]))
+    @functools.cache
+    def last_commit(segment: Segment) -> str | None:
+        """Raises OSError if the file cannot be read, such as one of another major version."""
+        path = f"archive/{os.environ.get('PGBACKREST_STANZA')}/{segment.path}"
+        packed = subprocess.run(["pgbackrest", "repo-get", path], capture_output=True, check=False).stdout
+        # pgBackRest needs this library too. The image may lack the program zstd.
+        data = ctypes.create_string_buffer(SEGMENT_BYTES)
+        size = ctypes.CDLL("libzstd.so.1").ZSTD_decompress(data, ctypes.c_size_t(SEGMENT_BYTES), packed, ctypes.c_size_t(len(packed)))
+        if size != SEGMENT_BYTES:
+            raise OSError(f"cannot read {path}")
+        with tempfile.TemporaryDirectory() as folder:
+            file = Path(folder, segment.name)
+            file.write_bytes(data.raw)
+            # It fails at the end of the file, where a record continues.
+            command = ["pg_waldump", "--rmgr=Transaction", str(file)]
+            records = subprocess.run(command, capture_output=True, text=True, check=False, env={**os.environ, "TZ": "UTC"}).stdout
+        return max((f"{day}T{clock}Z" for day, clock in COMMIT.findall(records)), default=None)
+
+
+    def end_of(reached: list[Segment], has_gap: bool) -> str:
+        if not reached:
+            return "-"
+        if has_gap:
+            # Before a gap, the archiver has often lagged, so a file's upload can be hours later than its commits.
+            try:
+                return next(filter(None, map(last_commit, reversed(reached[-SEARCHED:]))), "-")
+            except OSError:
+                pass
+        return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(max(segment.uploaded for segment in reached)))
+
+
+    def replay(start: str, segments: list[Segment], histories: set[int]) -> tuple[str, str]:
         # PostgreSQL finds no timeline after one whose history file is missing.
         newest = timeline(start)
         while newest + 1 in histories:
             newest += 1
-        last, end, has_gap = start, 0, False
-        for name in sorted(uploaded, key=number):
-            if timeline(name) > newest or number(name) > number(last) + 1:
+        last, position, has_gap = start, number(start), False
+        reached: list[Segment] = []
+        for segment in segments:
+            if segment.name < start:
+                continue
+            if timeline(segment.name) > newest or segment.number > position + 1:
                 has_gap = True
             else:
-                last, end = max(last, name, key=number), max(end, uploaded[name])
-        print(time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(end)) if end else "-", version, last if has_gap else "-")
+                reached.append(segment)
+                if segment.number > position:
+                    last, position = segment.name, segment.number
+        return end_of(reached, has_gap), last if has_gap else "-"
+
+
+    def main() -> None:
+        segments: list[Segment] = []
+        histories: set[int] = set()
+        version = "-"
+        for line in sys.stdin:
+            if found := SEGMENT.search(line):
+                version = found[2]
+                segments.append(Segment(number(found[3]), found[3], found[1].replace("\\", ""), int(found[4])))
+            elif found := HISTORY.search(line):
+                histories.add(timeline(found[1]))
+        segments.sort()
+        for start in sys.argv[1:]:
+            end, gap = replay(start, segments, histories)
+            print(end, version, gap)
 
 
     main()
@@ -868,10 +1106,19 @@ data:
     now() { date -u +%Y-%m-%dT%H:%M:%SZ; }
     bytes_of() { stat -c %s "$1"; }
 
-    # doctor shows the last line of a failed container.
+    # doctor shows the last line of a failed container. A URL in a tool's message may have the signature of Azure's SAS token.
     fail() {
-      say "error: $(echo "$*" | tr '\n' ' ' | cut -c1-900)"
+      say "error: $(echo "$*" | tr '\n' ' ' | sed 's/sig=[^&" ]*/sig=.../g' | cut -c1-900)"
       exit 1
+    }
+
+    # For what no retry repairs. apply stops waiting for a Job that keeps exiting with this code.
+    misconfigured() { (fail "$@") || exit 78; }
+
+    # Prints the container's memory limit in MiB; nothing if it has none.
+    memory_limit() {
+      { cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes 2>/dev/null || true; } |
+        awk '/^[0-9]+$/ && length($1) < 15 && !found++ { print int($1 / 1048576) }'
     }
 
     # account_in FILE: prints the UID of the ServiceAccount that a token is for.
@@ -924,10 +1171,7 @@ data:
     # Succeeds when the servers can be backed up.
     is_ready() { :; }
     # Fails unless the system can use the pod's workload identity.
-    check_identity() {
-      [ -n "${AWS_WEB_IDENTITY_TOKEN_FILE-}${AWS_CONTAINER_CREDENTIALS_FULL_URI-}" ] ||
-        fail 'the pod has no workload identity: bind a role to the ServiceAccount of .serviceAccount(name), and restart the pod'
-    }
+    check_identity() { :; }
     # Clusters of the same name in different Kubernetes clusters must not expire each other's backups. The CA bundle outlives a
     # namespace, and the ServiceAccount outlives a change of that bundle, which on OpenShift also has the ingress certificate.
     current_history() {
@@ -937,7 +1181,7 @@ data:
     }
     # Fails if the image cannot read the chosen backup.
     check_version() { :; }
-    # take DIRECTORY: sets $size, and perhaps $ref. A restored cluster may set $origin to the HISTORY@TIME that it began with.
+    # take DIRECTORY: sets $size, and perhaps $ref. It may set $more_tags, with a comma before each.
     take() { :; }
     # unpack DIRECTORY TARGET: turns the chosen backup into a member's data.
     unpack() { :; }
@@ -949,14 +1193,15 @@ data:
     }
     has_data() { [ -e "$data" ]; }
     install_data() { mv -T "$1" "$data"; }
-    # Prints the refs of the current history that have data, and deletes that of one.
+    # Prints the refs of the current history that have data, and deletes that of some.
     stored_refs() { tags_of "history=$history" | tr ',' '\n' | sed -n 's/^ref=//p' | sort -u; }
-    discard() { forget "history=$history,ref=$1"; }
+    discard() { for unused_ref; do forget "history=$history,ref=$unused_ref"; done; }
     after_expiry() { :; }
-    # For a system that archives a log. Both get the lines of backups_of. The first chooses the backup for a restore to the end, and the
-    # second prints "archive HISTORY BASE END VERSION GAP" for each history.
+    # These get the lines of backups_of. They choose the backup for a restore to the end, print the refs that must not expire, and add
+    # to the list.
     choose_base() { :; }
-    list_archives() { :; }
+    verified_refs() { :; }
+    list_details() { :; }
 
     # The first member restores when all others have answered that they are empty, and they replicate from it. Until then, their
     # bootstrap gates keep them from starting. state_of HOST prints "empty", "data" or nothing.
@@ -995,9 +1240,9 @@ data:
       ref=$(date -u +%Y%m%d-%H%M%S)
       local files="${dump:-$tmp}/backup-$ref"
       mkdir "$files"
-      origin=''
+      more_tags=''
       take "$files"
-      echo "$ref $size" | grep -qxE '[0-9F-]+ [0-9]+' || fail "the servers have not reported the backup's name and size"
+      echo "$ref $size" | grep -qxE '[0-9FD_-]+ [0-9]+' || fail "the servers have not reported the backup's name and size"
       echo "$ref" >"$files/ref"
       # The time is rounded up, so that a backup never has data from after its time.
       sleep 1
@@ -1006,7 +1251,7 @@ data:
       # apply names its Job so, and Kubernetes may cut the name.
       if hostname | grep -E -e '-before-c[hange-]*[a-z0-9]{5}$' >/dev/null; then tags=$tags,until=$(end_of_hold); fi
       hold_older_version
-      upload "$files" "$system" "$tags${account:+,account=$account}${origin:+,origin=$origin}"
+      upload "$files" "$system" "$tags${account:+,account=$account}$more_tags"
       rm -r "$files"
       say "the backup of $time is complete: $size bytes"
     }
@@ -1073,7 +1318,7 @@ data:
       [ -z "$has_catalog" ] || all=$(backups_of '')
       [ -n "$all" ] || return 0
       echo "$all" | sed 's/^/backup /'
-      list_archives "$all"
+      list_details "$all"
     }
 
     command_list() {
@@ -1106,6 +1351,8 @@ data:
     }
 
     . "$here/catalog.sh"
+    . "$here/expiry.sh"
+    . "$here/progress.sh"
     . "$here/agent.sh"
     . "$here/settings.sh"
     . "$here/system.sh"
@@ -1113,6 +1360,7 @@ data:
     [ ! -e /etc/statefulstack/account/token ] || account=$(account_in /etc/statefulstack/account/token)
     # The first process of a container gets no signal that it does not handle, and a shell handles none while a command runs.
     trap 'exit 143' TERM INT
+    case $1 in backup | test) report_progress & ;; esac
     name=command_$1
     shift
     "$name" "$@" &
@@ -1123,30 +1371,23 @@ data:
     # Exit codes: restic/restic doc/075_scripting.rst.
     format=1
 
-    is_amazon() { echo "$endpoint" | grep -E '\.amazonaws\.com(\.cn)?(:[0-9]+)?$' >/dev/null; }
-
-    # use store|source: selects where this stack backs up to, or what it restores from.
+    # use store|source: selects where this stack backs up to, or what it restores from. The file of each kind of store defines:
+    #   connect_restic      sets $repositories, the URL that has restic's repositories, and exports the credentials
+    #   connect_pgbackrest  exports pgBackRest's options for this kind
+    #   check_bucket        fails if "init" could create a missing bucket
+    #   $no_bucket_error and $denied_error, which match restic's messages, and $no_bucket_fix
     use() {
       "$1_settings"
-      location=s3://$bucket/$path
-      export RESTIC_REPOSITORY="s3:$endpoint/$bucket/$path/catalog" RESTIC_PASSWORD_FILE="$passphrase_file" RESTIC_CACERT="$ca_file"
-      export AWS_DEFAULT_REGION="$region"
-      if [ -n "$key_file" ]; then
-        AWS_ACCESS_KEY_ID=$(cat "$key_file")
-        AWS_SECRET_ACCESS_KEY=$(cat "$secret_key_file")
-        export AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY
-      else
-        unset AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY
-        # Without one, the clients would take the role of the Kubernetes node.
-        check_identity
-        # It selects the regional STS endpoint. Opt-in regions reject the tokens of the global one.
-        ! is_amazon || export AWS_REGION="${AWS_REGION:-$region}"
-      fi
+      location=$root$bucket/$path
+      . "$here/$kind.sh"
+      [ -n "$key_file" ] || check_identity
+      connect_restic
+      export RESTIC_REPOSITORY="$repositories/catalog" RESTIC_PASSWORD_FILE="$passphrase_file" RESTIC_CACERT="$ca_file"
     }
 
     # A cache could outgrow its volume, and the kubelet would then evict the server.
     # restic starts a worker with its own buffers for each core of the Kubernetes node.
-    catalog() { GOGC=30 GOMAXPROCS=2 restic --no-cache --quiet "$@"; }
+    catalog() { bounded 0 env GOGC=30 GOMAXPROCS=2 restic --no-cache --quiet "$@"; }
 
     # A killed run leaves its lock, which "unlock" removes once it is 30 minutes old.
     locked() {
@@ -1156,49 +1397,44 @@ data:
         catalog --retry-lock=30s "$@" 2>"$tmp/restic.$$" || status=$?
         [ "$status" = 11 ] || break
         say 'waiting for the lock of the catalog'
-        catalog unlock
+        catalog unlock 2>"$tmp/restic.$$" || fail "cannot unlock $location: $(tail -n 1 "$tmp/restic.$$")"
       done
+      [ "$status" = 0 ] || check_memory "$tmp/restic.$$"
       [ "$status" = 0 ] || fail "restic $1 failed in $location: $(tail -n 3 "$tmp/restic.$$")"
     }
 
-    no_bucket() { fail "there is no bucket $bucket at $endpoint: create it, or correct the URL of Backup.toS3"; }
-
-    # restic reads the region from Amazon's host names, and then takes a missing bucket for a missing catalog. A request without a
-    # signature tells them apart: a private bucket denies it. restic's REST backend sends one, and verifies the certificate.
-    check_amazon_bucket() {
-      local status=0 said url="$endpoint/$bucket"
-      [ "$uri_style" = path ] || url=${endpoint%%//*}//$bucket.${endpoint#*//}
-      said=$(RESTIC_REPOSITORY="rest:$url/$path/catalog/" timeout 45 restic --no-cache --no-lock cat config 2>&1 >/dev/null) || status=$?
-      case $status:$said in
-        10:*) no_bucket ;;
-        *'HTTP response (4'*) ;;
-        *) fail "cannot tell whether the bucket $bucket exists, because $url does not answer: $(echo "$said" | head -n 1)" ;;
-      esac
+    # explain MESSAGE: fails with the cause of restic's error.
+    explain() {
+      if echo "$1" | grep -E "$no_bucket_error" >/dev/null; then
+        misconfigured "$no_bucket_fix"
+      elif echo "$1" | grep -F x509: >/dev/null; then
+        misconfigured "the certificate of $endpoint is not trusted: name its CA with .ca(secret, key). $(echo "$1" | head -n 1)"
+      elif echo "$1" | grep -E "$denied_error" >/dev/null; then
+        [ -n "$key_file" ] || misconfigured "$endpoint denies access to $location: check the permissions of the workload identity"
+        misconfigured "$endpoint denies access to $location: check the keys in the Secret $secret, and their permissions"
+      fi
+      fail "cannot reach $location at $endpoint: $(echo "${1:-no answer in 45 seconds}" | head -n 1)"
     }
 
     # open_catalog [create|optional]
     open_catalog() {
       local status=0 said
       has_catalog=yes
-      # Without a region, restic asks for the bucket's, and so learns whether it exists: "init" would create a misspelt one.
-      said=$(env -u AWS_DEFAULT_REGION timeout 45 restic --no-cache --no-lock cat config 2>&1 >/dev/null) || status=$?
-      case $status:$said in
-        0:*) ;;
-        *'bucket does not exist'*) no_bucket ;;
-        10:*)
-          ! is_amazon || check_amazon_bucket
+      # Without a region, restic asks S3 for the bucket's, and so learns whether it exists: "init" would create a misspelt one.
+      said=$(env -u AWS_DEFAULT_REGION GOMAXPROCS=2 timeout 45 restic --no-cache --no-lock cat config 2>&1 >/dev/null) || status=$?
+      case $status in
+        0) ;;
+        10)
+          ! echo "$said" | grep -E "$no_bucket_error" >/dev/null || explain "$said"
+          check_bucket
           case ${1-} in
-            create) catalog init >/dev/null ;;
+            create) said=$(catalog init 2>&1) || explain "$said" ;;
             optional) has_catalog='' ;;
             *) fail "there is no backup in $location: check the URL, the namespace and the name" ;;
           esac
           ;;
-        12:*) fail "the passphrase in the Secret $secret does not decrypt $location: put in the one that these backups were taken with" ;;
-        *x509:*) fail "the certificate of $endpoint is not trusted: name its CA with .ca(secret, key). $(echo "$said" | head -n 1)" ;;
-        *'Access Denied'* | *[Aa]ccess\ [Kk]ey* | *signature*)
-          fail "$endpoint denies access to $location: check the keys in the Secret $secret, and their permissions"
-          ;;
-        *) fail "cannot reach $location at $endpoint: $(echo "${said:-no answer in 45 seconds}" | head -n 1)" ;;
+        12) misconfigured "the passphrase in the Secret $secret does not decrypt $location: put in the one that these backups were taken with" ;;
+        *) explain "$said" ;;
       esac
     }
 
@@ -1218,19 +1454,21 @@ data:
       local json
       json=$(catalog --no-lock snapshots --json --tag "$1" 2>"$tmp/snapshots.$$") || fail "cannot list $location: $(tail -n 1 "$tmp/snapshots.$$")"
       # restic only warns about a snapshot that it cannot read, and its data would then look unused.
-      ! grep -E 'Ignoring|could not load' "$tmp/snapshots.$$" >&2 || fail "a backup in $location cannot be read: run restic check"
+      ! grep -E 'Ignoring|could not load' "$tmp/snapshots.$$" >"$tmp/unread.$$" ||
+        fail "a backup in $location cannot be read, so run restic check: $(head -n 1 "$tmp/unread.$$")"
       echo "$json" | { grep -o '"tags":\[[^]]*' || true; } | sed 's/^"tags":\[//; s/"//g'
     }
 
-    # backups_of HISTORY: prints TIME HISTORY REF SIZE TEST KEPT SYSTEM FORMAT UNTIL VERSION ORIGIN, the oldest first. An empty history
-    # means all.
+    # backups_of HISTORY: prints TIME HISTORY REF SIZE TEST KEPT SYSTEM FORMAT UNTIL VERSION ORIGIN DAMAGE SAMPLE, the oldest first. An
+    # empty history means all.
     backups_of() {
       tags_of "backup${1:+,history=$1}" | awk -F, '{
           split("", tag); tag["test"] = "none"; tag["kept"] = "no"; tag["until"] = "-"; tag["version"] = "-"; tag["origin"] = "-"
+          tag["damage"] = "-"; tag["sample"] = "-"
           for (i = 1; i <= NF; i++) { at = index($i, "="); tag[substr($i, 1, at - 1)] = substr($i, at + 1) }
           if (!seen[tag["history"], tag["ref"]]++)
             print tag["time"], tag["history"], tag["ref"], tag["size"], tag["test"], tag["kept"], tag["system"], tag["format"],
-              tag["until"], tag["version"], tag["origin"]
+              tag["until"], tag["version"], tag["origin"], tag["damage"], tag["sample"]
         }' | sort
     }
 
@@ -1241,19 +1479,9 @@ data:
       locked tag --tag "$filter" --set "$others$2" >/dev/null
     }
 
-    # A backup from before a risky change does not expire until then.
-    end_of_hold() { date -u -d "@$(($(date +%s) + 14 * 24 * 3600))" +%Y-%m-%dT%H:%M:%SZ; }
-
-    # Holds the last backup of another version of the servers, or of an unknown one: Argo CD and Flux take none before an upgrade.
-    hold_older_version() {
-      local last
-      last=$(backups_of "$history" | awk -v version="$version" '{ ref = $3; differs = $10 "" != version "" } END { if (differs) print ref }')
-      [ -z "$last" ] || mark "$last" "until=$(end_of_hold)"
-    }
-
-    # choose TIME HISTORY: sets $time, $history, $ref and $last_test to the newest backup up to that time. Both may be empty.
+    # choose TIME HISTORY: sets $time, $history, $ref, $last_test and $its_format to the newest backup up to that time. Both may be empty.
     choose() {
-      local all chosen rivals its_system its_format limit="${1:-9999}"
+      local all chosen rivals its_system limit="${1:-9999}"
       # A later backup would change the choice, and members could restore different ones.
       [ -z "$1" ] || [ "$(printf '%s\n' "$1" "$(now)" | sort | sed -n 1p)" = "$1" ] || fail "$1 is in the future; the time is in UTC"
       all=$(backups_of "$2")
@@ -1271,17 +1499,33 @@ data:
         END { for (name in first) if (name "" != own "" && first[name] "" <= limit "" && last[name] > first[own]) printf " %s", name }')
       [ -z "$rivals" ] || fail "several clusters have backups of that time in $location: add .history(name) with one of $history$rivals"
     }
+  expiry.sh: |
+    # shellcheck shell=dash disable=SC2034,SC2154
+    # Which backups stay, and the deletion of the others.
+
+    days_from_now() { date -u -d "@$(($(date +%s) + $1 * 24 * 3600))" +%Y-%m-%dT%H:%M:%SZ; }
+
+    # A backup from before a risky change does not expire until then.
+    end_of_hold() { days_from_now 14; }
+
+    # Holds the last backup of another version of the servers, or of an unknown one: Argo CD and Flux take none before an upgrade.
+    hold_older_version() {
+      local last
+      last=$(backups_of "$history" | awk -v version="$version" '{ ref = $3; differs = $10 "" != version "" } END { if (differs) print ref }')
+      [ -z "$last" ] || mark "$last" "until=$(end_of_hold)"
+    }
 
     # Runs after $ref has passed its test, and deletes only older backups. The last backup before the data halved stays for good, so
-    # that a cluster which lost its data cannot push out the backups that have it.
+    # that a cluster which lost its data cannot push out the backups that have it. A time within $keep_days needs the backup before it.
     expire() {
-      local all action old remaining
+      local all action old verified
       all=$(backups_of "$history")
-      echo "$all" | awk -v keep="$keep" -v tested="$time" -v now="$(now)" '
-        { time[NR] = $1; ref[NR] = $3; size[NR] = $4; kept[NR] = $6; held[NR] = $9 != "-" && $9 > now }
+      verified=$(verified_refs "$all" | xargs)
+      echo "$all" | awk -v keep="$keep" -v since="$(days_from_now "-$keep_days")" -v tested="$time" -v now="$(now)" -v verified=" $verified " '
+        { time[NR] = $1; ref[NR] = $3; size[NR] = $4; kept[NR] = $6; held[NR] = ($9 != "-" && $9 > now) || index(verified, " " $3 " ") }
         END {
           for (i = 1; i <= NR - keep; i++) {
-            if (time[i] >= tested || kept[i] != "no") continue
+            if (time[i] >= tested || kept[i] != "no" || time[i + 1] > since) continue
             if (size[i + 1] * 2 < size[i] + 0) print "keep", ref[i], time[i]
             else if (!held[i]) print "expire", ref[i], time[i]
           }
@@ -1295,13 +1539,18 @@ data:
           forget "backup,history=$history,ref=$old"
         fi </dev/null
       done <"$tmp/expiry"
-      # This also removes what unfinished backups have left.
-      remaining=$(backups_of "$history" | cut -d' ' -f3)
-      echo "$remaining" | grep -xF "$ref" >/dev/null || fail 'the tested backup is not in the catalog, so no data is deleted'
-      all=$(stored_refs)
-      for old in $(echo "$all" | awk -v tested="$ref" '$1 "" < tested ""' | grep -vxF "$remaining" || true); do
-        discard "$old"
-      done
+      delete_unused
+    }
+
+    # This also removes what unfinished backups have left. The ref BASE_NAME is a differential backup, which needs the data of BASE.
+    delete_unused() {
+      local needed unused
+      needed=$(backups_of "$history" | cut -d' ' -f3 | sed 'p; s/_.*//')
+      echo "$needed" | grep -xF "$ref" >/dev/null || fail 'the tested backup is not in the catalog, so no data is deleted'
+      unused=$(stored_refs)
+      unused=$(echo "$unused" | awk -v tested="$ref" '$1 "" < tested ""' | { grep -vxF "$needed" || true; } | sort -r)
+      # shellcheck disable=SC2086
+      [ -z "$unused" ] || discard $unused
       after_expiry
       locked prune >/dev/null
     }
@@ -1322,62 +1571,62 @@ data:
     # A stale DNS record may lead to another pod.
     if status["patroni"]["name"] == pod:
         print("empty" if status.get("role") == "uninitialized" and not status.get("database_system_identifier") else "data")
+  progress.sh: |
+    # shellcheck shell=dash disable=SC2034,SC2154
+    # A Job logs how much it has copied. The commands show the last such line, and wait for as long as it changes.
+
+    sum() { awk '{ total += $1 } END { printf "%.0f\n", total }'; }
+
+    # Prints the bytes that the running restic and pgBackRest processes of this container have read.
+    read_by_tools() {
+      local pid
+      for pid in $(pidof restic pgbackrest); do sed -n 's/^rchar: //p' "/proc/$pid/io" 2>/dev/null || true; done | sum
+    }
+
+    # note_progress NAME BYTES: for what a member copies.
+    note_progress() { echo "$2" >"$tmp/copied.new.$1" && mv "$tmp/copied.new.$1" "$tmp/copied-$1"; }
+
+    report_progress() {
+      local copied dumped line said=''
+      set +e
+      while sleep 5 && kill -0 $$ 2>/dev/null; do
+        copied=$(($({ read_by_tools && cat "$tmp"/copied-* 2>/dev/null; } | sum) >> 20))
+        dumped=$(($(du -sk "${dump:-$tmp}"/backup-* 2>/dev/null | sum) >> 10))
+        if [ "$copied" -gt 0 ]; then line="$copied MiB copied"; elif [ "$dumped" -gt 0 ]; then line="$dumped MiB dumped"; else continue; fi
+        [ "$line" = "$said" ] || say "progress: $line"
+        said=$line
+      done
+    }
   recovery.conf: |
     shared_preload_libraries = ''
-  settings.sh: |
-    system='postgresql'
-    restore_option='restoredFrom'
-    members='shop-0.shop-headless.production.svc.cluster.local shop-1.shop-headless.production.svc.cluster.local shop-2.shop-headless.production.svc.cluster.local'
-    dump=''
-    has_source='yes'
-    agent_key_file='/etc/statefulstack/backup-store/passphrase/passphrase'
-    keep='14'
-    version='18.7'
-    store_settings() {
-      endpoint='https://s3.example.com'
-      uri_style='path'
-      region='us-east-1'
-      bucket='backups'
-      path='eu1/production/shop'
-      secret='s3-keys'
-      passphrase_file='/etc/statefulstack/backup-store/passphrase/passphrase'
-      key_file='/etc/statefulstack/backup-store/access-key-id/access-key-id'
-      secret_key_file='/etc/statefulstack/backup-store/secret-access-key/secret-access-key'
-      ca_file='/etc/statefulstack/backup-store/ca/ca.crt'
-    }
-    wanted_time='2026-12-26T07:44:13Z'
-    wanted_history=''
-    source_settings() {
-      endpoint='https://s3.example.com'
-      uri_style='path'
-      region='us-east-1'
-      bucket='backups'
-      path='eu1/production/old'
-      secret='s3-keys'
-      passphrase_file='/etc/statefulstack/restore-source/passphrase/passphrase'
-      key_file='/etc/statefulstack/restore-source/access-key-id/access-key-id'
-      secret_key_file='/etc/statefulstack/restore-source/secret-access-key/secret-access-key'
-      ca_file='/etc/statefulstack/restore-source/ca/ca.crt'
-    }
-  system.sh: |
+  s3.sh: |
     # shellcheck shell=dash disable=SC2034,SC2154
-    # pgBackRest stores full backups and the WAL. Each history is a stanza: the system identifier, or the name that a restore has
-    # written into the data directory. So a restored copy never archives into the stanza of its source.
-    volume=/home/postgres/pgdata data=/home/postgres/pgdata/data
-    # pgBackRest's session is idle while it copies the files.
-    PGOPTIONS=$(postgres --describe-config | awk '$1 ~ /^(statement|lock|transaction|idle_.*session)_timeout$/ { printf "-c %s=0 ", $1 }')
-    export PGUSER=postgres PGOPTIONS
+    # Amazon S3, and the stores that have its API. catalog.sh describes what a store defines.
+    no_bucket_error='bucket does not exist' denied_error='Access Denied|[Aa]ccess [Kk]ey|signature'
+    no_bucket_fix="there is no bucket $bucket at $endpoint: create it, or correct the URL of Backup.toS3"
 
-    backrest() {
-      # The default image sets these two for its own use.
-      unset PGBACKREST_STANZA
-      export PGBACKREST_CONFIG=/dev/null PGBACKREST_LOG_LEVEL_FILE=off PGBACKREST_LOCK_PATH="$tmp/pgbackrest" PGBACKREST_IO_TIMEOUT=30
-      # A restore clears this directory, and only the image's own user may open the default one.
-      export PGBACKREST_SPOOL_PATH="$tmp/spool"
-      export PGBACKREST_REPO1_TYPE=s3 PGBACKREST_REPO1_S3_ENDPOINT="${endpoint#https://}" PGBACKREST_REPO1_S3_BUCKET="$bucket"
-      export PGBACKREST_REPO1_S3_REGION="$region" PGBACKREST_REPO1_S3_URI_STYLE="$uri_style" PGBACKREST_REPO1_STORAGE_CA_FILE="$ca_file"
-      export PGBACKREST_REPO1_PATH="/$path/pgbackrest" PGBACKREST_REPO1_CIPHER_TYPE=aes-256-cbc PGBACKREST_REPO1_CIPHER_PASS
-      PGBACKREST_REPO1_CIPHER_PASS=$(cat "$passphrase_file")
+    is_amazon() { echo "$endpoint" | grep -E '\.amazonaws\.com(\.cn)?(:[0-9]+)?$' >/dev/null; }
+
+    connect_restic() {
+      repositories=s3:$endpoint/$bucket/$path
+      export AWS_DEFAULT_REGION="$region"
+      if [ -n "$key_file" ]; then
+        AWS_ACCESS_KEY_ID=$(cat "$key_file")
+        AWS_SECRET_ACCESS_KEY=$(cat "$secret_key_file")
+        export AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY
+      else
+        unset AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY
+        # Without one, the clients would take the role of the Kubernetes node.
+        [ -n "${AWS_WEB_IDENTITY_TOKEN_FILE-}${AWS_CONTAINER_CREDENTIALS_FULL_URI-}" ] ||
+          fail 'the pod has no workload identity: bind a role to the ServiceAccount of .serviceAccount(name), and restart the pod'
+        # It selects the regional STS endpoint. Opt-in regions reject the tokens of the global one.
+        ! is_amazon || export AWS_REGION="${AWS_REGION:-$region}"
+      fi
+    }
+
+    connect_pgbackrest() {
+      export PGBACKREST_REPO1_S3_ENDPOINT="${endpoint#https://}" PGBACKREST_REPO1_S3_BUCKET="$bucket"
+      export PGBACKREST_REPO1_S3_REGION="$region" PGBACKREST_REPO1_S3_URI_STYLE="$uri_style"
       if [ -n "$key_file" ]; then
         export PGBACKREST_REPO1_S3_KEY="$AWS_ACCESS_KEY_ID" PGBACKREST_REPO1_S3_KEY_SECRET="$AWS_SECRET_ACCESS_KEY"
       elif [ -n "${AWS_WEB_IDENTITY_TOKEN_FILE-}" ]; then
@@ -1390,37 +1639,112 @@ data:
       else
         export PGBACKREST_REPO1_S3_KEY_TYPE=pod-id
       fi
-      pgbackrest --stanza="$history" "$@"
     }
 
-    # checked ARGUMENT...: pgBackRest, with its error as the last line.
+    # restic reads the region from Amazon's host names, and then takes a missing bucket for a missing catalog. A request without a
+    # signature tells them apart: a private bucket denies it. restic's REST backend sends one, and verifies the certificate.
+    check_bucket() {
+      local status=0 said url="$endpoint/$bucket"
+      is_amazon || return 0
+      [ "$uri_style" = path ] || url=${endpoint%%//*}//$bucket.${endpoint#*//}
+      said=$(RESTIC_REPOSITORY="rest:$url/$path/catalog/" timeout 45 restic --no-cache --no-lock cat config 2>&1 >/dev/null) || status=$?
+      case $status:$said in
+        10:*) misconfigured "$no_bucket_fix" ;;
+        *'HTTP response (4'*) ;;
+        *) fail "cannot tell whether the bucket $bucket exists, because $url does not answer: $(echo "$said" | head -n 1)" ;;
+      esac
+    }
+  settings.sh: |
+    system='postgresql'
+    restore_option='restoredFrom'
+    members='shop-0.shop-headless.production.svc.cluster.local shop-1.shop-headless.production.svc.cluster.local shop-2.shop-headless.production.svc.cluster.local'
+    dump=''
+    has_source='yes'
+    agent_key_file='/etc/statefulstack/backup-store/passphrase/passphrase'
+    keep='14'
+    keep_days='0'
+    is_differential=''
+    test_seconds='14400'
+    version='18.7'
+    store_settings() {
+      kind='s3'
+      endpoint='https://s3.example.com'
+      root='s3://'
+      bucket='backups'
+      path='eu1/production/shop'
+      secret='s3-keys'
+      passphrase_file='/etc/statefulstack/backup-store/passphrase/passphrase'
+      ca_file='/etc/statefulstack/backup-store/ca/ca.crt'
+      key_file='/etc/statefulstack/backup-store/access-key-id/access-key-id'
+      secret_key_file='/etc/statefulstack/backup-store/secret-access-key/secret-access-key'
+      region='us-east-1'
+      uri_style='path'
+    }
+    wanted_time='2026-12-26T07:44:13Z'
+    wanted_history=''
+    source_settings() {
+      kind='s3'
+      endpoint='https://s3.example.com'
+      root='s3://'
+      bucket='backups'
+      path='eu1/production/old'
+      secret='s3-keys'
+      passphrase_file='/etc/statefulstack/restore-source/passphrase/passphrase'
+      ca_file='/etc/statefulstack/restore-source/ca/ca.crt'
+      key_file='/etc/statefulstack/restore-source/access-key-id/access-key-id'
+      secret_key_file='/etc/statefulstack/restore-source/secret-access-key/secret-access-key'
+      region='us-east-1'
+      uri_style='path'
+    }
+  system.sh: |
+    # shellcheck shell=dash disable=SC2034,SC2154
+    # pgBackRest stores the backups and the WAL. Each history is a stanza: the system identifier, or the name that a restore has
+    # written into the data directory. So a restored copy never archives into the stanza of its source.
+    volume=/home/postgres/pgdata data=/home/postgres/pgdata/data spool=$tmp/spool
+    processes=${PGBACKREST_PROCESS_MAX:-1}
+    # pgBackRest's session is idle while it copies the files.
+    PGOPTIONS=$(postgres --describe-config | awk '$1 ~ /^(statement|lock|transaction|idle_.*session)_timeout$/ { printf "-c %s=0 ", $1 }')
+    export PGUSER=postgres PGOPTIONS
+
+    configure_backrest() {
+      # The default image sets the first two for its own use.
+      export PGBACKREST_STANZA="$history" PGBACKREST_CONFIG=/dev/null
+      export PGBACKREST_LOG_LEVEL_FILE=off PGBACKREST_LOCK_PATH="$tmp/pgbackrest" PGBACKREST_IO_TIMEOUT=30
+      # A restore clears this directory, and only the image's own user may open the default one.
+      export PGBACKREST_SPOOL_PATH="$spool"
+      export PGBACKREST_REPO1_TYPE="$kind" PGBACKREST_REPO1_STORAGE_CA_FILE="$ca_file"
+      export PGBACKREST_REPO1_PATH="/$path/pgbackrest" PGBACKREST_REPO1_CIPHER_TYPE=aes-256-cbc PGBACKREST_REPO1_CIPHER_PASS
+      PGBACKREST_REPO1_CIPHER_PASS=$(cat "$passphrase_file")
+      connect_pgbackrest
+    }
+
+    # The main process grows with the number of files. Its workers do not.
+    backrest() {
+      configure_backrest
+      bounded $((processes * 48)) pgbackrest "$@"
+    }
+
+    # fail_with LOG: makes pgBackRest's error the last line.
+    fail_with() {
+      check_memory "$1"
+      fail "pgBackRest: $(sed -n '/ERROR/,$p' "$1" | head -n 2)"
+    }
+
     checked() {
-      backrest "$@" >"$tmp/pgbackrest.$$" 2>&1 || fail "pgBackRest: $(sed -n '/ERROR/,$p' "$tmp/pgbackrest.$$" | head -n 2)"
+      backrest "$@" >"$tmp/pgbackrest.$$" 2>&1 || fail_with "$tmp/pgbackrest.$$"
       rm "$tmp/pgbackrest.$$"
     }
+
+    # despite_checksums COMMAND: prints the option that it needs from 2.60 on. Source: pgBackRest's release notes.
+    despite_checksums() { ! pgbackrest help "$1" checksum-page-error >/dev/null 2>&1 || echo --no-checksum-page-error; }
+
+    # damaged_files REF: prints the files in which that backup has found invalid page checksums.
+    damaged_files() { backrest info --set="$1" | sed -n 's/^ *error list: //p' | cut -c1-200; }
 
     sql() { psql -XAtq -h /var/run/postgresql -v ON_ERROR_STOP=1 -c 'SET synchronous_commit = local' -c "$1" postgres; }
     control() { LC_ALL=C pg_controldata "$1" | sed -n "s/^$2: *//p"; }
     own_history() { cat "$data/backup-history" 2>/dev/null || control "$data" 'Database system identifier'; }
     is_primary() { [ "$(sql 'SELECT pg_is_in_recovery()' 2>/dev/null)" = f ]; }
-
-    # ---- in the server
-
-    # PostgreSQL keeps each WAL file until this succeeds. Past the limit, files are dropped instead of filling the volume. pgBackRest's
-    # own limit would not tell the agent. It requires its name in archive_command.
-    command_pgbackrest_push() {
-      local waiting
-      waiting=$(find "$data/pg_wal/archive_status" -name '*.ready' | wc -l)
-      if [ $((waiting * 16)) -gt 2560 ]; then
-        touch "$volume/archive-gap"
-        say "dropping ${1##*/}: $waiting WAL files wait for the backup store. A new backup follows when it is back"
-        return
-      fi
-      use store
-      history=$(own_history)
-      create_stanza
-      checked --pg1-path="$data" --compress-type=zst --archive-timeout=10 archive-push "$1"
-    }
 
     create_stanza() {
       local marker
@@ -1430,62 +1754,38 @@ data:
       : >"$marker"
     }
 
+    . "$here/archive.sh"
+
     # ---- in the agent
 
     agent_history() { ! is_primary || own_history; }
 
+    # A differential backup has the changes since the last full one. After a failed restore test, that one may be damaged.
+    backup_type() {
+      local base failed
+      base=$(stored_refs | sed -n '/F$/h; ${x; p}')
+      failed=$(backups_of "$history" | awk -v base="$base" '$5 ~ /^failed/ && index($3, base) == 1')
+      # A label begins with its time. The margin of half a day keeps daily backups from drifting to an eighth day.
+      if [ -z "$failed" ] && is_at_most "$(date -d "@$(($(date +%s) - 156 * 3600))" +%Y%m%d-%H%M%S)" "$base"; then echo diff; else echo full; fi
+    }
+
+    # Prints the ref, the size, and more tags.
     agent_backup() {
+      local type=full damaged tags=''
       exec 9>"$tmp/backup.lock"
       flock 9
       use store
       history=$(own_history)
       create_stanza
-      checked --pg1-path="$data" --pg1-socket-path=/var/run/postgresql --type=full --start-fast --compress-type=zst --repo1-bundle --no-expire-auto \
-        --repo1-retention-full=9999999 --archive-timeout=600 backup
-      origin=$(cat "$data/backup-origin" 2>/dev/null) || origin=''
-      echo "$(stored_refs | tail -n 1) $(sql 'SELECT sum(pg_database_size(oid)) FROM pg_database')${origin:+ $origin}"
-    }
-
-    is_archived() { [ "$(sql "SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready' AND name <= '$1.ready'")" = 0 ]; }
-
-    # The test recovers up to this restore point, which proves that the archive has no gap.
-    agent_mark() {
-      local file
-      file=$(sql "SELECT pg_walfile_name(pg_create_restore_point('$1'))")
-      sql 'SELECT pg_switch_wal()' >/dev/null
-      await 'the WAL to be archived' is_archived "$file"
-    }
-
-    # archive_end REF: prints how far the archive reaches from that backup, as TIME VERSION GAP. archive_end.py explains them.
-    archive_end() {
-      local start
-      start=$(backrest info --set="$1" | sed -n 's#.*wal start/stop: \([0-9A-F]*\) .*#\1#p')
-      [ -n "$start" ] || fail "pgBackRest has no backup $1 in $location"
-      backrest repo-ls --recurse --output=json "archive/$history" | tr '}' '\n' | python3 "$here/archive_end.py" "$start"
-    }
-
-    # A recovery to a time needs a commit after that time. Dropped files and a primary that died leave gaps, which only a backup closes.
-    tick() {
-      local state end
-      is_primary || return 0
-      sql 'SELECT pg_current_xact_id()' >/dev/null
-      exec 8>"$tmp/tick.lock"
-      flock -n 8 || return 0
-      state="$(own_history) $(sql 'SELECT substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8)')"
-      [ -e "$volume/archive-gap" ] || [ "$state" != "$(cat "$volume/archive-checked" 2>/dev/null)" ] || return 0
-      use store
-      history=${state% *}
-      agent_mark statefulstack-check
-      ref=$(backups_of "$history" | tail -n 1 | cut -d' ' -f3)
-      # The first backup is the Job's.
-      [ -n "$ref" ] || return 0
-      rm -f "$volume/archive-gap" "$volume/archive-checked"
-      end=$(archive_end "$ref")
-      if [ "${end##* }" != - ]; then
-        say "the WAL archive has a gap after ${end##* }: taking a backup"
-        command_backup
-      fi
-      echo "$state" >"$volume/archive-checked"
+      [ -z "$is_differential" ] || type=$(backup_type)
+      checked --pg1-path="$data" --pg1-socket-path=/var/run/postgresql --type="$type" --start-fast --compress-type=zst --repo1-bundle \
+        ${is_differential:+--repo1-block} --process-max="$processes" --no-expire-auto --repo1-retention-full=9999999 \
+        --archive-timeout=3600 backup
+      ref=$(stored_refs | tail -n 1)
+      damaged=$(damaged_files "$ref")
+      [ -z "$damaged" ] || tags=,damage=checksums,test=failed@$(now)
+      [ ! -e "$data/backup-origin" ] || tags=$tags,origin=$(cat "$data/backup-origin")
+      echo "$ref $(sql 'SELECT sum(pg_database_size(oid)) FROM pg_database') $tags"
     }
 
     # ---- in the Jobs
@@ -1503,20 +1803,26 @@ data:
     take() {
       local answer
       answer=$(ask "$primary" backup)
-      read -r ref size origin <<END
+      read -r ref size more_tags <<END
     $answer
     END
+      case $more_tags in *damage=*) say "warning: the backup has found page checksum errors in ${primary%%.*}" ;; esac
     }
 
-    stored_refs() { backrest info | sed -n 's/^ *full backup: //p'; }
-    discard() { checked --repo1-retention-full=9999999 --set="$1" expire; }
+    stored_refs() { backrest info | sed -nE 's/^ *(full|diff) backup: //p'; }
+
+    # A later backup has passed its test, so errors in an older one need not stop the expiry.
+    # shellcheck disable=SC2046
+    expire_with() { checked $(despite_checksums expire) --repo1-retention-full=9999999 "$@" expire; }
+    discard() { for unused_ref; do expire_with --set="$unused_ref"; done; }
 
     # A backup that never expires keeps only the WAL that makes it consistent.
     after_expiry() {
       local newest oldest
       oldest=$(backups_of "$history" | awk '$6 == "no" && !found++ { print $3 }')
       newest=$(stored_refs | awk -v oldest="$oldest" '$1 "" >= oldest ""' | wc -l)
-      checked --repo1-retention-full=9999999 --repo1-retention-archive="$newest" expire
+      # This type counts the full backups too.
+      expire_with --repo1-retention-archive-type=diff --repo1-retention-archive="$newest"
     }
 
     # ---- restore
@@ -1536,23 +1842,13 @@ data:
     }
 
     # An archive that cannot be read gets no line, and so hides no other history.
-    list_archives() {
+    list_details() {
       local end
       for history in $(echo "$1" | cut -d' ' -f2 | sort -u); do
         choose_base "$1"
         if end=$(archive_end "$ref"); then echo "archive $history $time $end"; fi
+        list_gaps "$1" || true
       done
-    }
-
-    # PostgreSQL takes an exit code up to 125 for the end of the archive, and would start without the remaining commits. pgBackRest
-    # exits with 1 at the end, and with a higher code after an error.
-    command_fetch() {
-      local status=0
-      use "$1" || exit 255
-      history=$2
-      backrest --pg1-path="$PWD" archive-get "$3" "$4" || status=$?
-      [ "$status" -le 1 ] || status=255
-      exit "$status"
     }
 
     # Otherwise the restore test would mark a good backup as failed.
@@ -1568,22 +1864,34 @@ data:
     # recover store|source TARGET OPTION...: leaves a server running on the recovered data. It has none of the source's settings, which
     # name its archive and its certificates, and runs no background workers, which could reach other servers.
     recover() {
-      local store="$1" target="$2"
+      local store="$1" target="$2" damaged ignore='' memory
       shift 2
+      damaged=$(damaged_files "$ref")
+      if [ -n "$damaged" ]; then
+        [ "$store" = source ] ||
+          fail "the backup has page checksum errors in $damaged. The member that it was taken from is damaged: rebuild that with statefulstack replace"
+        [ -n "${ignores_checksums-}" ] ||
+          fail "the backup of $time has page checksum errors in $damaged: restore an earlier one, or add .ignoreChecksumErrors() to the source"
+        say "warning: restoring despite page checksum errors in $damaged"
+        ignore=yes
+      fi
+      memory=$(memory_limit)
       mkdir "$target"
       chmod 700 "$target"
-      checked --pg1-path="$target" --set="$ref" "$@" \
+      checked --pg1-path="$target" --set="$ref" --process-max="$processes" ${ignore:+$(despite_checksums restore)} "$@" \
         --recovery-option="restore_command=$busybox sh $0 fetch $store $history %f %p" restore
       echo 'local all all trust' >"$staging/hba"
       sed -E '/^(restore_command|recovery_target|# Recovery settings)/d' "$target/postgresql.auto.conf" >"$staging/auto.conf"
       start_server postgres -D "$target" -c config_file="$here/recovery.conf" -c hba_file="$staging/hba" -c ident_file=/dev/null \
         -c listen_addresses= -c unix_socket_directories="$tmp" -c port=5432 -c ssl=off -c archive_mode=off -c hot_standby=off \
-        -c shared_buffers=32MB -c huge_pages=off -c max_worker_processes=0 -c max_logical_replication_workers=0 -c autovacuum=off \
+        -c shared_buffers="$((${memory:-256} / 8))MB" ${ignore:+-c ignore_checksum_failure=on} \
+        -c huge_pages=off -c max_worker_processes=0 -c max_logical_replication_workers=0 -c autovacuum=off \
         -c synchronous_standby_names= -c logging_collector=off -c wal_level="$(control "$target" 'wal_level setting')" \
         -c max_replication_slots=1000 -c max_prepared_transactions="$(control "$target" 'max_prepared_xacts setting')" \
         -c max_locks_per_transaction="$(control "$target" 'max_locks_per_xact setting')" \
         -c track_commit_timestamp="$(control "$target" 'track_commit_timestamp setting')"
       await_server pg_isready -q -h "$tmp" -p 5432
+      pkill -KILL -f archive-get: || true
       grep -E 'recovery stopping|last completed transaction' "$staging/server.log" >&2 || true
     }
 
@@ -1624,7 +1932,7 @@ data:
       point=statefulstack-test-$(date +%s)
       ask "$primary" mark "$point" >/dev/null
       recover store "$staging/data" --type=name --target="$point" --target-action=promote
-      pg_amcheck -h "$tmp" -p 5432 --all --install-missing --heapallindexed >"$tmp/log" 2>&1 ||
+      pg_amcheck -h "$tmp" -p 5432 --jobs="$processes" --all --install-missing --heapallindexed >"$tmp/log" 2>&1 ||
         fail "pg_amcheck has found damage: $(head -n 2 "$tmp/log")"
       kill -QUIT "$server"
       wait "$server" || true

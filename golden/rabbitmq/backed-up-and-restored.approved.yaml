@@ -382,6 +382,23 @@ data:
     # Runs once a minute.
     tick() { :; }
 
+    # bounded MEBIBYTES COMMAND...: in the agent, the command gets the container's memory less this much. It then fails by itself, where
+    # an OOM kill could end the whole container, and so make the server's pod unready.
+    bounded() (
+      if [ -n "${AGENT_MEMORY-}" ]; then
+        # shellcheck disable=SC3045
+        ulimit -d $(((AGENT_MEMORY > 2 * $1 ? AGENT_MEMORY - $1 : AGENT_MEMORY / 2) * 1024))
+      fi
+      shift
+      exec "$@"
+    )
+
+    # check_memory LOG: fails if a bounded command has reached its limit.
+    check_memory() {
+      [ -z "${AGENT_MEMORY-}" ] || ! grep -qE 'out of memory|cannot allocate memory|unable to (re)?allocate' "$1" ||
+        fail "the backup needs more than the agent's ${AGENT_MEMORY}Mi: raise that with .helperResources(\"backup-agent\", cpu, memory)"
+    }
+
     sign() { printf '%s %s' "$(cat "$agent_key_file")" "$1" | sha256sum | cut -c1-64; }
 
     # ask HOST NAME [ARGUMENT]: prints the output of agent_NAME. It polls, because proxies close idle connections.
@@ -393,7 +410,7 @@ data:
           failures=0
           case $answer in
             done*) echo "$answer" | sed 1d && return ;;
-            running*) ;;
+            running*) note_progress "$1" "${answer#running}" ;;
             *) fail "${1%%.*}: $(echo "$answer" | tail -n 1 | sed 's/^error: //')" ;;
           esac
         else
@@ -409,6 +426,8 @@ data:
       mkdir -p "$tmp/requests" "$tmp/www/cgi-bin"
       printf '#!%s sh\nexec %s sh %s request\n' "$busybox" "$busybox" "$0" >"$tmp/www/cgi-bin/agent"
       chmod +x "$tmp/www/cgi-bin/agent"
+      AGENT_MEMORY=$(memory_limit)
+      export AGENT_MEMORY
       # The pod is not ready while this container is down, so nothing may end it.
       set +e
       while :; do
@@ -440,7 +459,7 @@ data:
         sleep 1
       fi
       if [ ! -e "$result.status" ]; then
-        echo running
+        echo "running $(read_by_tools)"
       elif [ "$(cat "$result.status")" = 0 ]; then
         echo 'done'
         cat "$result.out"
@@ -473,10 +492,19 @@ data:
     now() { date -u +%Y-%m-%dT%H:%M:%SZ; }
     bytes_of() { stat -c %s "$1"; }
 
-    # doctor shows the last line of a failed container.
+    # doctor shows the last line of a failed container. A URL in a tool's message may have the signature of Azure's SAS token.
     fail() {
-      say "error: $(echo "$*" | tr '\n' ' ' | cut -c1-900)"
+      say "error: $(echo "$*" | tr '\n' ' ' | sed 's/sig=[^&" ]*/sig=.../g' | cut -c1-900)"
       exit 1
+    }
+
+    # For what no retry repairs. apply stops waiting for a Job that keeps exiting with this code.
+    misconfigured() { (fail "$@") || exit 78; }
+
+    # Prints the container's memory limit in MiB; nothing if it has none.
+    memory_limit() {
+      { cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes 2>/dev/null || true; } |
+        awk '/^[0-9]+$/ && length($1) < 15 && !found++ { print int($1 / 1048576) }'
     }
 
     # account_in FILE: prints the UID of the ServiceAccount that a token is for.
@@ -529,10 +557,7 @@ data:
     # Succeeds when the servers can be backed up.
     is_ready() { :; }
     # Fails unless the system can use the pod's workload identity.
-    check_identity() {
-      [ -n "${AWS_WEB_IDENTITY_TOKEN_FILE-}${AWS_CONTAINER_CREDENTIALS_FULL_URI-}" ] ||
-        fail 'the pod has no workload identity: bind a role to the ServiceAccount of .serviceAccount(name), and restart the pod'
-    }
+    check_identity() { :; }
     # Clusters of the same name in different Kubernetes clusters must not expire each other's backups. The CA bundle outlives a
     # namespace, and the ServiceAccount outlives a change of that bundle, which on OpenShift also has the ingress certificate.
     current_history() {
@@ -542,7 +567,7 @@ data:
     }
     # Fails if the image cannot read the chosen backup.
     check_version() { :; }
-    # take DIRECTORY: sets $size, and perhaps $ref. A restored cluster may set $origin to the HISTORY@TIME that it began with.
+    # take DIRECTORY: sets $size, and perhaps $ref. It may set $more_tags, with a comma before each.
     take() { :; }
     # unpack DIRECTORY TARGET: turns the chosen backup into a member's data.
     unpack() { :; }
@@ -554,14 +579,15 @@ data:
     }
     has_data() { [ -e "$data" ]; }
     install_data() { mv -T "$1" "$data"; }
-    # Prints the refs of the current history that have data, and deletes that of one.
+    # Prints the refs of the current history that have data, and deletes that of some.
     stored_refs() { tags_of "history=$history" | tr ',' '\n' | sed -n 's/^ref=//p' | sort -u; }
-    discard() { forget "history=$history,ref=$1"; }
+    discard() { for unused_ref; do forget "history=$history,ref=$unused_ref"; done; }
     after_expiry() { :; }
-    # For a system that archives a log. Both get the lines of backups_of. The first chooses the backup for a restore to the end, and the
-    # second prints "archive HISTORY BASE END VERSION GAP" for each history.
+    # These get the lines of backups_of. They choose the backup for a restore to the end, print the refs that must not expire, and add
+    # to the list.
     choose_base() { :; }
-    list_archives() { :; }
+    verified_refs() { :; }
+    list_details() { :; }
 
     # The first member restores when all others have answered that they are empty, and they replicate from it. Until then, their
     # bootstrap gates keep them from starting. state_of HOST prints "empty", "data" or nothing.
@@ -600,9 +626,9 @@ data:
       ref=$(date -u +%Y%m%d-%H%M%S)
       local files="${dump:-$tmp}/backup-$ref"
       mkdir "$files"
-      origin=''
+      more_tags=''
       take "$files"
-      echo "$ref $size" | grep -qxE '[0-9F-]+ [0-9]+' || fail "the servers have not reported the backup's name and size"
+      echo "$ref $size" | grep -qxE '[0-9FD_-]+ [0-9]+' || fail "the servers have not reported the backup's name and size"
       echo "$ref" >"$files/ref"
       # The time is rounded up, so that a backup never has data from after its time.
       sleep 1
@@ -611,7 +637,7 @@ data:
       # apply names its Job so, and Kubernetes may cut the name.
       if hostname | grep -E -e '-before-c[hange-]*[a-z0-9]{5}$' >/dev/null; then tags=$tags,until=$(end_of_hold); fi
       hold_older_version
-      upload "$files" "$system" "$tags${account:+,account=$account}${origin:+,origin=$origin}"
+      upload "$files" "$system" "$tags${account:+,account=$account}$more_tags"
       rm -r "$files"
       say "the backup of $time is complete: $size bytes"
     }
@@ -678,7 +704,7 @@ data:
       [ -z "$has_catalog" ] || all=$(backups_of '')
       [ -n "$all" ] || return 0
       echo "$all" | sed 's/^/backup /'
-      list_archives "$all"
+      list_details "$all"
     }
 
     command_list() {
@@ -711,6 +737,8 @@ data:
     }
 
     . "$here/catalog.sh"
+    . "$here/expiry.sh"
+    . "$here/progress.sh"
     . "$here/agent.sh"
     . "$here/settings.sh"
     . "$here/system.sh"
@@ -718,6 +746,7 @@ data:
     [ ! -e /etc/statefulstack/account/token ] || account=$(account_in /etc/statefulstack/account/token)
     # The first process of a container gets no signal that it does not handle, and a shell handles none while a command runs.
     trap 'exit 143' TERM INT
+    case $1 in backup | test) report_progress & ;; esac
     name=command_$1
     shift
     "$name" "$@" &
@@ -728,30 +757,23 @@ data:
     # Exit codes: restic/restic doc/075_scripting.rst.
     format=1
 
-    is_amazon() { echo "$endpoint" | grep -E '\.amazonaws\.com(\.cn)?(:[0-9]+)?$' >/dev/null; }
-
-    # use store|source: selects where this stack backs up to, or what it restores from.
+    # use store|source: selects where this stack backs up to, or what it restores from. The file of each kind of store defines:
+    #   connect_restic      sets $repositories, the URL that has restic's repositories, and exports the credentials
+    #   connect_pgbackrest  exports pgBackRest's options for this kind
+    #   check_bucket        fails if "init" could create a missing bucket
+    #   $no_bucket_error and $denied_error, which match restic's messages, and $no_bucket_fix
     use() {
       "$1_settings"
-      location=s3://$bucket/$path
-      export RESTIC_REPOSITORY="s3:$endpoint/$bucket/$path/catalog" RESTIC_PASSWORD_FILE="$passphrase_file" RESTIC_CACERT="$ca_file"
-      export AWS_DEFAULT_REGION="$region"
-      if [ -n "$key_file" ]; then
-        AWS_ACCESS_KEY_ID=$(cat "$key_file")
-        AWS_SECRET_ACCESS_KEY=$(cat "$secret_key_file")
-        export AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY
-      else
-        unset AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY
-        # Without one, the clients would take the role of the Kubernetes node.
-        check_identity
-        # It selects the regional STS endpoint. Opt-in regions reject the tokens of the global one.
-        ! is_amazon || export AWS_REGION="${AWS_REGION:-$region}"
-      fi
+      location=$root$bucket/$path
+      . "$here/$kind.sh"
+      [ -n "$key_file" ] || check_identity
+      connect_restic
+      export RESTIC_REPOSITORY="$repositories/catalog" RESTIC_PASSWORD_FILE="$passphrase_file" RESTIC_CACERT="$ca_file"
     }
 
     # A cache could outgrow its volume, and the kubelet would then evict the server.
     # restic starts a worker with its own buffers for each core of the Kubernetes node.
-    catalog() { GOGC=30 GOMAXPROCS=2 restic --no-cache --quiet "$@"; }
+    catalog() { bounded 0 env GOGC=30 GOMAXPROCS=2 restic --no-cache --quiet "$@"; }
 
     # A killed run leaves its lock, which "unlock" removes once it is 30 minutes old.
     locked() {
@@ -761,49 +783,44 @@ data:
         catalog --retry-lock=30s "$@" 2>"$tmp/restic.$$" || status=$?
         [ "$status" = 11 ] || break
         say 'waiting for the lock of the catalog'
-        catalog unlock
+        catalog unlock 2>"$tmp/restic.$$" || fail "cannot unlock $location: $(tail -n 1 "$tmp/restic.$$")"
       done
+      [ "$status" = 0 ] || check_memory "$tmp/restic.$$"
       [ "$status" = 0 ] || fail "restic $1 failed in $location: $(tail -n 3 "$tmp/restic.$$")"
     }
 
-    no_bucket() { fail "there is no bucket $bucket at $endpoint: create it, or correct the URL of Backup.toS3"; }
-
-    # restic reads the region from Amazon's host names, and then takes a missing bucket for a missing catalog. A request without a
-    # signature tells them apart: a private bucket denies it. restic's REST backend sends one, and verifies the certificate.
-    check_amazon_bucket() {
-      local status=0 said url="$endpoint/$bucket"
-      [ "$uri_style" = path ] || url=${endpoint%%//*}//$bucket.${endpoint#*//}
-      said=$(RESTIC_REPOSITORY="rest:$url/$path/catalog/" timeout 45 restic --no-cache --no-lock cat config 2>&1 >/dev/null) || status=$?
-      case $status:$said in
-        10:*) no_bucket ;;
-        *'HTTP response (4'*) ;;
-        *) fail "cannot tell whether the bucket $bucket exists, because $url does not answer: $(echo "$said" | head -n 1)" ;;
-      esac
+    # explain MESSAGE: fails with the cause of restic's error.
+    explain() {
+      if echo "$1" | grep -E "$no_bucket_error" >/dev/null; then
+        misconfigured "$no_bucket_fix"
+      elif echo "$1" | grep -F x509: >/dev/null; then
+        misconfigured "the certificate of $endpoint is not trusted: name its CA with .ca(secret, key). $(echo "$1" | head -n 1)"
+      elif echo "$1" | grep -E "$denied_error" >/dev/null; then
+        [ -n "$key_file" ] || misconfigured "$endpoint denies access to $location: check the permissions of the workload identity"
+        misconfigured "$endpoint denies access to $location: check the keys in the Secret $secret, and their permissions"
+      fi
+      fail "cannot reach $location at $endpoint: $(echo "${1:-no answer in 45 seconds}" | head -n 1)"
     }
 
     # open_catalog [create|optional]
     open_catalog() {
       local status=0 said
       has_catalog=yes
-      # Without a region, restic asks for the bucket's, and so learns whether it exists: "init" would create a misspelt one.
-      said=$(env -u AWS_DEFAULT_REGION timeout 45 restic --no-cache --no-lock cat config 2>&1 >/dev/null) || status=$?
-      case $status:$said in
-        0:*) ;;
-        *'bucket does not exist'*) no_bucket ;;
-        10:*)
-          ! is_amazon || check_amazon_bucket
+      # Without a region, restic asks S3 for the bucket's, and so learns whether it exists: "init" would create a misspelt one.
+      said=$(env -u AWS_DEFAULT_REGION GOMAXPROCS=2 timeout 45 restic --no-cache --no-lock cat config 2>&1 >/dev/null) || status=$?
+      case $status in
+        0) ;;
+        10)
+          ! echo "$said" | grep -E "$no_bucket_error" >/dev/null || explain "$said"
+          check_bucket
           case ${1-} in
-            create) catalog init >/dev/null ;;
+            create) said=$(catalog init 2>&1) || explain "$said" ;;
             optional) has_catalog='' ;;
             *) fail "there is no backup in $location: check the URL, the namespace and the name" ;;
           esac
           ;;
-        12:*) fail "the passphrase in the Secret $secret does not decrypt $location: put in the one that these backups were taken with" ;;
-        *x509:*) fail "the certificate of $endpoint is not trusted: name its CA with .ca(secret, key). $(echo "$said" | head -n 1)" ;;
-        *'Access Denied'* | *[Aa]ccess\ [Kk]ey* | *signature*)
-          fail "$endpoint denies access to $location: check the keys in the Secret $secret, and their permissions"
-          ;;
-        *) fail "cannot reach $location at $endpoint: $(echo "${said:-no answer in 45 seconds}" | head -n 1)" ;;
+        12) misconfigured "the passphrase in the Secret $secret does not decrypt $location: put in the one that these backups were taken with" ;;
+        *) explain "$said" ;;
       esac
     }
 
@@ -823,19 +840,21 @@ data:
       local json
       json=$(catalog --no-lock snapshots --json --tag "$1" 2>"$tmp/snapshots.$$") || fail "cannot list $location: $(tail -n 1 "$tmp/snapshots.$$")"
       # restic only warns about a snapshot that it cannot read, and its data would then look unused.
-      ! grep -E 'Ignoring|could not load' "$tmp/snapshots.$$" >&2 || fail "a backup in $location cannot be read: run restic check"
+      ! grep -E 'Ignoring|could not load' "$tmp/snapshots.$$" >"$tmp/unread.$$" ||
+        fail "a backup in $location cannot be read, so run restic check: $(head -n 1 "$tmp/unread.$$")"
       echo "$json" | { grep -o '"tags":\[[^]]*' || true; } | sed 's/^"tags":\[//; s/"//g'
     }
 
-    # backups_of HISTORY: prints TIME HISTORY REF SIZE TEST KEPT SYSTEM FORMAT UNTIL VERSION ORIGIN, the oldest first. An empty history
-    # means all.
+    # backups_of HISTORY: prints TIME HISTORY REF SIZE TEST KEPT SYSTEM FORMAT UNTIL VERSION ORIGIN DAMAGE SAMPLE, the oldest first. An
+    # empty history means all.
     backups_of() {
       tags_of "backup${1:+,history=$1}" | awk -F, '{
           split("", tag); tag["test"] = "none"; tag["kept"] = "no"; tag["until"] = "-"; tag["version"] = "-"; tag["origin"] = "-"
+          tag["damage"] = "-"; tag["sample"] = "-"
           for (i = 1; i <= NF; i++) { at = index($i, "="); tag[substr($i, 1, at - 1)] = substr($i, at + 1) }
           if (!seen[tag["history"], tag["ref"]]++)
             print tag["time"], tag["history"], tag["ref"], tag["size"], tag["test"], tag["kept"], tag["system"], tag["format"],
-              tag["until"], tag["version"], tag["origin"]
+              tag["until"], tag["version"], tag["origin"], tag["damage"], tag["sample"]
         }' | sort
     }
 
@@ -846,19 +865,9 @@ data:
       locked tag --tag "$filter" --set "$others$2" >/dev/null
     }
 
-    # A backup from before a risky change does not expire until then.
-    end_of_hold() { date -u -d "@$(($(date +%s) + 14 * 24 * 3600))" +%Y-%m-%dT%H:%M:%SZ; }
-
-    # Holds the last backup of another version of the servers, or of an unknown one: Argo CD and Flux take none before an upgrade.
-    hold_older_version() {
-      local last
-      last=$(backups_of "$history" | awk -v version="$version" '{ ref = $3; differs = $10 "" != version "" } END { if (differs) print ref }')
-      [ -z "$last" ] || mark "$last" "until=$(end_of_hold)"
-    }
-
-    # choose TIME HISTORY: sets $time, $history, $ref and $last_test to the newest backup up to that time. Both may be empty.
+    # choose TIME HISTORY: sets $time, $history, $ref, $last_test and $its_format to the newest backup up to that time. Both may be empty.
     choose() {
-      local all chosen rivals its_system its_format limit="${1:-9999}"
+      local all chosen rivals its_system limit="${1:-9999}"
       # A later backup would change the choice, and members could restore different ones.
       [ -z "$1" ] || [ "$(printf '%s\n' "$1" "$(now)" | sort | sed -n 1p)" = "$1" ] || fail "$1 is in the future; the time is in UTC"
       all=$(backups_of "$2")
@@ -875,40 +884,6 @@ data:
         { if (!($2 in first)) first[$2] = $1; last[$2] = $1 }
         END { for (name in first) if (name "" != own "" && first[name] "" <= limit "" && last[name] > first[own]) printf " %s", name }')
       [ -z "$rivals" ] || fail "several clusters have backups of that time in $location: add .history(name) with one of $history$rivals"
-    }
-
-    # Runs after $ref has passed its test, and deletes only older backups. The last backup before the data halved stays for good, so
-    # that a cluster which lost its data cannot push out the backups that have it.
-    expire() {
-      local all action old remaining
-      all=$(backups_of "$history")
-      echo "$all" | awk -v keep="$keep" -v tested="$time" -v now="$(now)" '
-        { time[NR] = $1; ref[NR] = $3; size[NR] = $4; kept[NR] = $6; held[NR] = $9 != "-" && $9 > now }
-        END {
-          for (i = 1; i <= NR - keep; i++) {
-            if (time[i] >= tested || kept[i] != "no") continue
-            if (size[i + 1] * 2 < size[i] + 0) print "keep", ref[i], time[i]
-            else if (!held[i]) print "expire", ref[i], time[i]
-          }
-        }' >"$tmp/expiry"
-      while read -r action old at; do
-        if [ "$action" = keep ]; then
-          say "the data has halved after the backup of $at, which therefore never expires"
-          mark "$old" kept=yes
-        else
-          say "the backup of $at expires"
-          forget "backup,history=$history,ref=$old"
-        fi </dev/null
-      done <"$tmp/expiry"
-      # This also removes what unfinished backups have left.
-      remaining=$(backups_of "$history" | cut -d' ' -f3)
-      echo "$remaining" | grep -xF "$ref" >/dev/null || fail 'the tested backup is not in the catalog, so no data is deleted'
-      all=$(stored_refs)
-      for old in $(echo "$all" | awk -v tested="$ref" '$1 "" < tested ""' | grep -vxF "$remaining" || true); do
-        discard "$old"
-      done
-      after_expiry
-      locked prune >/dev/null
     }
   definitions.escript: |
     %% definitions.escript COMMAND [FILE] NODE...: exports or imports the definitions with the functions behind rabbitmqctl.
@@ -1076,6 +1051,142 @@ data:
         halt(1).
   enabled_plugins: |
     [].
+  expiry.sh: |
+    # shellcheck shell=dash disable=SC2034,SC2154
+    # Which backups stay, and the deletion of the others.
+
+    days_from_now() { date -u -d "@$(($(date +%s) + $1 * 24 * 3600))" +%Y-%m-%dT%H:%M:%SZ; }
+
+    # A backup from before a risky change does not expire until then.
+    end_of_hold() { days_from_now 14; }
+
+    # Holds the last backup of another version of the servers, or of an unknown one: Argo CD and Flux take none before an upgrade.
+    hold_older_version() {
+      local last
+      last=$(backups_of "$history" | awk -v version="$version" '{ ref = $3; differs = $10 "" != version "" } END { if (differs) print ref }')
+      [ -z "$last" ] || mark "$last" "until=$(end_of_hold)"
+    }
+
+    # Runs after $ref has passed its test, and deletes only older backups. The last backup before the data halved stays for good, so
+    # that a cluster which lost its data cannot push out the backups that have it. A time within $keep_days needs the backup before it.
+    expire() {
+      local all action old verified
+      all=$(backups_of "$history")
+      verified=$(verified_refs "$all" | xargs)
+      echo "$all" | awk -v keep="$keep" -v since="$(days_from_now "-$keep_days")" -v tested="$time" -v now="$(now)" -v verified=" $verified " '
+        { time[NR] = $1; ref[NR] = $3; size[NR] = $4; kept[NR] = $6; held[NR] = ($9 != "-" && $9 > now) || index(verified, " " $3 " ") }
+        END {
+          for (i = 1; i <= NR - keep; i++) {
+            if (time[i] >= tested || kept[i] != "no" || time[i + 1] > since) continue
+            if (size[i + 1] * 2 < size[i] + 0) print "keep", ref[i], time[i]
+            else if (!held[i]) print "expire", ref[i], time[i]
+          }
+        }' >"$tmp/expiry"
+      while read -r action old at; do
+        if [ "$action" = keep ]; then
+          say "the data has halved after the backup of $at, which therefore never expires"
+          mark "$old" kept=yes
+        else
+          say "the backup of $at expires"
+          forget "backup,history=$history,ref=$old"
+        fi </dev/null
+      done <"$tmp/expiry"
+      delete_unused
+    }
+
+    # This also removes what unfinished backups have left. The ref BASE_NAME is a differential backup, which needs the data of BASE.
+    delete_unused() {
+      local needed unused
+      needed=$(backups_of "$history" | cut -d' ' -f3 | sed 'p; s/_.*//')
+      echo "$needed" | grep -xF "$ref" >/dev/null || fail 'the tested backup is not in the catalog, so no data is deleted'
+      unused=$(stored_refs)
+      unused=$(echo "$unused" | awk -v tested="$ref" '$1 "" < tested ""' | { grep -vxF "$needed" || true; } | sort -r)
+      # shellcheck disable=SC2086
+      [ -z "$unused" ] || discard $unused
+      after_expiry
+      locked prune >/dev/null
+    }
+  progress.sh: |
+    # shellcheck shell=dash disable=SC2034,SC2154
+    # A Job logs how much it has copied. The commands show the last such line, and wait for as long as it changes.
+
+    sum() { awk '{ total += $1 } END { printf "%.0f\n", total }'; }
+
+    # Prints the bytes that the running restic and pgBackRest processes of this container have read.
+    read_by_tools() {
+      local pid
+      for pid in $(pidof restic pgbackrest); do sed -n 's/^rchar: //p' "/proc/$pid/io" 2>/dev/null || true; done | sum
+    }
+
+    # note_progress NAME BYTES: for what a member copies.
+    note_progress() { echo "$2" >"$tmp/copied.new.$1" && mv "$tmp/copied.new.$1" "$tmp/copied-$1"; }
+
+    report_progress() {
+      local copied dumped line said=''
+      set +e
+      while sleep 5 && kill -0 $$ 2>/dev/null; do
+        copied=$(($({ read_by_tools && cat "$tmp"/copied-* 2>/dev/null; } | sum) >> 20))
+        dumped=$(($(du -sk "${dump:-$tmp}"/backup-* 2>/dev/null | sum) >> 10))
+        if [ "$copied" -gt 0 ]; then line="$copied MiB copied"; elif [ "$dumped" -gt 0 ]; then line="$dumped MiB dumped"; else continue; fi
+        [ "$line" = "$said" ] || say "progress: $line"
+        said=$line
+      done
+    }
+  s3.sh: |
+    # shellcheck shell=dash disable=SC2034,SC2154
+    # Amazon S3, and the stores that have its API. catalog.sh describes what a store defines.
+    no_bucket_error='bucket does not exist' denied_error='Access Denied|[Aa]ccess [Kk]ey|signature'
+    no_bucket_fix="there is no bucket $bucket at $endpoint: create it, or correct the URL of Backup.toS3"
+
+    is_amazon() { echo "$endpoint" | grep -E '\.amazonaws\.com(\.cn)?(:[0-9]+)?$' >/dev/null; }
+
+    connect_restic() {
+      repositories=s3:$endpoint/$bucket/$path
+      export AWS_DEFAULT_REGION="$region"
+      if [ -n "$key_file" ]; then
+        AWS_ACCESS_KEY_ID=$(cat "$key_file")
+        AWS_SECRET_ACCESS_KEY=$(cat "$secret_key_file")
+        export AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY
+      else
+        unset AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY
+        # Without one, the clients would take the role of the Kubernetes node.
+        [ -n "${AWS_WEB_IDENTITY_TOKEN_FILE-}${AWS_CONTAINER_CREDENTIALS_FULL_URI-}" ] ||
+          fail 'the pod has no workload identity: bind a role to the ServiceAccount of .serviceAccount(name), and restart the pod'
+        # It selects the regional STS endpoint. Opt-in regions reject the tokens of the global one.
+        ! is_amazon || export AWS_REGION="${AWS_REGION:-$region}"
+      fi
+    }
+
+    connect_pgbackrest() {
+      export PGBACKREST_REPO1_S3_ENDPOINT="${endpoint#https://}" PGBACKREST_REPO1_S3_BUCKET="$bucket"
+      export PGBACKREST_REPO1_S3_REGION="$region" PGBACKREST_REPO1_S3_URI_STYLE="$uri_style"
+      if [ -n "$key_file" ]; then
+        export PGBACKREST_REPO1_S3_KEY="$AWS_ACCESS_KEY_ID" PGBACKREST_REPO1_S3_KEY_SECRET="$AWS_SECRET_ACCESS_KEY"
+      elif [ -n "${AWS_WEB_IDENTITY_TOKEN_FILE-}" ]; then
+        export PGBACKREST_REPO1_S3_KEY_TYPE=web-id
+        # The option is new in 2.59.
+        if [ -n "${AWS_REGION-}" ] && pgbackrest help backup repo-s3-sts-host >/dev/null 2>&1; then
+          export PGBACKREST_REPO1_S3_STS_HOST="sts.$AWS_REGION.amazonaws.com"
+          [ "${AWS_REGION#cn-}" = "$AWS_REGION" ] || PGBACKREST_REPO1_S3_STS_HOST=$PGBACKREST_REPO1_S3_STS_HOST.cn
+        fi
+      else
+        export PGBACKREST_REPO1_S3_KEY_TYPE=pod-id
+      fi
+    }
+
+    # restic reads the region from Amazon's host names, and then takes a missing bucket for a missing catalog. A request without a
+    # signature tells them apart: a private bucket denies it. restic's REST backend sends one, and verifies the certificate.
+    check_bucket() {
+      local status=0 said url="$endpoint/$bucket"
+      is_amazon || return 0
+      [ "$uri_style" = path ] || url=${endpoint%%//*}//$bucket.${endpoint#*//}
+      said=$(RESTIC_REPOSITORY="rest:$url/$path/catalog/" timeout 45 restic --no-cache --no-lock cat config 2>&1 >/dev/null) || status=$?
+      case $status:$said in
+        10:*) misconfigured "$no_bucket_fix" ;;
+        *'HTTP response (4'*) ;;
+        *) fail "cannot tell whether the bucket $bucket exists, because $url does not answer: $(echo "$said" | head -n 1)" ;;
+      esac
+    }
   settings.sh: |
     system='rabbitmq'
     restore_option='definitionsRestoredFrom'
@@ -1084,32 +1195,39 @@ data:
     has_source='yes'
     agent_key_file='/etc/statefulstack/backup-store/passphrase/passphrase'
     keep='14'
+    keep_days='0'
+    is_differential=''
+    test_seconds='14400'
     version='4.3'
     store_settings() {
+      kind='s3'
       endpoint='https://s3.example.com'
-      uri_style='path'
-      region='us-east-1'
+      root='s3://'
       bucket='backups'
       path='eu1/production/rabbitmq'
       secret='s3-keys'
       passphrase_file='/etc/statefulstack/backup-store/passphrase/passphrase'
+      ca_file='/etc/statefulstack/backup-store/ca/ca.crt'
       key_file='/etc/statefulstack/backup-store/access-key-id/access-key-id'
       secret_key_file='/etc/statefulstack/backup-store/secret-access-key/secret-access-key'
-      ca_file='/etc/statefulstack/backup-store/ca/ca.crt'
+      region='us-east-1'
+      uri_style='path'
     }
     wanted_time='2026-12-26T07:44:13Z'
     wanted_history=''
     source_settings() {
+      kind='s3'
       endpoint='https://s3.example.com'
-      uri_style='path'
-      region='us-east-1'
+      root='s3://'
       bucket='backups'
       path='eu1/production/old'
       secret='s3-keys'
       passphrase_file='/etc/statefulstack/restore-source/passphrase/passphrase'
+      ca_file='/etc/statefulstack/restore-source/ca/ca.crt'
       key_file='/etc/statefulstack/restore-source/access-key-id/access-key-id'
       secret_key_file='/etc/statefulstack/restore-source/secret-access-key/secret-access-key'
-      ca_file='/etc/statefulstack/restore-source/ca/ca.crt'
+      region='us-east-1'
+      uri_style='path'
     }
   system.sh: |
     # shellcheck shell=dash disable=SC2034,SC2154

@@ -6,6 +6,7 @@
 #   s3.sh list PATH        prints the names of all objects below that path of the bucket
 #   s3.sh damage NAME...   changes bytes in these objects
 set -euo pipefail
+here=$(dirname "$(realpath "$0")")
 # 4.18 keeps reading its log while it is idle. Source: seaweedfs/seaweedfs pull request 9039.
 programs=${XDG_CACHE_HOME:-$HOME/.cache}/statefulstack/seaweedfs-4.09
 # SeaweedFS names its sockets in /tmp after its ports, so the servers of two clusters would reach each other.
@@ -23,25 +24,6 @@ install() {
   echo "$programs/bin"
 }
 
-# The server has the address of the API server, which pods can reach.
-publish() {
-  local address family=IPv4
-  address=$(kubectl get endpointslice kubernetes -o 'jsonpath={.endpoints[0].addresses[0]}')
-  [[ $address != *:* ]] || family=IPv6
-  kubectl apply -f - <<END
-{apiVersion: v1, kind: Namespace, metadata: {name: storage}}
----
-{apiVersion: v1, kind: Service, metadata: {name: s3, namespace: storage}, spec: {ports: [{name: https, port: 8333}]}}
----
-apiVersion: discovery.k8s.io/v1
-kind: EndpointSlice
-metadata: {name: s3, namespace: storage, labels: {kubernetes.io/service-name: s3}}
-addressType: $family
-endpoints: [{addresses: ["$address"]}]
-ports: [{name: https, port: 8333}]
-END
-}
-
 prepare() {
   until curl -fs "$filer/" >/dev/null; do sleep 1; done
   "$programs/bin/weed" shell -master="$master" <<<'s3.bucket.create -name backups'
@@ -57,7 +39,7 @@ serve() {
     -keyout tls.key -out ca.crt
   echo '{"identities": [{"name": "test", "credentials": [{"accessKey": "test", "secretKey": "test-secret"}],
     "actions": ["Admin", "Read", "Write", "List"]}]}' >keys.json
-  publish
+  bash "$here/publish.sh" storage s3 8333
   prepare &
   exec "$programs/bin/weed" server -dir=data -ip=127.0.0.1 -ip.bind=127.0.0.1 -master.telemetry=false -master.volumeSizeLimitMB=1024 \
     -volume.max=40 -master.port="$port" -volume.port=$((port + 1)) -filer.port=$((port + 2)) -s3 \

@@ -6,6 +6,23 @@ agent_port=@{port}
 # Runs once a minute.
 tick() { :; }
 
+# bounded MEBIBYTES COMMAND...: in the agent, the command gets the container's memory less this much. It then fails by itself, where
+# an OOM kill could end the whole container, and so make the server's pod unready.
+bounded() (
+  if [ -n "${AGENT_MEMORY-}" ]; then
+    # shellcheck disable=SC3045
+    ulimit -d $(((AGENT_MEMORY > 2 * $1 ? AGENT_MEMORY - $1 : AGENT_MEMORY / 2) * 1024))
+  fi
+  shift
+  exec "$@"
+)
+
+# check_memory LOG: fails if a bounded command has reached its limit.
+check_memory() {
+  [ -z "${AGENT_MEMORY-}" ] || ! grep -qE 'out of memory|cannot allocate memory|unable to (re)?allocate' "$1" ||
+    fail "the backup needs more than the agent's ${AGENT_MEMORY}Mi: raise that with .helperResources(\"backup-agent\", cpu, memory)"
+}
+
 sign() { printf '%s %s' "$(cat "$agent_key_file")" "$1" | sha256sum | cut -c1-64; }
 
 # ask HOST NAME [ARGUMENT]: prints the output of agent_NAME. It polls, because proxies close idle connections.
@@ -17,7 +34,7 @@ ask() {
       failures=0
       case $answer in
         done*) echo "$answer" | sed 1d && return ;;
-        running*) ;;
+        running*) note_progress "$1" "${answer#running}" ;;
         *) fail "${1%%.*}: $(echo "$answer" | tail -n 1 | sed 's/^error: //')" ;;
       esac
     else
@@ -33,6 +50,8 @@ command_agent() {
   mkdir -p "$tmp/requests" "$tmp/www/cgi-bin"
   printf '#!%s sh\nexec %s sh %s request\n' "$busybox" "$busybox" "$0" >"$tmp/www/cgi-bin/agent"
   chmod +x "$tmp/www/cgi-bin/agent"
+  AGENT_MEMORY=$(memory_limit)
+  export AGENT_MEMORY
   # The pod is not ready while this container is down, so nothing may end it.
   set +e
   while :; do
@@ -64,7 +83,7 @@ command_request() {
     sleep 1
   fi
   if [ ! -e "$result.status" ]; then
-    echo running
+    echo "running $(read_by_tools)"
   elif [ "$(cat "$result.status")" = 0 ]; then
     echo 'done'
     cat "$result.out"

@@ -19,10 +19,19 @@ say() { echo "$*" >&2; }
 now() { date -u +%Y-%m-%dT%H:%M:%SZ; }
 bytes_of() { stat -c %s "$1"; }
 
-# doctor shows the last line of a failed container.
+# doctor shows the last line of a failed container. A URL in a tool's message may have the signature of Azure's SAS token.
 fail() {
-  say "error: $(echo "$*" | tr '\n' ' ' | cut -c1-900)"
+  say "error: $(echo "$*" | tr '\n' ' ' | sed 's/sig=[^&" ]*/sig=.../g' | cut -c1-900)"
   exit 1
+}
+
+# For what no retry repairs. apply stops waiting for a Job that keeps exiting with this code.
+misconfigured() { (fail "$@") || exit @{misconfigured}; }
+
+# Prints the container's memory limit in MiB; nothing if it has none.
+memory_limit() {
+  { cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes 2>/dev/null || true; } |
+    awk '/^[0-9]+$/ && length($1) < 15 && !found++ { print int($1 / 1048576) }'
 }
 
 # account_in FILE: prints the UID of the ServiceAccount that a token is for.
@@ -75,10 +84,7 @@ server_errors() { tail -n 5; }
 # Succeeds when the servers can be backed up.
 is_ready() { :; }
 # Fails unless the system can use the pod's workload identity.
-check_identity() {
-  [ -n "${AWS_WEB_IDENTITY_TOKEN_FILE-}${AWS_CONTAINER_CREDENTIALS_FULL_URI-}" ] ||
-    fail 'the pod has no workload identity: bind a role to the ServiceAccount of .serviceAccount(name), and restart the pod'
-}
+check_identity() { :; }
 # Clusters of the same name in different Kubernetes clusters must not expire each other's backups. The CA bundle outlives a
 # namespace, and the ServiceAccount outlives a change of that bundle, which on OpenShift also has the ingress certificate.
 current_history() {
@@ -88,7 +94,7 @@ current_history() {
 }
 # Fails if the image cannot read the chosen backup.
 check_version() { :; }
-# take DIRECTORY: sets $size, and perhaps $ref. A restored cluster may set $origin to the HISTORY@TIME that it began with.
+# take DIRECTORY: sets $size, and perhaps $ref. It may set $more_tags, with a comma before each.
 take() { :; }
 # unpack DIRECTORY TARGET: turns the chosen backup into a member's data.
 unpack() { :; }
@@ -100,14 +106,15 @@ test_backup() {
 }
 has_data() { [ -e "$data" ]; }
 install_data() { mv -T "$1" "$data"; }
-# Prints the refs of the current history that have data, and deletes that of one.
+# Prints the refs of the current history that have data, and deletes that of some.
 stored_refs() { tags_of "history=$history" | tr ',' '\n' | sed -n 's/^ref=//p' | sort -u; }
-discard() { forget "history=$history,ref=$1"; }
+discard() { for unused_ref; do forget "history=$history,ref=$unused_ref"; done; }
 after_expiry() { :; }
-# For a system that archives a log. Both get the lines of backups_of. The first chooses the backup for a restore to the end, and the
-# second prints "archive HISTORY BASE END VERSION GAP" for each history.
+# These get the lines of backups_of. They choose the backup for a restore to the end, print the refs that must not expire, and add
+# to the list.
 choose_base() { :; }
-list_archives() { :; }
+verified_refs() { :; }
+list_details() { :; }
 
 # The first member restores when all others have answered that they are empty, and they replicate from it. Until then, their
 # bootstrap gates keep them from starting. state_of HOST prints "empty", "data" or nothing.
@@ -146,9 +153,9 @@ command_backup() {
   ref=$(date -u +%Y%m%d-%H%M%S)
   local files="${dump:-$tmp}/backup-$ref"
   mkdir "$files"
-  origin=''
+  more_tags=''
   take "$files"
-  echo "$ref $size" | grep -qxE '[0-9F-]+ [0-9]+' || fail "the servers have not reported the backup's name and size"
+  echo "$ref $size" | grep -qxE '[0-9FD_-]+ [0-9]+' || fail "the servers have not reported the backup's name and size"
   echo "$ref" >"$files/ref"
   # The time is rounded up, so that a backup never has data from after its time.
   sleep 1
@@ -157,7 +164,7 @@ command_backup() {
   # apply names its Job so, and Kubernetes may cut the name.
   if hostname | grep -E -e '-before-c[hange-]*[a-z0-9]{5}$' >/dev/null; then tags=$tags,until=$(end_of_hold); fi
   hold_older_version
-  upload "$files" "$system" "$tags${account:+,account=$account}${origin:+,origin=$origin}"
+  upload "$files" "$system" "$tags${account:+,account=$account}$more_tags"
   rm -r "$files"
   say "the backup of $time is complete: $size bytes"
 }
@@ -224,7 +231,7 @@ list_catalog() {
   [ -z "$has_catalog" ] || all=$(backups_of '')
   [ -n "$all" ] || return 0
   echo "$all" | sed 's/^/backup /'
-  list_archives "$all"
+  list_details "$all"
 }
 
 command_list() {
@@ -257,6 +264,8 @@ command_restore() {
 }
 
 . "$here/catalog.sh"
+. "$here/expiry.sh"
+. "$here/progress.sh"
 . "$here/agent.sh"
 . "$here/settings.sh"
 . "$here/system.sh"
@@ -264,6 +273,7 @@ account=''
 [ ! -e @{token} ] || account=$(account_in @{token})
 # The first process of a container gets no signal that it does not handle, and a shell handles none while a command runs.
 trap 'exit 143' TERM INT
+case $1 in backup | test) report_progress & ;; esac
 name=command_$1
 shift
 "$name" "$@" &

@@ -2,11 +2,20 @@
 # A backup has a part for each node: its SSTables and its tokens. Without the tokens, a restored ring starts and misses rows.
 volume=/var/lib/cassandra data=/var/lib/cassandra/data
 # DATACENTER.RACK.ORDINAL of each node.
-parts=@{parts}
+parts=@{parts} part_plural=nodes
+# Each part has a repository of its own, because restic keeps a repository's whole index in memory. Format 1 has them in the catalog.
+format=2
+. "$here/sample.sh"
 # Has the number of nodes, and exists until all of them have joined the restored ring.
 pending=$volume/restore-pending
 
 own_part() { echo "$CASSANDRA_DC.$CASSANDRA_RACK.${POD_NAME##*-}"; }
+# in_part PART COMMAND...
+in_part() (
+  RESTIC_REPOSITORY=$repositories/parts/$1
+  shift
+  "$@"
+)
 nodes_in() { native nodetool status | grep -cE "^$1 "; }
 is_open() { timeout 3 bash -c ": <>/dev/tcp/$1/9042"; }
 
@@ -23,6 +32,7 @@ agent_upload() {
   flock 9
   use store
   [ "$(nodes_in '[UD][JLM]')" = 0 ] || fail 'a node is joining or leaving, so tokens and data would not match'
+  in_part "$(own_part)" open_catalog create
   trap 'rm -rf "$volume/backup-out"; native nodetool clearsnapshot -t "$tag" >/dev/null 2>&1' EXIT
   rm -rf "$out"
   mkdir -p "$out/data"
@@ -37,12 +47,15 @@ agent_upload() {
     mkdir -p "$out/data/${table%/*}"
     cp -al "$snapshot" "$out/data/$table"
   done
-  upload "$out" "$(own_part)" "part=$(own_part),history=${1#*--},ref=${1%--*}"
+  in_part "$(own_part)" upload "$out" "$(own_part)" "part=$(own_part),history=${1#*--},ref=${1%--*}"
   echo "$(own_part) $(find "$out" -type f -exec stat -c %s {} + | awk '{ size += $1 } END { printf "%.0f", size }')"
 }
 
 take() {
   local host uploads=''
+  # Expiry finds the repositories by these tags, also after an unfinished backup, or the removal of a node.
+  echo "$ref" >"$1/ref"
+  upload "$1" nodes "history=$history,ref=$ref,node=$(echo "$parts" | sed 's/ /,node=/g')"
   for host in $members; do
     ask "$host" upload "$ref--$history" >"$tmp/${host%%.*}.part" 2>"$tmp/${host%%.*}.error" &
     uploads="$uploads $!:${host%%.*}"
@@ -56,9 +69,29 @@ take() {
   [ ! -e @{password} ] || cp @{password} "$1/admin-password"
 }
 
+# discard_part REF...
+discard_part() {
+  open_catalog optional
+  # shellcheck disable=SC2046
+  [ -z "$has_catalog" ] || locked forget $(printf " --tag history=$history,ref=%s" "$@") --unsafe-allow-remove-all >/dev/null
+  # A run that was killed may have left this.
+  [ -z "$has_catalog" ] || locked prune >/dev/null
+}
+
+discard() {
+  local nodes part
+  nodes=$(for unused_ref; do tags_of "history=$history,ref=$unused_ref"; done | tr , '\n' | sed -n 's/^node=//p' | sort -u)
+  for part in $nodes; do in_part "$part" discard_part "$@"; done
+  for unused_ref; do forget "history=$history,ref=$unused_ref"; done
+}
+
 # The directory "system" tells the start script that this is no new node.
 unpack_part() {
-  download "part=$1,history=$history,ref=$ref" "$2"
+  if [ "$its_format" = 1 ]; then
+    download "part=$1,history=$history,ref=$ref" "$2"
+  else
+    in_part "$1" download "part=$1,history=$history,ref=$ref" "$2"
+  fi
   mkdir "$2/data/system"
 }
 
@@ -101,24 +134,24 @@ restores_here() {
 server_errors() { grep -E 'ERROR|Exception' | head -n 3 || true; }
 
 # Each part starts alone on the loopback address, so it cannot meet the running ring.
-test_backup() {
-  local part
-  while read -r part; do
-    find "$volume" -mindepth 1 -maxdepth 1 ! -name restoring ! -name lost+found -exec rm -rf {} +
-    unpack_part "$part" "$staging/$part"
-    mv -T "$staging/$part/data" "$data"
-    start_server CASSANDRA_DC="${part%%.*}" CASSANDRA_RACK=test CASSANDRA_SEEDS=127.0.0.1 CASSANDRA_LISTEN_ADDRESS=127.0.0.1 \
-      CASSANDRA_RPC_ADDRESS=127.0.0.1 CASSANDRA_NUM_TOKENS="$(tr ',' '\n' <"$staging/$part/tokens" | grep -c .)" \
-      JVM_EXTRA_OPTS="$JVM_EXTRA_OPTS -Dcassandra.auto_bootstrap=false -Dcassandra.initial_token=$(cat "$staging/$part/tokens")" \
-      docker-entrypoint.sh cassandra -f
-    await_server is_open 127.0.0.1
-    native nodetool verify --force >"$tmp/log" 2>&1 || fail "the SSTables of $part are damaged: $(head -n 2 "$tmp/log")"
-    # The server starts without an SSTable that it cannot open.
-    ! grep -iE '^(ERROR|WARN).*(corrupt|cannot read|missing).*(sstable|component)' "$staging/server.log" >"$tmp/log" || fail "$part: $(head -n 1 "$tmp/log")"
-    stop_server
-    say "the node $part starts, and its SSTables are intact"
-  done <"$staging/backup/parts"
+test_part() {
+  local part="$1"
+  find "$volume" -mindepth 1 -maxdepth 1 ! -name restoring ! -name lost+found -exec rm -rf {} +
+  unpack_part "$part" "$staging/$part"
+  mv -T "$staging/$part/data" "$data"
+  start_server CASSANDRA_DC="${part%%.*}" CASSANDRA_RACK=test CASSANDRA_SEEDS=127.0.0.1 CASSANDRA_LISTEN_ADDRESS=127.0.0.1 \
+    CASSANDRA_RPC_ADDRESS=127.0.0.1 CASSANDRA_NUM_TOKENS="$(tr ',' '\n' <"$staging/$part/tokens" | grep -c .)" \
+    JVM_EXTRA_OPTS="$JVM_EXTRA_OPTS -Dcassandra.auto_bootstrap=false -Dcassandra.initial_token=$(cat "$staging/$part/tokens")" \
+    docker-entrypoint.sh cassandra -f
+  await_server is_open 127.0.0.1
+  native nodetool verify --force >"$tmp/log" 2>&1 || fail "the SSTables of $part are damaged: $(head -n 2 "$tmp/log")"
+  # The server starts without an SSTable that it cannot open.
+  ! grep -iE '^(ERROR|WARN).*(corrupt|cannot read|missing).*(sstable|component)' "$staging/server.log" >"$tmp/log" || fail "$part: $(head -n 1 "$tmp/log")"
+  stop_server
+  say "the node $part starts, and its SSTables are intact"
 }
+
+test_backup() { test_sample "$staging/backup/parts"; }
 
 # cql PASSWORD-FILE: runs the statements of its standard input as admin.
 cql() {

@@ -1,7 +1,8 @@
 # shellcheck shell=dash disable=SC2034,SC2154
 # A backup is a snapshot, which the nodes write themselves. Two writers would corrupt a repository, so each cluster has its own,
 # named after its UUID, and a source is registered read-only.
-own=statefulstack source=statefulstack-source scratch=statefulstack-restore-test
+own=statefulstack source=statefulstack-source scratch=@{scratch} part_plural=indices
+. "$here/sample.sh"
 # Elasticsearch creates the others by itself.
 user_data='*,-.*,-ilm-history-*'
 
@@ -22,13 +23,15 @@ value() { { grep -oE "\"$1\":\"?[^\",}]*" || true; } | sed -nE '1s/^"[^"]*":"?//
 
 # repository store|source READONLY
 repository() {
-  printf '{"type":"s3","settings":{"client":"statefulstack_%s","bucket":"%s","base_path":"%s","readonly":%s}}' \
-    "$1" "$bucket" "$path/snapshots/$history" "$2"
+  local place=bucket
+  [ "$kind" != azure ] || place=container
+  printf '{"type":"%s","settings":{"client":"statefulstack_%s","%s":"%s","base_path":"%s","readonly":%s}}' \
+    "$kind" "$1" "$place" "$bucket" "$path/snapshots/$history" "$2"
 }
 
 # Before 9.6, a node may not read the token of EKS Pod Identity. Source: elastic/elasticsearch pull request 151614.
 check_identity() {
-  [ -n "${AWS_WEB_IDENTITY_TOKEN_FILE-}" ] ||
+  [ "$kind" != s3 ] || [ -n "${AWS_WEB_IDENTITY_TOKEN_FILE-}" ] ||
     fail 'Elasticsearch needs IRSA, and cannot use EKS Pod Identity: annotate its ServiceAccount with eks.amazonaws.com/role-arn, and restart the pods'
 }
 
@@ -44,12 +47,16 @@ is_up() (api GET "_cluster/health?wait_for_nodes=ge($(echo "$members" | wc -w))&
 is_ready() { is_up yellow && { [ -z "$has_source" ] || is_restored || ! echo 'the restore is not complete'; }; }
 
 take() {
-  local state=IN_PROGRESS
+  local state=IN_PROGRESS polls=0
   api PUT "_snapshot/$own" "$(repository store false)" >/dev/null
-  api PUT "_snapshot/$own/$ref" '{}' >/dev/null
+  api PUT "_snapshot/$own/$ref" '{"indices":"*,-'"$scratch"'*"}' >/dev/null
   while [ "$state" = IN_PROGRESS ]; do
     sleep 3
     state=$(api GET "_snapshot/$own/$ref?filter_path=snapshots.state" | value state)
+    # The status asks all nodes.
+    polls=$((polls + 1))
+    [ $((polls % 5)) != 0 ] ||
+      note_progress nodes "$(api GET '_snapshot/_status?filter_path=snapshots.stats.processed' | value size_in_bytes)"
   done
   # A snapshot that is PARTIAL lacks shards.
   [ "$state" = SUCCESS ] || fail "the snapshot $ref is $state: $(api GET "_snapshot/$own/$ref" | value reason)"
@@ -57,7 +64,7 @@ take() {
 }
 
 stored_refs() { api GET "_cat/snapshots/$own?h=id" | grep -E '^[0-9]{8}-[0-9]{6}$' || true; }
-discard() { api DELETE "_snapshot/$own/$1" >/dev/null; }
+discard() { for unused_ref; do api DELETE "_snapshot/$own/$unused_ref" >/dev/null; done; }
 
 # await_shards INDICES: a restore that fails leaves its primary shards unassigned, and reports no error.
 await_shards() {
@@ -78,21 +85,44 @@ names_in() { api GET "_snapshot/$1/$ref?filter_path=snapshots.$2" | { grep -oE '
 delete_scratch() { api DELETE "$scratch?ignore_unavailable=true" >/dev/null; }
 
 # The scratch space is the cluster itself: one hidden index at a time, without replicas. A restore verifies every checksum.
+restore_to_scratch() {
+  local documents
+  delete_scratch
+  api POST "_snapshot/$own/$ref/_restore" '{"indices":"'"$1"'","include_aliases":false,"feature_states":["none"],
+    "rename_pattern":"^.+$","rename_replacement":"'"$scratch"'","ignore_index_settings":["index.lifecycle.name"],
+    "index_settings":{"index.number_of_replicas":0,"index.auto_expand_replicas":"false","index.hidden":true}}' >/dev/null
+  await_shards "$scratch"
+  documents=$(api GET "$scratch/_count" | value count)
+  say "the index $1 has $documents documents"
+}
+
+starts_of_nodes() { api GET '_nodes/jvm?filter_path=nodes.*.jvm.start_time_in_millis' | grep -oE ':[0-9]+' | sort | xargs; }
+
+# A rollout does not wait for the scratch index, so a failure counts only if no node has restarted meanwhile.
+test_part() {
+  local before status
+  while :; do
+    before=$(starts_of_nodes) || before=unknown
+    set +e
+    (
+      set -e
+      restore_to_scratch "$1"
+    )
+    status=$?
+    set -e
+    [ "$status" != 0 ] && [ "$(starts_of_nodes 2>/dev/null)" != "$before" ] || return "$status"
+    say "a node has restarted, so the index $1 is tested again"
+    await 'all nodes' is_up
+  done
+}
+
 test_backup() {
-  local index indices system_indices documents
+  local indices system_indices
   indices=$(names_in "$own" indices)
   system_indices=$(names_in "$own" feature_states.indices)
   trap delete_scratch EXIT
-  set -f
-  for index in $(echo "$indices" | grep -vxF "${system_indices:-/}" || true); do
-    delete_scratch
-    api POST "_snapshot/$own/$ref/_restore" '{"indices":"'"$index"'","include_aliases":false,"feature_states":["none"],
-      "rename_pattern":"^.+$","rename_replacement":"'"$scratch"'","ignore_index_settings":["index.lifecycle.name"],
-      "index_settings":{"index.number_of_replicas":0,"index.auto_expand_replicas":"false","index.hidden":true}}' >/dev/null
-    await_shards "$scratch"
-    documents=$(api GET "$scratch/_count" | value count)
-    say "the index $index has $documents documents"
-  done
+  echo "$indices" | grep -vxF "${system_indices:-/}" >"$tmp/indices" || true
+  test_sample "$tmp/indices"
 }
 
 command_finish() {

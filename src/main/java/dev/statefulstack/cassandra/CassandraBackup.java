@@ -66,7 +66,10 @@ final class CassandraBackup {
                                 "restore",
                                 String.join(" ", BackupPaths.command("restore"))));
         Set<BackupMethod.Need> needs = EnumSet.of(
-                BackupMethod.Need.RESTORE_IN_SERVER, BackupMethod.Need.TEST_SERVER, BackupMethod.Need.TEST_VOLUME);
+                BackupMethod.Need.RESTORE_IN_SERVER,
+                BackupMethod.Need.TEST_SERVER,
+                BackupMethod.Need.TEST_VOLUME,
+                BackupMethod.Need.SAMPLE);
         Security security = settings.security();
         List<Storage.Files> files = new ArrayList<>();
         if (CassandraSecurityMode.of(security).managesRoles()) {

@@ -10,6 +10,7 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.BackupPaths;
+import dev.statefulstack.plan.BackupSchedule;
 import dev.statefulstack.plan.Sha256;
 import dev.statefulstack.plan.Version;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Reports changes of a stack's backups, and takes a backup before a change that risks its data. */
@@ -138,14 +140,25 @@ final class BackupChange {
                                     commands)
                             .keepingRisk());
         }
-        if (now.keep() < old.keep()) {
-            verdicts.add(
-                    Effect.AT_RISK,
-                    FEWER,
-                    spot,
-                    "the number of backups to keep falls from " + old.keep() + " to " + now.keep(),
-                    "set .keep(" + old.keep() + "), unless nobody needs the older backups");
+        checkRetention(spot, Objects.requireNonNull(versions.pairOf(cronJob).before()), old, now);
+    }
+
+    /** Counts the backups that each retention keeps of those on the former schedule. */
+    private void checkRetention(Spot spot, Document cronJob, BackupSettingsFile old, BackupSettingsFile now) {
+        int hours = BackupSchedule.Period.ofCron(Nodes.text(cronJob.root(), "spec", "schedule")).hours;
+        ToLongFunction<BackupSettingsFile> kept = file -> Math.max(file.keep(), file.keepDays() * 24L / hours + 1);
+        if (kept.applyAsLong(now) >= kept.applyAsLong(old)) {
+            return;
         }
+        boolean hasDays = old.keepDays() > 0 || now.keepDays() > 0;
+        verdicts.add(
+                Effect.AT_RISK,
+                FEWER,
+                spot,
+                "the number of backups to keep falls from " + (hasDays ? "about " : "") + kept.applyAsLong(old) + " to "
+                        + kept.applyAsLong(now),
+                "set " + (kept.applyAsLong(old) > old.keep() ? ".keepDays(" + old.keepDays() : ".keep(" + old.keep())
+                        + "), unless nobody needs the older backups");
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.statefulstack.plan.BackupSettings;
 import dev.statefulstack.plan.BackupStore;
 import dev.statefulstack.plan.Container;
 import dev.statefulstack.plan.Env;
+import dev.statefulstack.plan.GcsStore;
 import dev.statefulstack.plan.Lifecycle;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.RestoreSettings;
@@ -13,6 +14,7 @@ import dev.statefulstack.plan.SecurePaths;
 import dev.statefulstack.plan.Security;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.Template;
+import dev.statefulstack.stack.BackupGap;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,26 +22,44 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Backs up Elasticsearch with {@code templates/elasticsearch/backup.sh}. The nodes reach the store themselves, so each gets an S3 client
- * for it. Source: elastic/docs-content deploy-manage/tools/snapshot-and-restore/s3-repository.md.
- */
+/** Backs up Elasticsearch with {@code templates/elasticsearch/backup.sh}. The nodes reach the store themselves, with a {@link SnapshotClient}. */
 final class ElasticsearchBackup {
     private static final String TRUST_STORE = ElasticsearchImage.CONFIG + "/backup-cacerts";
 
-    /** The stores by the name of their client. */
-    private final Map<String, BackupStore> clients = new TreeMap<>();
+    /** The hidden index into which the restore test restores. It holds nothing that could be lost. */
+    static final String SCRATCH_INDEX = "statefulstack-restore-test";
+
+    /** A node may read only below its configuration directory, where AKS does not mount the token. */
+    private static final Storage.Files AZURE_TOKEN = new Storage.Files(
+            "azure-token",
+            ElasticsearchImage.CONFIG + "/azure/tokens",
+            Storage.Files.Source.TOKEN,
+            "api://AzureADTokenExchange",
+            "azure-identity-token");
+
+    private final List<SnapshotClient> clients = new ArrayList<>();
 
     ElasticsearchBackup(Settings settings) {
         BackupSettings backup = settings.backup();
         RestoreSettings restore = settings.restore();
-        if (backup != null) {
-            clients.put("statefulstack_store", backup.store());
-        }
         if (restore != null) {
-            clients.put("statefulstack_source", restore.store());
+            clients.add(new SnapshotClient("statefulstack_source", restore.store()));
         }
+        if (backup != null) {
+            clients.add(new SnapshotClient("statefulstack_store", backup.store()));
+        }
+    }
+
+    /** Source: GoogleCloudStorageService.java in Elasticsearch's module repository-gcs. */
+    static @Nullable BackupGap gap(BackupStore store) {
+        return store instanceof GcsStore && store.options().ca() != null
+                ? new BackupGap(
+                        true,
+                        "Elasticsearch's client for Google Cloud Storage trusts only the CAs of Google's library",
+                        "remove .ca(...) from this stack's store")
+                : null;
     }
 
     static BackupMethod method(Settings settings, Plan plan) {
@@ -51,6 +71,8 @@ final class ElasticsearchBackup {
                         SecurePaths.ADMIN_PASSWORD,
                         "tls",
                         hasTls ? " --cacert " + SecurePaths.CA + "/ca.crt" : "",
+                        "scratch",
+                        SCRATCH_INDEX,
                         "url",
                         ElasticsearchPlanner.url(settings));
         List<Storage.Files> files =
@@ -67,58 +89,68 @@ final class ElasticsearchBackup {
                 plan.groups(),
                 null,
                 null,
-                EnumSet.of(BackupMethod.Need.RESTORE_JOB));
+                EnumSet.of(BackupMethod.Need.RESTORE_JOB, BackupMethod.Need.SAMPLE));
     }
 
     List<Env> env() {
         List<Env> env = new ArrayList<>();
-        clients.forEach((name, store) -> {
-            String prefix = "s3.client." + name + ".";
-            env.add(Env.of(prefix + "endpoint", store.endpointUrl()));
-            env.add(Env.of(prefix + "region", store.region()));
-            env.add(Env.of(prefix + "path_style_access", Boolean.toString(store.endpoint() != null)));
-        });
+        clients.forEach(client -> env.addAll(client.env()));
+        if (usesAzureIdentity()) {
+            env.add(Env.of("AZURE_FEDERATED_TOKEN_FILE", AZURE_TOKEN.mountPath() + "/" + AZURE_TOKEN.key()));
+        }
         return env;
     }
 
     Map<String, Env.SecretKey> secureSettings() {
         Map<String, Env.SecretKey> secrets = new TreeMap<>();
-        clients.forEach((name, store) -> {
-            if (store.hasKeys()) {
-                secrets.put("s3.client." + name + ".access_key", store.accessKey());
-                secrets.put("s3.client." + name + ".secret_key", store.secretKey());
-            }
-        });
+        clients.forEach(client -> secrets.putAll(client.secureSettings()));
         return secrets;
     }
 
-    /** The custom CAs. */
+    Map<String, String> plainSecureSettings() {
+        Map<String, String> values = new TreeMap<>();
+        clients.forEach(client -> values.putAll(client.plainSecureSettings()));
+        return values;
+    }
+
     List<Storage.Files> files() {
+        List<Storage.Files> files = cas();
+        if (usesAzureIdentity()) {
+            files.add(AZURE_TOKEN);
+        }
+        return files;
+    }
+
+    private boolean usesAzureIdentity() {
+        return clients.stream().anyMatch(SnapshotClient::usesAzureIdentity);
+    }
+
+    private List<Storage.Files> cas() {
         List<Storage.Files> files = new ArrayList<>();
-        clients.forEach((name, store) -> {
-            Env.SecretKey ca = store.ca();
-            String volume = name.replace('_', '-') + "-ca";
+        for (SnapshotClient client : clients) {
+            Env.SecretKey ca = client.store().options().ca();
+            String volume = client.name().replace('_', '-') + "-ca";
             if (ca != null) {
                 files.add(new Storage.Files(
                         volume, "/etc/" + volume, Storage.Files.Source.SECRET, ca.secret(), ca.key()));
             }
-        });
+        }
         return files;
     }
 
     /** Empty, or begins with a space. */
     String jvmOptions() {
-        return files().isEmpty() ? "" : " -Djavax.net.ssl.trustStore=" + TRUST_STORE;
+        return cas().isEmpty() ? "" : " -Djavax.net.ssl.trustStore=" + TRUST_STORE;
     }
 
     Lifecycle addTo(Lifecycle lifecycle) {
-        if (files().isEmpty() && clients.values().stream().allMatch(BackupStore::hasKeys)) {
+        if (cas().isEmpty() && clients.stream().noneMatch(SnapshotClient::usesAwsRole)) {
             return lifecycle;
         }
         String script = Template.load("elasticsearch/s3-client.sh")
                 .fill("config", ElasticsearchImage.CONFIG, "jdk", ElasticsearchImage.JDK, "trust-store", TRUST_STORE);
         List<String> command = new ArrayList<>(List.of("bash", "-ec", script, "s3-client"));
-        files().forEach(ca -> command.add(ca.mountPath()));
+        cas().forEach(ca -> command.add(ca.mountPath()));
         return lifecycle.withInitContainer(new Container.Step("s3-client", null, command));
     }
 }

@@ -52,7 +52,7 @@ final class ElasticsearchContract {
                 "nodes and Jobs get a new address with each pod");
         if (settings.backup() != null || settings.restore() != null) {
             contract.impairs(
-                    "s3\\.client\\.statefulstack_.*\\.(endpoint|protocol|region|path_style_access)",
+                    "(s3|gcs|azure)\\.client\\.statefulstack_.*\\.(endpoint|protocol|region|path_style_access)",
                     ANY,
                     "the snapshots and the catalog of backups must be in the same store");
         }

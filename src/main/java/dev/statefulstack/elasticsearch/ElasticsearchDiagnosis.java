@@ -113,7 +113,8 @@ final class ElasticsearchDiagnosis {
 
     private static HealthCheck healthCheck(Server server) {
         List<String> request = request(server, List.of("_cluster/health?master_timeout=5s"));
-        String script = Template.load("elasticsearch/health.sh").fill("url", url(server));
+        String script = Template.load("elasticsearch/health.sh")
+                .fill("url", url(server), "scratch", ElasticsearchBackup.SCRATCH_INDEX);
         List<String> program = new ArrayList<>(List.of("sh", "-c", script, "sh"));
         program.addAll(request);
         return check(

@@ -219,7 +219,8 @@ final class ElasticsearchPlanner {
                 settings.options().values(ElasticsearchOptions.SECURE_SETTING)) {
             secrets.put(setting.name(), setting.value());
         }
-        if (secrets.isEmpty()) {
+        Map<String, String> plain = backup.plainSecureSettings();
+        if (secrets.isEmpty() && plain.isEmpty()) {
             return null;
         }
         List<String> command = new ArrayList<>(List.of(ElasticsearchImage.KEYSTORE_TOOL, "add-file", "--force"));
@@ -227,6 +228,11 @@ final class ElasticsearchPlanner {
             command.add(name);
             command.add(Storage.SECRETS + "/" + name);
         }
+        plain.forEach((name, value) -> {
+            command.addAll(List.of(name, "/tmp/" + name));
+            command.addAll(
+                    0, List.of("sh", "-ec", "printf %s \"$1\" >\"$0\"; shift; exec \"$@\"", "/tmp/" + name, value));
+        });
         return new Storage.Keystore(command, secrets);
     }
 

@@ -76,6 +76,7 @@ final class ElasticsearchRebuild implements Rebuild {
         return ROW.matcher(scene.console().ask(scene.peer().exec(shards), complete))
                 .results()
                 .map(row -> new Copy(row.group(1), row.group(1) + "/" + row.group(2), row.group(3), row.group(4)))
+                .filter(copy -> !copy.index().equals(ElasticsearchBackup.SCRATCH_INDEX))
                 .toList();
     }
 }

@@ -10,6 +10,7 @@ import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.BackupMethod;
 import dev.statefulstack.plan.BackupSource;
+import dev.statefulstack.plan.BackupStore;
 import dev.statefulstack.plan.BitnamiRelease;
 import dev.statefulstack.plan.Certificate;
 import dev.statefulstack.plan.ClientNeeds;
@@ -24,6 +25,7 @@ import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.Advisories;
+import dev.statefulstack.stack.BackupGap;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
@@ -431,6 +433,11 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
     @Override
     public ElasticsearchStack restoredFrom(BackupSource source) {
         return restoredFrom("restoredFrom", source);
+    }
+
+    @Override
+    protected @Nullable BackupGap storeGap(BackupStore store) {
+        return ElasticsearchBackup.gap(store);
     }
 
     @Override

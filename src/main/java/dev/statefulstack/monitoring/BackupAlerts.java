@@ -1,6 +1,7 @@
 package dev.statefulstack.monitoring;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.plan.BackupSchedule;
 import dev.statefulstack.plan.BackupSettings;
 import java.util.List;
 
@@ -15,19 +16,19 @@ public final class BackupAlerts {
                 Alert.critical(
                         "BackupTooOld",
                         10,
-                        olderThan(backup.period(), namespace, cronJobs.get(0)),
+                        olderThan(backup.schedule().period(), namespace, cronJobs.get(0)),
                         "The last successful backup is overdue.",
                         "A restore would lose more data than planned."),
                 Alert.warning(
                         "RestoreTestTooOld",
                         10,
-                        olderThan(backup.testPeriod(), namespace, cronJobs.get(1)),
+                        olderThan(backup.schedule().testPeriod(), namespace, cronJobs.get(1)),
                         "The last successful restore test is overdue.",
                         "The backups may be unusable, and none expires."));
     }
 
     /** The time of the last success is missing until there is one. Source: kubernetes/kubernetes issue 102642. */
-    private static String olderThan(BackupSettings.Period period, String namespace, String cronJob) {
+    private static String olderThan(BackupSchedule.Period period, String namespace, String cronJob) {
         String labels = "{namespace=\"" + namespace + "\",cronjob=\"" + cronJob + "\"}";
         return "time() - (kube_cronjob_status_last_successful_time" + labels + "\nor kube_cronjob_created" + labels
                 + ") > " + period.overdueHours + " * 3600";

@@ -7,7 +7,6 @@ import dev.statefulstack.plan.Monitor;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.ServicePlan;
-import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.Task;
 import dev.statefulstack.plan.Template;
 import java.util.Collections;
@@ -63,22 +62,16 @@ final class CertificateProbe {
                         + " If the Secret is already up to date, restart the pods.");
     }
 
-    Exporter exporter() {
-        return Exporter.of(
-                PURPOSE,
-                9115,
-                IMAGE,
-                List.of("--config.file=" + FOLDER + "/" + FILE),
-                List.of(),
-                List.of(new Storage.Files("modules", FOLDER, Storage.Files.Source.CONFIG_MAP, name())),
-                port);
+    Exporter exporter(String beforeTls) {
+        return Exporter.of(PURPOSE, 9115, IMAGE, List.of(), List.of(), List.of(), port)
+                .withConfig(config(beforeTls), "modules", FOLDER, "--config.file=" + FOLDER + "/" + FILE);
     }
 
     Monitor.Endpoint endpoint() {
         return new Monitor.Endpoint(PURPOSE, new Dns(plan.target()).service(service) + ":" + port.number());
     }
 
-    ConfigData config(String beforeTls) {
+    private ConfigData config(String beforeTls) {
         String text = Template.load("monitoring/tls-probe.yaml")
                 .fill(
                         "module",

@@ -55,7 +55,7 @@ public final class Monitoring {
         }
 
         if (probe != null) {
-            Exporter prober = probe.exporter();
+            Exporter prober = probe.exporter(signals.startTls());
             exporters.add(prober);
             endpoints.add(probe.endpoint());
             services.add(prober.service(plan.labels().stack()).name());
@@ -100,8 +100,10 @@ public final class Monitoring {
                 ruleGroups(isStopped));
 
         List<ConfigData> configs = new ArrayList<>();
-        if (probe != null) {
-            configs.add(probe.config(signals.startTls()));
+        for (Exporter exporter : exporters) {
+            if (exporter.config() != null) {
+                configs.add(exporter.config());
+            }
         }
         if (!prometheus.hasOperator()) {
             configs.add(StandaloneConfig.of(plan, monitor, List.copyOf(services)));

@@ -44,7 +44,11 @@ public record BackupMethod(
         /** The restore test starts a server, with the memory of a member. */
         TEST_SERVER,
         /** The restore test gets a volume like a member's. */
-        TEST_VOLUME
+        TEST_VOLUME,
+        /** That volume is small, because the backup has none of a member's data. */
+        SMALL_TEST_VOLUME,
+        /** The restore test covers a sample of the backup's parts, with {@code templates/backup/sample.sh}. */
+        SAMPLE
     }
 
     public BackupMethod {

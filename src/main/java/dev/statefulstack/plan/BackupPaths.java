@@ -42,6 +42,9 @@ public final class BackupPaths {
     public static final String TOOLS = "/opt/statefulstack/backup/";
     public static final String BUSYBOX = TOOLS + "shell/busybox";
 
+    /** The script's exit code for a wrong bucket, key, CA or passphrase: EX_CONFIG of sysexits.h. */
+    public static final String MISCONFIGURED = "78";
+
     private BackupPaths() {}
 
     /** Returns the directory of the passphrase below {@link #STORE} or {@link #SOURCE}. */

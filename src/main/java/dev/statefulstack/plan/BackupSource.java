@@ -31,9 +31,27 @@ public final class BackupSource {
         return with(settings.time(), settings.isToTheEnd(), Backup.text(name));
     }
 
+    /** Restores a PostgreSQL backup although it has pages with invalid checksums. Those pages stay damaged. */
+    public BackupSource ignoreChecksumErrors() {
+        return new BackupSource(new RestoreSettings(
+                settings.store(),
+                settings.namespace(),
+                settings.name(),
+                settings.time(),
+                settings.isToTheEnd(),
+                settings.history(),
+                true));
+    }
+
     private BackupSource with(@Nullable String time, boolean isToTheEnd, @Nullable String history) {
         return new BackupSource(new RestoreSettings(
-                settings.store(), settings.namespace(), settings.name(), time, isToTheEnd, history));
+                settings.store(),
+                settings.namespace(),
+                settings.name(),
+                time,
+                isToTheEnd,
+                history,
+                settings.ignoresChecksums()));
     }
 
     RestoreSettings settings() {

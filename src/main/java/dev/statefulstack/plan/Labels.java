@@ -150,6 +150,12 @@ public record Labels(
         return labels;
     }
 
+    Labels withExtra(Map<String, String> labels) {
+        Map<String, String> more = new TreeMap<>(labels);
+        more.putAll(extra);
+        return new Labels(system, stack, release, version, more, annotations, podAnnotations, taskAnnotations);
+    }
+
     Labels withPodAnnotation(String key, String value) {
         Map<String, String> more = new TreeMap<>(podAnnotations);
         more.put(key, value);

@@ -70,7 +70,7 @@ public record Monitor(
 
     Monitor withExporters(UnaryOperator<Task> change) {
         List<Exporter> changed = exporters.stream()
-                .map(each -> new Exporter(change.apply(each.pod()), each.port()))
+                .map(each -> new Exporter(change.apply(each.pod()), each.port(), each.config()))
                 .toList();
         return new Monitor(endpoints, changed, scrapers, labels, ruleGroups);
     }

@@ -3,6 +3,7 @@ package dev.statefulstack.plan;
 import dev.statefulstack.annotation.Internal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -138,6 +139,11 @@ public record Plan(TargetCluster target, Labels labels, Placement placement, Pro
         Plan with = with(groups(), parts.services(), configs, parts.tasks(), parts.certificates());
         return new Plan(
                 target, labels.withPodAnnotation(Labels.CONFIG_CHECKSUM, checksum), placement, protection, with.parts);
+    }
+
+    /** Returns a copy with more labels on its objects and pods. The user's own values win. */
+    public Plan withLabels(Map<String, String> more) {
+        return new Plan(target, labels.withExtra(more), placement, protection, parts);
     }
 
     /** Returns a copy with one more ConfigMap, which restarts no pod. */

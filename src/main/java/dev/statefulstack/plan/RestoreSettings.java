@@ -16,7 +16,8 @@ public record RestoreSettings(
         String name,
         @Nullable String time,
         boolean isToTheEnd,
-        @Nullable String history) {
+        @Nullable String history,
+        boolean ignoresChecksums) {
     /** Returns null for null. */
     public static @Nullable RestoreSettings of(@Nullable BackupSource source) {
         return source == null ? null : source.settings();

@@ -37,18 +37,8 @@ public record Task(
         reaches = List.copyOf(reaches);
     }
 
-    public Task(
-            String purpose,
-            Container container,
-            Storage storage,
-            List<Port> reaches,
-            @Nullable String schedule,
-            boolean isBackup) {
-        this(purpose, container, storage, reaches, schedule, isBackup, schedule == null ? null : SCHEDULED_SECONDS);
-    }
-
     public Task(String purpose, Container container, Storage storage, List<Port> reaches, @Nullable String schedule) {
-        this(purpose, container, storage, reaches, schedule, false);
+        this(purpose, container, storage, reaches, schedule, false, schedule == null ? null : SCHEDULED_SECONDS);
     }
 
     public Task withContainer(Container other) {

@@ -1,31 +1,25 @@
 package dev.statefulstack.postgresql;
 
-import dev.statefulstack.monitoring.Alert;
 import dev.statefulstack.plan.AdminClient;
+import dev.statefulstack.plan.AzureStore;
 import dev.statefulstack.plan.BackupMethod;
 import dev.statefulstack.plan.BackupPaths;
+import dev.statefulstack.plan.BackupStore;
 import dev.statefulstack.plan.Group;
-import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.Template;
+import dev.statefulstack.stack.BackupGap;
 import dev.statefulstack.stack.Settings;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Backs up PostgreSQL with pgBackRest, through {@code templates/postgresql/backup.sh}. */
 final class PostgreSqlBackup {
     /** The parameters that a backup must set itself. */
     static final String OWN_PARAMETERS = "archive_(mode|command|library)";
-
-    static final Alert ARCHIVE_FAILS = Alert.warning(
-            "ArchiveFails",
-            15,
-            "increase(pg_stat_archiver_failed_count{$own}[10m]) > 0",
-            "The primary cannot archive its WAL.",
-            "Recent commits cannot be restored. When the waiting WAL fills a quarter of the volume, it is dropped. Check the backup store.");
 
     private PostgreSqlBackup() {}
 
@@ -35,8 +29,18 @@ final class PostgreSqlBackup {
         parameters.put("archive_command", String.join(" ", BackupPaths.command("pgbackrest_push")) + " %p");
     }
 
+    /** Source: pgbackrest/pgbackrest src/storage/azure/storage.c, whose only identity is that of the virtual machine. */
+    static @Nullable BackupGap gap(BackupStore store) {
+        return store instanceof AzureStore && !store.hasKeys()
+                ? new BackupGap(
+                        true,
+                        "pgBackRest cannot use the workload identity of AKS",
+                        "call .sasToken() on this stack's store, and put a SAS token for the container into the Secret as sas-token")
+                : null;
+    }
+
     static BackupMethod method(Settings settings, Group members) {
-        long volume = Objects.requireNonNull(Quantities.parseBytes(settings.storageSize())) >> 20;
+        PostgreSqlSizing sizing = new PostgreSqlSizing(settings);
         Map<String, String> files = new TreeMap<>();
         files.put(
                 BackupMethod.SCRIPT,
@@ -48,14 +52,19 @@ final class PostgreSqlBackup {
                                 Patroni.VOLUME,
                                 "socket",
                                 PostgreSqlConfig.RUN,
-                                "most-waiting",
-                                Long.toString(volume / 4),
+                                "processes",
+                                Long.toString(sizing.backupProcesses()),
+                                "worker-memory",
+                                Long.toString(PostgreSqlSizing.WORKER_MIB),
                                 "mark",
                                 PostgreSqlLogins.MARK,
                                 "scheme",
                                 PostgreSqlSecurityMode.of(settings.security()).apiScheme(),
                                 "members-ca",
                                 PostgreSqlConfig.MEMBERS_CA));
+        files.put(
+                "archive.sh",
+                Template.load("postgresql/archive.sh").fill("archivers", Long.toString(sizing.archivers())));
         for (String script : List.of("archive_end.py", "member_state.py")) {
             files.put(script, Template.load("postgresql/" + script).fill());
         }
@@ -66,7 +75,7 @@ final class PostgreSqlBackup {
                 client,
                 files,
                 List.of(members),
-                "256Mi",
+                sizing.agentMemory(),
                 null,
                 EnumSet.of(
                         BackupMethod.Need.RESTORE_BEFORE_START,

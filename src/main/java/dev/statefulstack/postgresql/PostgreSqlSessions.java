@@ -3,6 +3,7 @@ package dev.statefulstack.postgresql;
 import dev.statefulstack.internal.model.health.Fact;
 import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.model.health.Usage;
+import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Template;
@@ -11,7 +12,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Queries a stack's member for free connection slots and blocked commits. Other deployments may require a password. */
+/** Queries a stack's member for free connection slots, blocked commits and its WAL archive. Other deployments may require a password. */
 final class PostgreSqlSessions {
     private static final Pattern ROW = Pattern.compile("(?m)^sessions\\|(-?\\d+)\\|(\\d+)(?:\\|(\\d+))?$");
 
@@ -22,10 +23,11 @@ final class PostgreSqlSessions {
         if (server == null) {
             return List.of();
         }
-        String query = Template.load("postgresql/sessions.sql").fill().strip().replaceAll("\\s+", " ");
+        String query = Template.load("postgresql/sessions.sql").fill().strip()
+                + (BackupJobs.hasAgent(set) ? "; " + ArchiveHealth.query().strip() : "");
         return List.of(HealthCheck.of(
                 server.text("name"),
-                List.of("psql", "-XAtc", query),
+                List.of("psql", "-XAtc", query.replaceAll("\\s+", " ")),
                 "(?m)^sessions\\||too many clients",
                 PostgreSqlSessions::facts));
     }
@@ -55,6 +57,7 @@ final class PostgreSqlSessions {
             facts.add(Fact.degraded("commits wait for a synchronous standby, but none is streaming")
                     .next("patronictl", "list"));
         }
+        facts.addAll(ArchiveHealth.facts(answer));
         return facts;
     }
 }

@@ -143,7 +143,8 @@ final class PostgreSqlSignals {
         List<Alert> alerts = new ArrayList<>(ALERTS);
         alerts.add(loginFails(mode.managesRoles()));
         if (settings.backup() != null) {
-            alerts.add(PostgreSqlBackup.ARCHIVE_FAILS);
+            alerts.addAll(ArchiveHealth.ALERTS);
+            exporters.replaceAll(exporter -> ArchiveHealth.addTo(exporter, settings.name()));
         }
         if (FailoverSlots.areIn(settings.options())) {
             alerts.addAll(SLOT_ALERTS);

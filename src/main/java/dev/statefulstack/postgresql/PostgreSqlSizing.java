@@ -18,6 +18,24 @@ record PostgreSqlSizing(Settings settings) implements Sizing {
     private static final String MAINTENANCE = "maintenance_work_mem";
     private static final long SESSION_BYTES = 1536 << 10;
 
+    /** A pgBackRest worker's buffers for compression and uploads. */
+    static final long WORKER_MIB = 48;
+
+    /** Returns how many files a backup or a restore copies at once. */
+    long backupProcesses() {
+        return Math.max(1, Math.min(settings.wholeCores(), 8));
+    }
+
+    String agentMemory() {
+        return 256 + (backupProcesses() - 1) * WORKER_MIB + "Mi";
+    }
+
+    /** Returns how many WAL files are pushed or fetched at once. Workers mostly wait for the store, so there can be more than cores. */
+    long archivers() {
+        long wanted = Math.max(4, Math.min(settings.wholeCores(), 16));
+        return Math.max(1, Math.min(wanted, MemoryUse.limit(settings) / MIB / 512));
+    }
+
     /** Returns the computed parameters, in megabytes. */
     Map<String, Long> parameters() {
         long memory = MemoryUse.limit(settings) / MIB;
@@ -43,7 +61,9 @@ record PostgreSqlSizing(Settings settings) implements Sizing {
                 new MemoryUse(WORK, connections() * size(WORK, 1024).bytes()),
                 new MemoryUse(CONNECTIONS, connections() * (SESSION_BYTES + pageTables)),
                 size(MAINTENANCE, 1024),
-                new MemoryUse("Patroni", 64 * MIB));
+                new MemoryUse("Patroni", 64 * MIB),
+                // The first worker runs only now and then.
+                new MemoryUse("WAL archiving", settings.backup() == null ? 0 : (archivers() - 1) * WORKER_MIB * MIB));
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.BackupMethod;
 import dev.statefulstack.plan.BackupSource;
+import dev.statefulstack.plan.BackupStore;
 import dev.statefulstack.plan.BitnamiRelease;
 import dev.statefulstack.plan.Certificate;
 import dev.statefulstack.plan.ClientNeeds;
@@ -24,6 +25,7 @@ import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.SecurePaths;
 import dev.statefulstack.plan.Version;
+import dev.statefulstack.stack.BackupGap;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
@@ -471,6 +473,11 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
     @Override
     protected BackupMethod backupMethod(Settings settings, Plan plan) {
         return PostgreSqlBackup.method(settings, plan.groups().get(0));
+    }
+
+    @Override
+    protected @Nullable BackupGap storeGap(BackupStore store) {
+        return PostgreSqlBackup.gap(store);
     }
 
     @Override

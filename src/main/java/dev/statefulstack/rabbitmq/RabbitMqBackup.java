@@ -48,7 +48,10 @@ final class RabbitMqBackup {
                 null,
                 null,
                 EnumSet.of(
-                        BackupMethod.Need.RESTORE_JOB, BackupMethod.Need.TEST_SERVER, BackupMethod.Need.TEST_VOLUME));
+                        BackupMethod.Need.RESTORE_JOB,
+                        BackupMethod.Need.TEST_SERVER,
+                        BackupMethod.Need.TEST_VOLUME,
+                        BackupMethod.Need.SMALL_TEST_VOLUME));
     }
 
     private static AdminClient withLinks(AdminClient client, Group nodes) {

@@ -73,7 +73,7 @@ final class BackupCoverage {
             return null;
         }
         BackupStore store = backup.store();
-        return BackupStore.SCHEME + store.bucket() + "/" + store.path(server.namespace(), server.name())
-                + (store.endpoint() == null ? "" : " at " + store.endpointUrl());
+        return store.url(server.namespace(), server.name())
+                + (store.options().endpoint() == null ? "" : " at " + store.endpointUrl());
     }
 }

@@ -61,13 +61,35 @@ record BackupFiles(BackupMethod method, Settings settings, String option) {
                                 "restic",
                                 BackupPaths.TOOLS + "restic",
                                 "token",
-                                ACCOUNT.mountPath() + "/" + ACCOUNT.key()));
-        files.put("catalog.sh", Template.load("backup/catalog.sh").fill());
+                                ACCOUNT.mountPath() + "/" + ACCOUNT.key(),
+                                "misconfigured",
+                                BackupPaths.MISCONFIGURED));
+        List<String> fixed = new ArrayList<>(List.of("catalog", "expiry", "progress"));
+        stores().forEach(store -> fixed.add(store.kind()));
+        if (method.needs().contains(BackupMethod.Need.SAMPLE)) {
+            fixed.add("sample");
+        }
+        fixed.forEach(name ->
+                files.put(name + ".sh", Template.load("backup/" + name + ".sh").fill()));
         files.put(
                 "agent.sh",
                 Template.load("backup/agent.sh").fill("port", Integer.toString(BackupPaths.AGENT_PORT.number())));
         files.put(BackupPaths.SETTINGS, variables());
         return new ConfigData(configMap(), files).inPlace();
+    }
+
+    /** Returns the stack's own store and that of its source, as far as it has them. */
+    List<BackupStore> stores() {
+        List<BackupStore> stores = new ArrayList<>();
+        BackupSettings backup = settings.backup();
+        RestoreSettings restore = settings.restore();
+        if (backup != null) {
+            stores.add(backup.store());
+        }
+        if (restore != null) {
+            stores.add(restore.store());
+        }
+        return stores;
     }
 
     private String configMap() {
@@ -92,7 +114,12 @@ record BackupFiles(BackupMethod method, Settings settings, String option) {
                         BackupPaths.passphraseIn(backup == null ? BackupPaths.SOURCE : BackupPaths.STORE) + "/"
                                 + BackupStore.PASSPHRASE));
         if (backup != null) {
-            text.append(line("keep", Integer.toString(backup.keep())))
+            text.append(line("keep", Integer.toString(backup.retention().count())))
+                    .append(line(
+                            "keep_days", Integer.toString(backup.retention().days())))
+                    .append(line("is_differential", backup.isDifferential() ? "yes" : ""))
+                    .append(line(
+                            "test_seconds", Integer.toString(backup.schedule().sampleSeconds())))
                     .append(line("version", series()))
                     .append(function(
                             "store",
@@ -104,6 +131,7 @@ record BackupFiles(BackupMethod method, Settings settings, String option) {
         if (restore != null) {
             text.append(line("wanted_time", Objects.requireNonNullElse(restore.time(), "")))
                     .append(line("wanted_history", Objects.requireNonNullElse(restore.history(), "")))
+                    .append(restore.ignoresChecksums() ? line("ignores_checksums", "yes") : "")
                     .append(function(
                             "source", restore.store(), BackupPaths.SOURCE, restore.namespace(), restore.name()));
         }
@@ -118,18 +146,19 @@ record BackupFiles(BackupMethod method, Settings settings, String option) {
     }
 
     private static String function(String name, BackupStore store, String directory, String namespace, String stack) {
-        Env.SecretKey ca = store.ca();
-        String body = line("endpoint", store.endpointUrl())
-                + line("uri_style", store.endpoint() == null && !store.bucket().contains(".") ? "host" : "path")
-                + line("region", store.region())
+        Env.SecretKey ca = store.options().ca();
+        StringBuilder body = new StringBuilder(line("kind", store.kind())
+                + line("endpoint", store.endpointUrl())
+                + line("root", store.root())
                 + line("bucket", store.bucket())
                 + line("path", store.path(namespace, stack))
-                + line("secret", store.secret())
+                + line("secret", store.options().secret())
                 + line("passphrase_file", file(store, store.passphrase(), directory))
-                + line("key_file", store.hasKeys() ? file(store, store.accessKey(), directory) : "")
-                + line("secret_key_file", store.hasKeys() ? file(store, store.secretKey(), directory) : "")
-                + line("ca_file", ca == null ? PUBLIC_CAS + "/" + BUNDLE : file(store, ca, directory));
-        return name + "_settings() {\n" + body.indent(2) + "}\n";
+                + line("ca_file", ca == null ? PUBLIC_CAS + "/" + BUNDLE : file(store, ca, directory))
+                + (store.hasKeys() ? "" : line("key_file", "")));
+        store.keys().forEach(key -> body.append(line(key.variable, file(store, store.inSecret(key), directory))));
+        store.variables().forEach((variable, value) -> body.append(line(variable, value)));
+        return name + "_settings() {\n" + body.toString().indent(2) + "}\n";
     }
 
     private static String line(String name, String value) {
@@ -137,7 +166,7 @@ record BackupFiles(BackupMethod method, Settings settings, String option) {
     }
 
     private static String nameOf(BackupStore store, Env.SecretKey key) {
-        return key.equals(store.ca()) ? "ca" : key.key();
+        return key.equals(store.options().ca()) ? "ca" : key.key();
     }
 
     private static String file(BackupStore store, Env.SecretKey key, String directory) {
@@ -152,11 +181,11 @@ record BackupFiles(BackupMethod method, Settings settings, String option) {
         boolean usesPublicCas = false;
         if (backup != null) {
             files.addAll(secrets(backup.store(), BackupPaths.VOLUME, BackupPaths.STORE));
-            usesPublicCas = backup.store().ca() == null;
+            usesPublicCas = backup.store().options().ca() == null;
         }
         if (restore != null) {
             files.addAll(secrets(restore.store(), BackupPaths.RESTORE + "-", BackupPaths.SOURCE));
-            usesPublicCas |= restore.store().ca() == null;
+            usesPublicCas |= restore.store().options().ca() == null;
         }
         List<Storage.Copy> copies = new ArrayList<>();
         copies.add(Storage.Copy.ofShell(BackupPaths.VOLUME + "shell", BackupPaths.TOOLS + "shell"));

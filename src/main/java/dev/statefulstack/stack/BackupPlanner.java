@@ -3,7 +3,9 @@ package dev.statefulstack.stack;
 import dev.statefulstack.plan.AdminClient;
 import dev.statefulstack.plan.BackupMethod;
 import dev.statefulstack.plan.BackupPaths;
+import dev.statefulstack.plan.BackupSchedule;
 import dev.statefulstack.plan.BackupSettings;
+import dev.statefulstack.plan.BackupStore;
 import dev.statefulstack.plan.Container;
 import dev.statefulstack.plan.DesiredState;
 import dev.statefulstack.plan.Env;
@@ -25,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 /** Adds to a system's plan what its {@link BackupMethod} needs: the CronJobs, the restore, and the agents. */
 final class BackupPlanner {
     private static final Resources OF_JOB = new Resources("100m", null, "512Mi");
+
+    /** The default size of a member's volume, which every StorageClass of the stack is likely to offer. */
+    private static final String SMALL_VOLUME = "10Gi";
 
     /** The Jobs that must run after each restore, even if the stack has completed them on its former volumes. */
     private static final List<String> AFTER_RESTORE =
@@ -68,8 +73,7 @@ final class BackupPlanner {
         }
         List<Task> tasks = new ArrayList<>(plan.parts().tasks());
         if (restore != null && needs(BackupMethod.Need.RESTORE_JOB)) {
-            tasks.add(task(
-                    BackupPaths.RESTORE, List.of("finish"), List.of(), files.volumes(null, restore), OF_JOB, null));
+            tasks.add(task(BackupPaths.RESTORE, List.of("finish"), List.of(), files.volumes(null, restore), OF_JOB));
         }
         if (backup != null) {
             tasks.addAll(tasks(backup));
@@ -79,6 +83,9 @@ final class BackupPlanner {
             tasks.replaceAll(task -> AFTER_RESTORE.contains(task.purpose()) ? with(task, choice) : task);
         }
         Plan with = plan.withGroups(groups).withConfig(files.scripts()).withTasks(tasks);
+        for (BackupStore store : files.stores()) {
+            with = with.withLabels(store.podLabels());
+        }
         return hasAgent ? with.withMemberPort(BackupPaths.AGENT_PORT, method.members()) : with;
     }
 
@@ -124,7 +131,10 @@ final class BackupPlanner {
         Storage withDump = volumes.with(files.dump());
         Group member = method.members().get(0);
         Storage scratch = new Storage(
-                needs(BackupMethod.Need.TEST_VOLUME) ? member.storage().claims() : List.of(), List.of());
+                needs(BackupMethod.Need.TEST_VOLUME)
+                        ? member.storage().claims().stream().map(this::ofTest).toList()
+                        : List.of(),
+                List.of());
         Resources ofTest = needs(BackupMethod.Need.TEST_SERVER)
                 ? new Resources(
                         OF_JOB.cpu(),
@@ -136,25 +146,34 @@ final class BackupPlanner {
                 ? new Resources(OF_JOB.cpu(), null, OF_JOB.memory(), ofTest.memory())
                 : OF_JOB;
         List<Env> ca = List.of(BackupFiles.KUBERNETES_CA);
+        BackupSchedule schedule = backup.schedule();
         return List.of(
-                task(BackupPaths.FIRST_BACKUP, List.of("backup", "first"), ca, withDump, ofBackup, null),
-                task(BackupPaths.BACKUP, List.of("backup"), ca, withDump, ofBackup, backup.schedule(settings.minute())),
-                task(
-                        BackupPaths.TEST,
-                        List.of("test"),
-                        ca,
-                        volumes.with(scratch),
-                        ofTest,
-                        backup.testSchedule(settings.minute())));
+                task(BackupPaths.FIRST_BACKUP, List.of("backup", "first"), ca, withDump, ofBackup),
+                scheduled(
+                        task(BackupPaths.BACKUP, List.of("backup"), ca, withDump, ofBackup),
+                        schedule.ofBackup(settings.minute()),
+                        schedule.period()),
+                scheduled(
+                        task(BackupPaths.TEST, List.of("test"), ca, volumes.with(scratch), ofTest),
+                        schedule.ofTest(settings.minute()),
+                        schedule.testPeriod()));
+    }
+
+    private Storage.Claim ofTest(Storage.Claim claim) {
+        return needs(BackupMethod.Need.SMALL_TEST_VOLUME)
+                        && Quantities.larger(claim.size(), SMALL_VOLUME).equals(claim.size())
+                ? new Storage.Claim(
+                        claim.name(), claim.mountPath(), SMALL_VOLUME, claim.storageClass(), claim.subPath())
+                : claim;
+    }
+
+    private static Task scheduled(Task job, String cron, BackupSchedule.Period period) {
+        return new Task(
+                job.purpose(), job.container(), job.storage(), job.reaches(), cron, true, period.deadlineSeconds());
     }
 
     private Task task(
-            String purpose,
-            List<String> arguments,
-            List<Env> variables,
-            Storage volumes,
-            Resources resources,
-            @Nullable String schedule) {
+            String purpose, List<String> arguments, List<Env> variables, Storage volumes, Resources resources) {
         AdminClient client = method.client();
         Container tools = client.container();
         List<Env> env = new ArrayList<>(tools.env());
@@ -170,7 +189,6 @@ final class BackupPlanner {
                 new Container(purpose, tools.image(), command, env, resources, tools.security()),
                 client.storage().with(volumes),
                 reaches,
-                schedule,
-                schedule != null);
+                null);
     }
 }

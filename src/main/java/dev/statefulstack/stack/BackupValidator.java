@@ -2,6 +2,8 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.plan.BackupRetention;
+import dev.statefulstack.plan.BackupSchedule;
 import dev.statefulstack.plan.BackupSettings;
 import dev.statefulstack.plan.BackupStore;
 import dev.statefulstack.plan.Env;
@@ -15,31 +17,23 @@ final class BackupValidator extends ChecksBase {
     private static final Rule STORE = Rule.warning(
             "backup-store-unusual", "the backup or the restore most likely cannot reach the bucket", "statefulstack");
 
-    private static final String BUCKET = "[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]";
-    private static final String AMAZON_REGION = "[a-z]{2,4}(-[a-z]+){1,2}-[0-9]{1,2}";
+    private static final int MOST_DAYS = 36_500;
 
-    /** A bucket may be named like a domain, so only the usual names of stores count. */
-    private static final String STORE_HOST =
-            "(s3|minio)\\..+\\..+|.+\\.(amazonaws\\.com|googleapis\\.com|svc|svc\\.cluster\\.local)";
-
-    private static final String GOOGLE_URL = "(?i)gc?s://.*|https?://[^/]*\\.googleapis\\.com\\.?([:/].*)?";
-    private static final String AZURE_URL = "(?i)(az|azure|azblob|abfss?|wasbs?):.*|https?://[^/]*\\.(blob|dfs)\\."
-            + "(core\\.(windows\\.net|usgovcloudapi\\.net|chinacloudapi\\.cn)|storage\\.azure\\.net)\\.?([:/].*)?";
-
-    private static final String URL = "s3://" + BUCKET + "(/[A-Za-z0-9_][A-Za-z0-9._-]*+){0,32}/?";
-    private static final String ENDPOINT = "https?://[A-Za-z0-9][A-Za-z0-9.-]*(:[0-9]{1,5})?/?";
     private static final String TIME =
             "2[0-9]{3}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9]Z";
 
-    private BackupValidator(Settings settings, Report report) {
+    private final ServerBase<?> server;
+
+    private BackupValidator(ServerBase<?> server, Settings settings, Report report) {
         super(settings, report);
+        this.server = server;
     }
 
     static void check(StackBase<?> stack, Settings settings, Report report) {
         if (!(stack instanceof ServerBase<?> server) || settings.backupOrRestoreSetting() == null) {
             return;
         }
-        BackupValidator validator = new BackupValidator(settings, report);
+        BackupValidator validator = new BackupValidator(server, settings, report);
         BackupGap gap = server.backupGap(settings);
         BackupSettings backup = settings.backup();
         RestoreSettings restore = settings.restore();
@@ -65,11 +59,23 @@ final class BackupValidator extends ChecksBase {
 
     private void backup(Setting<?> call, BackupSettings backup) {
         store(call, backup.store());
-        if (backup.keep() < 1) {
-            add(BACKUP_ILLEGAL, call, "keep(" + backup.keep() + ") would leave no backup", "call .keep(1) or more");
+        BackupRetention retention = backup.retention();
+        if (retention.count() < 1) {
+            add(BACKUP_ILLEGAL, call, "keep(" + retention.count() + ") would leave no backup", "call .keep(1) or more");
         }
-        if (backup.hour() < 0 || backup.hour() > 23) {
-            add(BACKUP_ILLEGAL, call, backup.hour() + " is no hour of the day", "call .atHour with 0 to 23, in UTC");
+        if (retention.keepDays() != null && (retention.days() < 1 || retention.days() > MOST_DAYS)) {
+            add(
+                    BACKUP_ILLEGAL,
+                    call,
+                    "backups cannot be kept for " + retention.days() + " days",
+                    "call .keepDays with 1 to " + MOST_DAYS);
+        }
+        int hour = backup.schedule().hour();
+        if (hour < 0 || hour > 23) {
+            add(BACKUP_ILLEGAL, call, hour + " is no hour of the day", "call .atHour with 0 to 23, in UTC");
+        }
+        if (backup.isDifferential() && backup.schedule().period() == BackupSchedule.Period.WEEK) {
+            add(NO_EFFECT, call, "every weekly backup is a full one", "call .daily(), or remove .differential()");
         }
     }
 
@@ -107,6 +113,9 @@ final class BackupValidator extends ChecksBase {
                     "'" + history + "' is not the name of a history",
                     "use one that statefulstack backups lists");
         }
+        if (restore.ignoresChecksums() && !archivesLog) {
+            add(NO_EFFECT, call, "only PostgreSQL has page checksums", "remove .ignoreChecksumErrors()");
+        }
         if (settings.release() != null) {
             add(
                     BACKUP_ILLEGAL,
@@ -125,107 +134,16 @@ final class BackupValidator extends ChecksBase {
         return !time.substring(5, 10).matches("02-3.|(0[469]|11)-31" + (isLeap ? "" : "|02-29"));
     }
 
-    private static boolean isHost(String bucket, @Nullable String endpoint) {
-        return bucket.matches(STORE_HOST)
-                || (endpoint != null
-                        && bucket.contains(".")
-                        && bucket.equals(endpoint.replaceAll("^https?://|[:/].*", "")));
-    }
-
-    private void endpoint(Setting<?> call, String endpoint) {
-        String example = ".endpoint(\"https://s3.example.com:9000\")";
-        if (endpoint.matches("https?://\\[.*")) {
-            add(
-                    BACKUP_ILLEGAL,
-                    call,
-                    "an IPv6 address is not supported as the endpoint",
-                    "use a host name that resolves to it, like " + example);
-        } else if (!endpoint.matches(ENDPOINT)) {
-            add(
-                    BACKUP_ILLEGAL,
-                    call,
-                    "the endpoint is not https://host:port",
-                    "write it like " + example + ", without a path or keys");
-        } else if (endpoint.matches(".*:[0-9]+/?")) {
-            int port = Integer.parseInt(endpoint.replaceAll(".*:|/", ""));
-            if (port < 1 || port > 65535) {
-                add(BACKUP_ILLEGAL, call, "the endpoint has the port " + port, "use a port from 1 to 65535");
-            }
-        }
-    }
-
-    /** Warns of a cloud store that an S3 client cannot use with these options. */
-    private void checkProvider(Setting<?> call, BackupStore store) {
-        if (store.endpointUrl().matches(AZURE_URL)) {
-            reportAzure(STORE, call);
-        } else if (store.endpointUrl().matches(GOOGLE_URL) && !store.hasKeys()) {
-            add(
-                    STORE,
-                    call,
-                    ".workloadIdentity() uses an AWS role, which Google Cloud Storage does not accept; GKE's workload identity is not supported",
-                    "remove .workloadIdentity(), and put an HMAC key into the Secret, as access-key-id and secret-access-key");
-        }
-    }
-
-    private void reportAzure(Rule rule, Setting<?> call) {
-        add(
-                rule,
-                call,
-                "Azure Blob Storage is not supported, because it has no S3 API",
-                "use s3://bucket/prefix in Amazon S3, or in an S3-compatible store with .endpoint(url)");
-    }
-
-    /** It quotes no URL, because users put keys into them. */
     private void store(Setting<?> call, BackupStore store) {
-        String endpoint = store.endpoint();
-        Env.SecretKey ca = store.ca();
-        if (store.url().matches("s3://[\\w.-]+(/.*)?") && !store.bucket().matches(BUCKET)) {
-            add(
-                    BACKUP_ILLEGAL,
-                    call,
-                    "the bucket in the URL does not have a valid name",
-                    "use 3 to 63 lower-case letters, digits, dots and dashes, with a letter or digit at both ends");
-        } else if (store.url().matches(AZURE_URL)) {
-            reportAzure(BACKUP_ILLEGAL, call);
-        } else if (store.url().matches(GOOGLE_URL)) {
-            add(
-                    BACKUP_ILLEGAL,
-                    call,
-                    "Google Cloud Storage's native API is not supported",
-                    "use its S3 API, which is not tested: write the URL as s3://bucket/prefix, call"
-                            + " .endpoint(\"https://storage.googleapis.com\"), and put an HMAC key into the Secret");
-        } else if (!store.url().matches(URL)) {
-            add(
-                    BACKUP_ILLEGAL,
-                    call,
-                    "the URL is not s3://bucket/prefix",
-                    "write it like \"s3://company-backups/eu1\", with letters, digits, dots, dashes and underscores in the prefix. The host goes into .endpoint(url)");
-        } else if (isHost(store.bucket(), endpoint)) {
-            add(
-                    STORE,
-                    call,
-                    "the bucket in the URL looks like the store's host",
-                    "write the URL as s3://bucket/prefix, and pass the host to .endpoint(url)");
+        for (BackupStore.Remark remark : store.check()) {
+            add(remark.isError() ? BACKUP_ILLEGAL : STORE, call, remark.what(), remark.fix());
         }
-        if (endpoint != null) {
-            endpoint(call, endpoint);
-            checkProvider(call, store);
+        BackupGap unusable = server.storeGap(store);
+        if (unusable != null) {
+            add(BACKUP_ILLEGAL, call, unusable.what(), unusable.fix());
         }
-        if (!store.region().matches("[A-Za-z0-9_-]{1,64}")) {
-            add(
-                    BACKUP_ILLEGAL,
-                    call,
-                    "'" + store.region() + "' is not a region",
-                    "write it like .region(\"eu-central-1\")");
-        } else if (endpoint == null && !store.region().matches(AMAZON_REGION)) {
-            add(
-                    STORE,
-                    call,
-                    "'" + store.region()
-                            + "' does not look like an AWS region, but becomes a part of Amazon S3's host name",
-                    "write it like .region(\"eu-central-1\"), or call .endpoint(url) for another store");
-        }
-        secretName(call, store.secret());
+        secretName(call, store.options().secret());
+        Env.SecretKey ca = store.options().ca();
         if (ca != null) {
             secretName(call, ca.secret());
             key(call, ca.secret(), ca.key());
@@ -234,7 +152,7 @@ final class BackupValidator extends ChecksBase {
             add(
                     BACKUP_ILLEGAL,
                     call,
-                    "workload identity needs a ServiceAccount that is bound to a role",
+                    "workload identity needs a ServiceAccount that is bound to a cloud identity",
                     "call .serviceAccount(name) on the stack");
         }
     }

@@ -5,6 +5,7 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.BackupMethod;
 import dev.statefulstack.plan.BackupSource;
+import dev.statefulstack.plan.BackupStore;
 import dev.statefulstack.plan.Connection;
 import dev.statefulstack.plan.DesiredState;
 import dev.statefulstack.plan.Encryption;
@@ -107,6 +108,11 @@ public abstract class ServerBase<S extends ServerBase<S>> extends BuiltInBase<S>
 
     /** Returns what backups leave out of this stack; null if nothing. */
     protected @Nullable BackupGap backupGap(Settings settings) {
+        return null;
+    }
+
+    /** Returns why the system's tools cannot use this store; null if they can. */
+    protected @Nullable BackupGap storeGap(BackupStore store) {
         return null;
     }
 

@@ -86,6 +86,18 @@ public class ElasticsearchGoldenTest implements Golden.Cases {
                         .secure()
                         .backup(store)
                         .restoredFrom(store.of("production", "old").at("2026-12-26T07:44:13Z")));
+        cases.put(
+                "in-azure-restored-from-gcs",
+                StatefulStack.elasticsearch("search")
+                        .namespace("production")
+                        .secure()
+                        .serviceAccount("search")
+                        .backup(Backup.toAzure("https://shop.blob.core.windows.net/backups/eu1", "azure-keys")
+                                .workloadIdentity()
+                                .keepDays(30))
+                        .restoredFrom(Backup.toGcs("gs://backups/eu1", "gcs-keys")
+                                .of("production", "old")
+                                .at("2026-12-26T07:44:13Z")));
         return cases;
     }
 

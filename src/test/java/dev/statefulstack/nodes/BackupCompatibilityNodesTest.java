@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The manifests of commit 9945a91a fill a bucket. Today's manifests list, test, expire and restore those backups. */
+/** The manifests of older commits fill a bucket. Today's manifests list, test, expire and restore those backups. */
 @Tag("release")
 class BackupCompatibilityNodesTest {
     private static String oldManifests(String system) throws IOException {
@@ -31,7 +31,7 @@ class BackupCompatibilityNodesTest {
             run.scenario.cannotAnswer("-- (hostname|getent) ");
             run.scenario.start(oldManifests("etcd"));
             run.in("etcd-0", "etcdctl put order old");
-            takeAs(run, "etcd-backup", "second");
+            run.takeAs("etcd-backup", "second");
             List<String> old = times(run.succeeds("--now"));
             assertThat(old).hasSize(3);
 
@@ -39,10 +39,10 @@ class BackupCompatibilityNodesTest {
             assertThat(times(run.succeeds("--test"))).isEqualTo(old.subList(1, 3));
 
             run.in("etcd-0", "etcdctl put order new");
-            takeAs(run, "etcd-backup", "before-change");
+            run.takeAs("etcd-backup", "before-change");
             run.scenario.type(
                     "kubectl -n production set env cronjob/etcd-backup cronjob/etcd-restore-test KUBERNETES_CA=renewed");
-            takeAs(run, "etcd-backup", "later");
+            run.takeAs("etcd-backup", "later");
             String list = run.succeeds("--now --test");
             assertThat(list).as("another CA bundle starts no history").doesNotContain("history");
             assertThat(times(list)).hasSize(4).startsWith(old.get(2));
@@ -61,14 +61,6 @@ class BackupCompatibilityNodesTest {
             assertThat(run.scenario.doctor().out()).contains("note:  remove .restoredFrom");
             aMemberThatIsCutOffDoesNotRestore(run);
         }
-    }
-
-    /** Runs a CronJob as {@code apply} does, without the cost of a list. */
-    private static void takeAs(BackupRun run, String cronJob, String suffix) {
-        run.scenario.type("""
-                kubectl -n production create job %1$s-%2$s --from=cronjob/%1$s
-                kubectl -n production wait --for=condition=Complete --timeout=5m job/%1$s-%2$s
-                """.formatted(cronJob, suffix));
     }
 
     /** The Job's TTL would delete it after ten minutes. */
@@ -102,6 +94,37 @@ class BackupCompatibilityNodesTest {
                 () -> assertThat(run.scenario.type(log)).contains("gets its data from the others"));
     }
 
+    /** Cassandra's nodes shared one repository then, and PostgreSQL had only full backups. */
+    @Test
+    void repositoriesOf913f752eContinue() throws IOException {
+        String script = """
+                var store = Backup.toS3("s3://backups/eu1", "s3-keys").endpoint("https://s3.storage.svc.cluster.local:8333").ca("s3-ca", "ca.crt");
+                emit(StatefulStack.postgresql("shop").namespace("production").replicas(1).memory("512Mi").backup(store.keep(1)%s),
+                     StatefulStack.cassandra("ring").namespace("production").replicas(1).memory("2Gi").backup(store.keep(1)));
+                """;
+        try (BackupRun run = new BackupRun("postgresql", "cassandra")) {
+            Scenario scenario = run.scenario;
+            scenario.diagnose(false);
+            scenario.start(scenario.type(
+                    PackedCommand.of("913f752e").words() + "run " + scenario.file("old.jsh", script.formatted(""))));
+            List<String> oldPacks = run.objects("ring/catalog/data");
+
+            scenario.update(
+                    "today's manifests",
+                    scenario.type(
+                            "statefulstack run " + scenario.file("new.jsh", script.formatted(".differential()"))));
+            assertThat(run.succeeds("--test").lines().filter(line -> line.matches("  [0-9]{4}-.* passed .*")))
+                    .as("the old backups restore")
+                    .hasSize(2);
+
+            String list = run.succeeds("--now --test");
+            assertThat(times(list)).as(list).hasSize(2);
+            assertThat(list).containsPattern(" passed .*; differential");
+            assertThat(run.objects("ring/parts")).anyMatch(name -> name.contains("/dc1.rack1.0/data/"));
+            assertThat(run.objects("ring/catalog/data")).doesNotContainAnyElementsOf(oldPacks);
+        }
+    }
+
     /** It runs with OpenShift's user IDs, with which the old manifests could not restore. */
     @Test
     void pgBackRest() throws IOException {
@@ -112,7 +135,7 @@ class BackupCompatibilityNodesTest {
         try (BackupRun run = new BackupRun("postgresql")) {
             run.scenario.start(OpenShiftNodesTest.admitted(oldManifests("postgresql")));
             run.in("shop-0", "psql -c 'CREATE TABLE orders AS SELECT generate_series(1, 1000)'");
-            takeAs(run, "shop-backup", "second");
+            run.takeAs("shop-backup", "second");
             String failed = run.backups("--now --test").out();
             assertThat(failed).containsPattern("failed its restore test: .*/var/spool/pgbackrest");
             List<String> old = times(failed);

@@ -12,6 +12,7 @@ import dev.statefulstack.plan.BackupSource;
 import dev.statefulstack.rabbitmq.RabbitMqStack;
 import dev.statefulstack.valkey.ValkeyStack;
 import dev.statefulstack.zookeeper.ZooKeeperStack;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -259,7 +260,11 @@ class BackupNodesTest {
                             logIn.formatted(run.scenario.secret("cassandra-login-orders", "password"))))
                     .contains("(1 rows)");
             assertThat(run.in("cassandra-dc1-r2-0", read)).isEqualTo(data).contains("(90 rows)");
-            run.failsItsTest("cassandra/catalog/data", UNREADABLE);
+            run.failsItsTest(
+                    () -> run.damage(run.objects("cassandra/parts").stream()
+                            .filter(name -> name.contains("/data/"))
+                            .toList()),
+                    UNREADABLE);
         }
     }
 
@@ -410,12 +415,40 @@ class BackupNodesTest {
             run.succeeds("--now");
             String time = run.backUp();
             run.in("search-0", curl + "orders/_doc?refresh -d '{\"number\": 12}'");
+            aScratchIndexBlocksNoRollout(run, curl);
 
             run.loseNamespace();
-            directory.start(search.restoredFrom(run.printedCall()));
+            directory.start(search.restoredFrom(run.printedCall())
+                    .edit(ConfigMap.class, "search-backup", BackupNodesTest::testOnePart));
             run.restoredAllUpTo(time);
             assertThat(run.in("search-1", read)).isEqualTo(data).contains("\"number\":11");
+            run.succeeds("--test");
+            run.takeAs("search-backup", "second");
+            assertThat(run.succeeds("--now --test"))
+                    .as("the first backup of this history is the last verified one of an index")
+                    .containsPattern("passed \\S+ for 1 of 2 indices")
+                    .containsPattern("last tested in the backup of \\S+: logs")
+                    .containsPattern("last tested in the backup of \\S+: orders");
             run.failsItsTest(directory::damage, "shards cannot be restored");
         }
+    }
+
+    /** Leaves a restore test the time for one part, as in a very large stack. */
+    private static void testOnePart(ConfigMap scripts) {
+        scripts.getData().merge("settings.sh", "test_seconds=0\n", String::concat);
+    }
+
+    /** An index that no node may hold stands for one whose restore takes hours. */
+    private static void aScratchIndexBlocksNoRollout(BackupRun run, String curl) {
+        run.in(
+                "search-0",
+                curl
+                        + "'statefulstack-restore-test?wait_for_active_shards=0' -X PUT -d '{\"settings\": {\"hidden\": true,"
+                        + " \"number_of_replicas\": 0, \"routing.allocation.require._name\": \"none\"}}'");
+        assertThat(run.in("search-0", curl + "_cluster/health")).doesNotContain("green");
+        run.scenario.stage(
+                "a restart during a restore test",
+                () -> run.scenario.type("statefulstack restart search-2 --yes -n production >>apply.log"));
+        run.in("search-0", curl + "statefulstack-restore-test -X DELETE");
     }
 }

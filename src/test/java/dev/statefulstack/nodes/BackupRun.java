@@ -8,6 +8,7 @@ import dev.statefulstack.plan.BackupSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,7 +27,7 @@ final class BackupRun implements AutoCloseable {
                     + "\\.(?:toTheEnd\\(\\)|at\\(\"([^\"]+)\"\\))(?:\\.history\\(\"([^\"]+)\"\\))?\\)\n");
 
     final Scenario scenario;
-    private final Process server;
+    private final List<Process> servers = new ArrayList<>();
 
     BackupRun(String system, String... moreImages) throws IOException {
         this(
@@ -37,18 +38,32 @@ final class BackupRun implements AutoCloseable {
     /** Takes the arguments of a {@link Scenario}. */
     BackupRun(String namespace, List<String> scripts) throws IOException {
         GivenCluster.skipTest("its S3 server runs beside the nodes");
-        scenario = new Scenario(
-                namespace, Stream.concat(scripts.stream(), Stream.of("backup")).toList());
+        Stream<String> tools = scripts.contains("backup-clouds") ? Stream.of() : Stream.of("backup");
+        scenario =
+                new Scenario(namespace, Stream.concat(scripts.stream(), tools).toList());
         // The cluster reaches no package server.
         RealNodes.outside("bash", S3, "install");
-        String folder = scenario.type("pwd").strip();
-        server = RealNodes.get()
-                .command("bash", S3, "serve", folder + "/s3")
-                .redirectErrorStream(true)
-                .redirectOutput(Path.of(folder, "s3.log").toFile())
-                .start();
-        scenario.eventually("the S3 server is ready", () -> scenario.type("test -e s3/ready"));
+        serve("s3", "bash", S3, "serve", scenario.folder + "/s3");
         scenario.type(CA + KEYS);
+    }
+
+    /** Runs a server beside the nodes until the scenario ends. It must create the file {@code NAME/ready}. */
+    void serve(String name, String... command) throws IOException {
+        servers.add(RealNodes.get()
+                .command(command)
+                .redirectErrorStream(true)
+                .redirectOutput(scenario.folder.resolve(name + ".log").toFile())
+                .start());
+        scenario.eventually(
+                "the server is ready; see " + name + ".log", () -> scenario.type("test -e " + name + "/ready"));
+    }
+
+    /** Runs a CronJob as {@code apply} does, without the cost of a list. */
+    void takeAs(String cronJob, String suffix) {
+        scenario.type("""
+                kubectl -n production create job %1$s-%2$s --from=cronjob/%1$s
+                kubectl -n production wait --for=condition=Complete --timeout=5m job/%1$s-%2$s
+                """.formatted(cronJob, suffix));
     }
 
     /** Returns a location in the server's bucket. */
@@ -194,7 +209,7 @@ final class BackupRun implements AutoCloseable {
         try {
             scenario.close();
         } finally {
-            RealNodes.end(server);
+            servers.forEach(RealNodes::end);
         }
     }
 }

@@ -28,7 +28,10 @@ class LoadedNodesTest {
 
     @Test
     void postgresql() throws IOException {
-        check(LoadProfile.POSTGRESQL, run -> run.stage("import", new PostgreSqlBulkLoad(run)::assertAllWalIsArchived));
+        check(LoadProfile.POSTGRESQL, run -> {
+            run.stage("import", new PostgreSqlBulkLoad(run)::assertAllWalIsArchived);
+            run.stage("store outage", new PostgreSqlBulkLoad(run)::assertAnOutageIsReported);
+        });
     }
 
     @Test

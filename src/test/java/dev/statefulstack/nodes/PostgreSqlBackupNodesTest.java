@@ -123,20 +123,16 @@ class PostgreSqlBackupNodesTest {
                 .replicas(1);
         BackupSource source = STORE.of("production", "shop");
         try (BackupRun run = new BackupRun("postgresql")) {
-            run.scenario.start(OpenShiftNodesTest.yaml(
-                    SHOP.replicas(1).storage("256Mi").login("orders").backup(STORE)));
+            String yaml = OpenShiftNodesTest.yaml(
+                    SHOP.replicas(1).storage("400Mi").login("orders").backup(STORE));
+            // The Secrets come first, because a PVC that exists may have data that depends on them.
+            run.scenario.createSecrets(yaml);
+            new Disks(run.scenario).create(List.of("shop-0"), "400Mi");
+            run.scenario.start(yaml);
             sql(run, "shop-0", "CREATE TABLE orders (id int PRIMARY KEY)");
-            String first = BackupRun.newest(run.succeeds(""));
-            String waiting = "SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'";
-            run.withoutStore(() -> {
-                writeSegments(run, "shop-0", 1, 12);
-                run.scenario.eventually(
-                        "WAL is dropped",
-                        () -> assertThat(Integer.parseInt(sql(run, "shop-0", waiting)))
-                                .isLessThanOrEqualTo(5));
-            });
-            awaitNewBackup(run, first);
-            sql(run, "shop-0", insert(13, 20));
+            aGapIsReportedAndClosed(run);
+            run.scenario.type(Disks.UNMOUNT_ALL);
+            sql(run, "shop-0", insert(15, 20));
             // Only the agent commits after this time.
             String idle =
                     run.scenario.type("sleep 2; date -u +%FT%TZ; sleep 62").strip();
@@ -167,6 +163,67 @@ class PostgreSqlBackupNodesTest {
             run.damage(archive.subList(archive.size() - 1, archive.size()));
             // PostgreSQL would take the error for the end of the archive.
             fails(run, copy.restoredFrom(source.toTheEnd()), "does not start on the restored data");
+        }
+    }
+
+    /** The writes need more space than the volume can spare. */
+    private static void aGapIsReportedAndClosed(BackupRun run) {
+        String first = BackupRun.newest(run.succeeds(""));
+        run.withoutStore(() -> {
+            writeSegments(run, "shop-0", 1, 14);
+            run.scenario.eventually(
+                    "WAL is dropped",
+                    () -> assertThat(run.scenario
+                                    .ask("status shop -n production")
+                                    .out())
+                            .contains("the WAL archive has a gap"));
+            assertThat(run.scenario.doctor().out()).contains("so later commits cannot be restored");
+            assertThat(run.scenario.doctor().exitCode()).isOne();
+        });
+        run.scenario.eventually(
+                "a backup closes the gap",
+                () -> assertThat(run.scenario.ask("status shop -n production").success())
+                        .contains("which a backup has closed"));
+        String list = run.succeeds("");
+        assertThat(BackupRun.times(list))
+                .as("one backup has closed it")
+                .hasSize(2)
+                .startsWith(first);
+        assertThat(list).containsPattern("cannot be restored: the times between \\S+ and " + BackupRun.newest(list));
+    }
+
+    @Test
+    @Tag("release")
+    void pageChecksumErrorsAreReportedAndCanBeIgnored() throws IOException {
+        PostgreSqlStack shop = SHOP.replicas(1).backup(STORE);
+        try (BackupRun run = new BackupRun("postgresql")) {
+            run.scenario.diagnose(false);
+            run.scenario.start(shop.yaml());
+            sql(
+                    run,
+                    "shop-0",
+                    "CREATE TABLE orders (id int); " + insert(1, 1000) + "; CREATE TABLE broken AS SELECT 1");
+            String file = sql(run, "shop-0", "CHECKPOINT; SELECT pg_relation_filepath('broken')");
+            run.in(
+                    "shop-0",
+                    "sh -c 'printf damaged | dd of=$PGDATA/" + file + " bs=1 seek=4000 conv=notrunc status=none'");
+
+            String list = run.backups("--now --test").out();
+            assertThat(list).contains("page checksum errors in " + file, "; has page checksum errors");
+            assertThat(run.scenario.doctor().out()).contains("page checksum errors in " + file);
+
+            BackupSource damaged = STORE.of("production", "shop").at(BackupRun.newest(list));
+            PostgreSqlStack copy = StatefulStack.postgresql("copy")
+                    .namespace("production")
+                    .memory("512Mi")
+                    .replicas(1);
+            fails(run, copy.restoredFrom(damaged), "add .ignoreChecksumErrors()");
+            run.scenario
+                    .restarting("copy-0/restore")
+                    .update(
+                            "the override",
+                            copy.restoredFrom(damaged.ignoreChecksumErrors()).yaml());
+            assertThat(rows(run, "copy-0")).isEqualTo("1000|500500");
         }
     }
 

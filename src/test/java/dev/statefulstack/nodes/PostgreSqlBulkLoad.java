@@ -28,6 +28,10 @@ record PostgreSqlBulkLoad(LoadedRun run) {
         run.throttle.lift();
         long first = switchWal();
         run.backups.withSlowStore(() -> run.scenario.kubectl(IMPORT));
+        assertArchivedSince(first);
+    }
+
+    private void assertArchivedSince(long first) {
         long last = switchWal();
         run.scenario.eventually(
                 "no WAL waits for the archiver",
@@ -42,8 +46,27 @@ record PostgreSqlBulkLoad(LoadedRun run) {
                 .count();
         if (missing > 0) {
             throw new AssertionError(
-                    "the store lacks " + missing + " of the import's " + (last - first + 1) + " WAL files");
+                    "the store lacks " + missing + " of the stage's " + (last - first + 1) + " WAL files");
         }
+    }
+
+    /** The volume has room, so nothing is dropped. The commands and the exporter show the backlog meanwhile. */
+    void assertAnOutageIsReported() {
+        long first = switchWal();
+        run.backups.withoutStore(() -> {
+            run.scenario.eventually(
+                    "status shows the backlog",
+                    () -> assertThat(run.scenario.ask("status db -n production").out())
+                            .containsPattern(
+                                    "the WAL archive is \\d+ files? behind, and the oldest has waited for \\d"));
+            assertThat(run.scenario.doctor().out()).contains("and the oldest has waited for");
+            run.scenario.type(LoadedNodesTest.SCRAPE);
+            assertThat(run.scenario.type("grep ^pg_archive_ metrics.txt | tail -n 4"))
+                    .containsPattern("pg_archive_waiting_seconds\\S* ([6-9]\\d|\\d{3})")
+                    .containsPattern("pg_archive_open_gaps\\S* 0")
+                    .contains("pg_archive_last_gap_timestamp_seconds");
+        });
+        assertArchivedSince(first);
     }
 
     /** Returns the number of the file that was just completed. */

@@ -8,7 +8,11 @@ import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.Step;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Severity;
+import dev.statefulstack.elasticsearch.ElasticsearchStack;
 import dev.statefulstack.etcd.EtcdStack;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.BackupSource;
 import dev.statefulstack.plan.BitnamiRelease;
@@ -27,6 +31,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class BackupOptionsTest {
     private static final Backup STORE = Backup.toS3("s3://backups/eu1", "s3-keys");
+    private static final String ACCOUNT = "https://shop.blob.core.windows.net";
+    private static final Backup AZURE = Backup.toAzure(ACCOUNT + "/backups/eu1", "keys");
+    private static final Backup GCS = Backup.toGcs("gs://company_backups/eu1", "keys");
+    private static final ElasticsearchStack SEARCH =
+            StatefulStack.elasticsearch("search").namespace("shop").secure();
     private static final EtcdStack ETCD =
             StatefulStack.etcd("etcd").namespace("shop").insecure();
     private static final PostgreSqlStack DB = StatefulStack.postgresql("db").namespace("shop");
@@ -56,6 +65,33 @@ class BackupOptionsTest {
                 new Object[] {ETCD.backup(STORE.endpoint("https://host:0/")), "1 to 65535"},
                 new Object[] {ETCD.backup(STORE.endpoint("https://[fd00::1]:9000")), "IPv6"},
                 new Object[] {ETCD.backup(STORE.keep(0)), "would leave no backup"},
+                new Object[] {ETCD.backup(STORE.keepDays(0)), "call .keepDays with 1 to"},
+                new Object[] {ETCD.backup(STORE.keepDays(Integer.MAX_VALUE)), "call .keepDays with 1 to"},
+                new Object[] {ETCD.backup(STORE.sasToken()), "only Azure has SAS tokens"},
+                new Object[] {ETCD.backup(Backup.toGcs("s3://backups", "keys")), "call Backup.toS3"},
+                new Object[] {ETCD.backup(Backup.toGcs("gs://Backups", "keys")), "not gs://bucket/prefix"},
+                new Object[] {ETCD.backup(Backup.toGcs("gs://backups/a'b", "keys")), "not gs://bucket/prefix"},
+                new Object[] {ETCD.backup(Backup.toGcs(null, "keys")), "not gs://bucket/prefix"},
+                new Object[] {ETCD.backup(GCS.region("europe-west1")), "takes no region"},
+                new Object[] {
+                    ETCD.backup(Backup.toAzure("az://backups", "keys")),
+                    "https://account.blob.core.windows.net/container"
+                },
+                new Object[] {
+                    ETCD.backup(Backup.toAzure(ACCOUNT, "keys")), "https://account.blob.core.windows.net/container"
+                },
+                new Object[] {
+                    ETCD.backup(Backup.toAzure(ACCOUNT + "/a--b", "keys")),
+                    "https://account.blob.core.windows.net/container"
+                },
+                new Object[] {
+                    ETCD.backup(Backup.toAzure(null, "keys")), "https://account.blob.core.windows.net/container"
+                },
+                new Object[] {ETCD.backup(Backup.toAzure(ACCOUNT + "/backups?sig=hunter2", "keys")), "call .sasToken()"
+                },
+                new Object[] {ETCD.backup(AZURE.endpoint("https://host")), "takes no endpoint"},
+                new Object[] {DB.serviceAccount("db").backup(AZURE.workloadIdentity()), "call .sasToken()"},
+                new Object[] {SEARCH.backup(GCS.ca("ca", "ca.crt")), "trusts only the CAs"},
                 new Object[] {ETCD.backup(STORE.atHour(24)), "no hour of the day"},
                 new Object[] {ETCD.backup(STORE.workloadIdentity()), "needs a ServiceAccount"},
                 new Object[] {ETCD.restoredFrom(source), "has no time"},
@@ -105,15 +141,15 @@ class BackupOptionsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            s3://backups    | https://storage.googleapis.com            | true  | WARNING .* GKE's workload identity is not supported
+            s3://backups    | https://storage.googleapis.com            | true  | WARNING .* Google Cloud Storage does not accept: call Backup.toGcs.*
             s3://backups    | https://storage.googleapis.com            | false | ''
             s3://backups    | https://googleapis.com.example.com        | true  | ''
-            s3://backups    | https://Shop.Blob.core.windows.net:443/   | false | WARNING Azure Blob Storage is not supported.*
-            s3://backups    | https://shop.dfs.core.usgovcloudapi.net   | true  | WARNING Azure Blob Storage is not supported.*
-            azure://backups | https://s3.example.com                    | false | ERROR Azure Blob Storage is not supported.*
-            gs://backups    | https://s3.example.com                    | false | ERROR Google Cloud Storage's native API is not supported
+            s3://backups    | https://Shop.Blob.core.windows.net:443/   | false | WARNING Azure Blob Storage has no S3 API: call Backup.toAzure.*
+            s3://backups    | https://shop.dfs.core.usgovcloudapi.net   | true  | WARNING Azure Blob Storage has no S3 API: call Backup.toAzure.*
+            azure://backups | https://s3.example.com                    | false | ERROR the URL is one of Azure Blob Storage: call Backup.toAzure.*
+            gs://backups    | https://s3.example.com                    | false | ERROR the URL is one of Google Cloud Storage: call Backup.toGcs.*
             """)
-    void anUnsupportedStoreIsNamed(String url, String endpoint, boolean hasIdentity, String expected) {
+    void anotherCloudGetsItsOwnCall(String url, String endpoint, boolean hasIdentity, String expected) {
         Backup keys = Backup.toS3(url, "keys").endpoint(endpoint);
         Backup store = hasIdentity ? keys.workloadIdentity() : keys;
         PostgreSqlStack stack = DB.serviceAccount("backups");
@@ -122,7 +158,7 @@ class BackupOptionsTest {
             assertThat(each.findings().stream()
                             .filter(finding -> finding.severity() == Severity.ERROR
                                     || finding.id().startsWith("backup-store-"))
-                            .map(finding -> finding.severity().name() + " " + finding.what())
+                            .map(finding -> finding.severity().name() + " " + finding.what() + ": " + finding.fix())
                             .collect(Collectors.joining("\n")))
                     .matches(expected);
         }
@@ -138,7 +174,117 @@ class BackupOptionsTest {
     @Test
     void theTestFollowsTheBackupAlsoPastMidnight() {
         assertThat(ETCD.backup(STORE.weekly().atHour(23).testWeekly()).yaml())
-                .containsPattern("(?s)schedule: \"?\\d+ 23 \\* \\* 0.*schedule: \"?\\d+ 2 \\* \\* 1");
+                .containsPattern("(?s)schedule: \"?\\d+ 23 \\* \\* 0.*schedule: \"?\\d+ ([2-9]|1[01]) \\* \\* 1");
+    }
+
+    @Test
+    void theTestsOfSimilarStacksStartInDifferentHours() {
+        assertThat(Stream.of("db1", "db2", "db3", "db4")
+                        .map(name -> cronJob(
+                                StatefulStack.etcd(name).namespace("shop").backup(STORE), name + "-restore-test"))
+                        .map(test -> Nodes.text(test.root(), "spec", "schedule").split(" ", -1)[1]))
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aDeadlineFollowsItsSchedule() {
+        EtcdStack stack = ETCD.backup(STORE.hourly().testWeekly());
+
+        assertThat(Stream.of("etcd-backup", "etcd-restore-test")
+                        .map(name -> Nodes.integer(
+                                        cronJob(stack, name).root(),
+                                        0,
+                                        "spec",
+                                        "jobTemplate",
+                                        "spec",
+                                        "activeDeadlineSeconds")
+                                / 3600L))
+                .containsExactly(23L, 167L);
+    }
+
+    private static Document cronJob(AnyStack stack, String name) {
+        return Snapshot.ofText("all.yaml", stack.yaml()).documents().stream()
+                .filter(each -> each.kind().equals("CronJob") && each.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void parallelismAndTheAgentsMemoryFollowTheCores() {
+        assertThat(DB.backup(STORE).yaml()).contains("PROCESS_MAX:-1}", "archivers=4");
+        assertThat(DB.backup(STORE).memory("512Mi").yaml()).contains("archivers=1");
+        assertThat(DB.backup(STORE).cpu("6").memory("16Gi").yaml())
+                .contains("PROCESS_MAX:-6}", "archivers=6", "memory: 496Mi");
+    }
+
+    static Stream<Object[]> stores() {
+        return Stream.of(
+                new Object[] {GCS, "service-account-key", "gcs.client.statefulstack_store.credentials_file"},
+                new Object[] {AZURE, "account-key", "azure.client.statefulstack_store.key"},
+                new Object[] {AZURE.sasToken(), "sas-token", "azure.client.statefulstack_store.sas_token"});
+    }
+
+    @ParameterizedTest
+    @MethodSource("stores")
+    void everySystemTakesEveryStore(Backup store, String key, String keystoreEntry) {
+        Environment all = Environment.only(
+                        DB,
+                        SEARCH,
+                        StatefulStack.etcd("etcd").namespace("shop"),
+                        StatefulStack.valkey("cache").namespace("shop"),
+                        StatefulStack.cassandra("ring").namespace("shop"),
+                        StatefulStack.zookeeper("zk").namespace("shop"),
+                        StatefulStack.rabbitmq("mq").namespace("shop").definitionsBackup(store))
+                .secure()
+                .backup(store);
+
+        assertThat(all.manifests().findings()).noneMatch(finding -> finding.severity() != Severity.INFO);
+        assertThat(all.yaml()).contains(keystoreEntry).doesNotContain("access-key-id", "s3.sh");
+        assertThat(DB.backup(store).requirements().toString()).contains(key, "passphrase");
+    }
+
+    @Test
+    void azuresWorkloadIdentityLabelsEveryPod() {
+        String yaml =
+                SEARCH.serviceAccount("search").backup(AZURE.workloadIdentity()).yaml();
+
+        assertThat(Workload.in(Snapshot.ofText("all.yaml", yaml).documents()))
+                .hasSizeGreaterThan(3)
+                .allMatch(workload -> "true".equals(workload.podLabels().get("azure.workload.identity/use")));
+        assertThat(yaml)
+                .contains("azure.client.statefulstack_store.account", "audience: api://AzureADTokenExchange")
+                .doesNotContain("account-key");
+    }
+
+    static Stream<Object[]> changes() {
+        String fewer = "backup-keep-lowered";
+        return Stream.of(
+                new Object[] {STORE, GCS, "backup-location-changed"},
+                new Object[] {GCS, AZURE, "backup-location-changed"},
+                new Object[] {
+                    AZURE,
+                    Backup.toAzure("https://other.blob.core.windows.net/backups/eu1", "keys"),
+                    "backup-location-changed"
+                },
+                new Object[] {AZURE, AZURE.sasToken(), ""},
+                new Object[] {STORE, STORE.keepDays(30), ""},
+                new Object[] {STORE, STORE.keepDays(7), fewer},
+                new Object[] {STORE.hourly(), STORE.hourly().keepDays(1), ""},
+                new Object[] {STORE.keepDays(30), STORE, fewer},
+                new Object[] {STORE.keepDays(30), STORE.keepDays(29), fewer});
+    }
+
+    @ParameterizedTest
+    @MethodSource("changes")
+    void anotherStoreOrAShorterRetentionIsARisk(Backup old, Backup now, String rule) {
+        assertThat(Changes.between(
+                                Snapshot.ofText("old.yaml", ETCD.backup(old).yaml()),
+                                Snapshot.ofText("new.yaml", ETCD.backup(now).yaml()))
+                        .verdicts()
+                        .stream()
+                        .map(verdict -> verdict.rule().id())
+                        .filter(id -> id.startsWith("backup-")))
+                .isEqualTo(rule.isEmpty() ? List.of() : List.of(rule));
     }
 
     @Test

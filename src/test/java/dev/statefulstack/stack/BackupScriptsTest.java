@@ -3,17 +3,12 @@ package dev.statefulstack.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.plan.Backup;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -39,38 +34,8 @@ class BackupScriptsTest {
                 .yaml();
     }
 
-    /**
-     * Runs commands with the functions of a stack's scripts, and returns all that they print.
-     *
-     * @param client the script that runs in place of both programs
-     */
     private String run(String yaml, String client, String commands) throws IOException, InterruptedException {
-        Document scripts = Snapshot.ofText("db.yaml", yaml).documents().stream()
-                .filter(document ->
-                        document.kind().equals("ConfigMap") && document.name().endsWith("-backup"))
-                .findFirst()
-                .orElseThrow();
-        StringBuilder text = new StringBuilder("set -eu -o pipefail; tmp=$PWD\n");
-        text.append("postgres() { echo 'postgres (PostgreSQL) 18.6'; }\n");
-        String main = Nodes.text(scripts.root(), "data", "backup.sh");
-        text.append(main, main.indexOf("say() {"), main.indexOf(". \"$here/catalog.sh\""));
-        List.of("catalog.sh", "settings.sh", "system.sh")
-                .forEach(file -> text.append(Nodes.text(scripts.root(), "data", file)));
-        for (String program : List.of("restic", "pgbackrest")) {
-            assertThat(Files.writeString(folder.resolve(program), "#!/bin/sh\n" + client)
-                            .toFile()
-                            .setExecutable(true))
-                    .isTrue();
-        }
-        Files.writeString(folder.resolve("test.sh"), text + commands);
-        ProcessBuilder shell =
-                new ProcessBuilder("bash", "test.sh").directory(folder.toFile()).redirectErrorStream(true);
-        shell.environment().clear();
-        shell.environment().put("PATH", folder + ":/usr/bin:/bin");
-        Process process = shell.start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        process.waitFor();
-        return said.strip();
+        return new BackupScripts(folder).run(yaml, client, commands);
     }
 
     @ParameterizedTest
@@ -95,10 +60,10 @@ class BackupScriptsTest {
         "echo timeout >&2; exit 1, 'error: cannot tell whether the bucket backups exists, because https://backups.s3.eu-central-2.amazonaws.com does not answer: timeout'"
     })
     void noBucketIsCreatedOnAmazonS3(String unsigned, String outcome) throws IOException, InterruptedException {
-        String restic = "case \"$RESTIC_REPOSITORY $*\" in *' init') echo init >&2 ;; rest:*) " + unsigned
+        String restic = "case \"$RESTIC_REPOSITORY $*\" in *' init') echo init >done ;; rest:*) " + unsigned
                 + " ;; *) exit 10 ;; esac";
 
-        assertThat(run(postgreSql(AMAZON), restic, IRSA + "use store; open_catalog create"))
+        assertThat(run(postgreSql(AMAZON), restic, IRSA + "use store; open_catalog create; cat done"))
                 .isEqualTo(outcome);
     }
 
@@ -113,7 +78,7 @@ class BackupScriptsTest {
     void irsaUsesTheRegionalEndpoint(String bucket, String pod, int help, String expected)
             throws IOException, InterruptedException {
         String client = "case $1 in help) exit " + help
-                + " ;; --stanza*) echo $PGBACKREST_REPO1_S3_STS_HOST ;; *) printf '%s ' $AWS_REGION >region ;; esac";
+                + " ;; info) echo $PGBACKREST_REPO1_S3_STS_HOST ;; *) printf '%s ' $AWS_REGION >region ;; esac";
 
         assertThat(
                         run(
@@ -122,6 +87,48 @@ class BackupScriptsTest {
                                 IRSA + "export AWS_REGION=" + pod
                                         + "; use store; open_catalog; cat region; passphrase_file=region history=1 backrest info"))
                 .isEqualTo(expected);
+    }
+
+    /** The emulators' messages differ from these. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            gcs   | 10 | Error 404: The specified bucket does not exist., notFound | 78 | error: there is no bucket backups at https://storage.googleapis.com: .*toGcs
+            gcs   | 1  | googleapi: Error 403: no storage.objects.get access       | 78 | error: .* denies access to gs://backups/shop/db: check the permissions of the workload identity
+            azure | 1  | RESPONSE 403: AuthorizationPermissionMismatch             | 78 | error: .* denies access to https://shop.blob.core.windows.net/backups/shop/db: .*
+            azure | 1  | Head https://host/config?se=1&sig=hunter2&sp=r: timeout   | 1  | error: cannot reach .*se=1&sig=\\.\\.\\.&sp=r: timeout
+            """)
+    void aCloudsErrorIsExplained(String kind, int status, String error, int exitCode, String outcome)
+            throws IOException, InterruptedException {
+        Backup store = kind.equals("gcs")
+                ? Backup.toGcs("gs://backups", "keys")
+                : Backup.toAzure("https://shop.blob.core.windows.net/backups", "keys");
+        String yaml = StatefulStack.etcd("db")
+                .namespace("shop")
+                .serviceAccount("db")
+                .backup(store.workloadIdentity())
+                .yaml();
+
+        String said = run(yaml, "echo '" + error + "' >&2; exit " + status, """
+                AZURE_FEDERATED_TOKEN_FILE=/token AZURE_CLIENT_ID=id
+                trap 'echo $?' EXIT
+                use store
+                open_catalog create
+                """);
+
+        assertThat(said).matches(outcome + " *\n" + exitCode);
+    }
+
+    @Test
+    void noPodUsesTheIdentityOfItsAzureNode() throws IOException, InterruptedException {
+        Backup store = Backup.toAzure("https://shop.blob.core.windows.net/backups", "keys")
+                .workloadIdentity();
+        String yaml = StatefulStack.etcd("db")
+                .namespace("shop")
+                .serviceAccount("db")
+                .backup(store)
+                .yaml();
+
+        assertThat(run(yaml, "", "use store")).startsWith("error: the pod has no workload identity");
     }
 
     @Test
@@ -144,8 +151,9 @@ class BackupScriptsTest {
     @CsvSource({"cassandra", "elasticsearch", "etcd", "rabbitmq", "valkey", "zookeeper"})
     void thePreviewNamesTheBackupThatARestoreChooses(String system) throws IOException, InterruptedException {
         String said = run(Files.readString(Path.of("golden", system, "backed-up-and-restored.approved.yaml")), "", """
-                use() { "$1_settings"; location=$path; }
+                use() { "$1_settings"; . ./s3.sh; location=$path; }
                 tags_of() { for i in 1 2 3; do echo backup,history=h,ref=$i,system=$system,format=1,time=202$i,size=9,origin=o@t; done; }
+                list_details() { :; }
                 wanted_time=2022-06
                 command_preview
                 """);
@@ -153,7 +161,7 @@ class BackupScriptsTest {
         assertThat(said)
                 .startsWith("chosen 2022 h\nlocation eu1/production/old ")
                 .contains("backup 2023 h 3 9 ")
-                .endsWith(" 1 - - o@t");
+                .endsWith(" 1 - - o@t - -");
     }
 
     /** The two histories are equal as floating-point numbers. */
@@ -168,7 +176,8 @@ class BackupScriptsTest {
             throws IOException, InterruptedException {
         String said = run(postgreSql(AMAZON), "", """
                 archive_end() { if [ "$1" = 3F ]; then echo other; else %s; fi; }
-                list_archives 't1 7588000000000000001 1F 9 none no
+                list_gaps() { :; }
+                list_details 't1 7588000000000000001 1F 9 none no
                 t2 7588000000000000001 2F 9 %s no
                 t3 7588000000000000002 3F 9 none no'
                 """.formatted(archive, test));

@@ -4,6 +4,7 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.plan.BackupPaths;
 import dev.statefulstack.plan.BackupStore;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The credentials of backup stores. Scripts read them at each run, so a new value needs no step. */
 @Internal
@@ -15,11 +16,13 @@ public final class BackupCredentials {
     static final Credential OF_SOURCE =
             of("the passphrase that the backups were taken with", BackupPaths.SOURCE, BackupStore.PASSPHRASE);
 
-    static final List<Credential> ALL = List.of(
-            of(PASSPHRASE, BackupPaths.STORE, BackupStore.PASSPHRASE).generated(Credential.Format.PASSWORD),
-            OF_SOURCE,
-            of("the access key ID of the backup store", BackupPaths.STORE, "access-key-id"),
-            of("the secret access key of the backup store", BackupPaths.STORE, "secret-access-key"));
+    static final List<Credential> ALL = Stream.concat(
+                    Stream.of(
+                            of(PASSPHRASE, BackupPaths.STORE, BackupStore.PASSPHRASE)
+                                    .generated(Credential.Format.PASSWORD),
+                            OF_SOURCE),
+                    Stream.of(BackupStore.Key.values()).map(key -> of(key.holds, BackupPaths.STORE, key.inSecret)))
+            .toList();
 
     private BackupCredentials() {}
 

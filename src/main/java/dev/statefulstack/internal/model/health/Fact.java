@@ -26,6 +26,7 @@ public record Fact(Kind kind, String pod, String what, Advice advice, List<Strin
     /** What {@code doctor} does with it. */
     public enum Kind {
         PROBLEM,
+        WARNING,
         DEGRADED,
         SOLE_COPY,
         CAUSE,
@@ -43,6 +44,11 @@ public record Fact(Kind kind, String pod, String what, Advice advice, List<Strin
     /** Something is wrong, perhaps only because of something else, such as a member that is down. */
     public static Fact problem(String what) {
         return of(Kind.PROBLEM, what, 0);
+    }
+
+    /** The user should know this, but the system is healthy. */
+    public static Fact warning(String what) {
+        return of(Kind.WARNING, what, 0);
     }
 
     /** A problem of membership or replication, in which {@code apply} takes down no further member. */

@@ -115,6 +115,7 @@ public record HealthCheck(
     public UnaryOperator<String> problem() {
         return text -> facts.apply(text).stream()
                 .filter(fact -> fact.kind() != Fact.Kind.EMPTY
+                        && fact.kind() != Fact.Kind.WARNING
                         && fact.kind() != Fact.Kind.HAS_DATA
                         && fact.kind() != Fact.Kind.MEMBER_OF
                         && fact.kind() != Fact.Kind.UNCHECKED)

@@ -12,14 +12,11 @@ import dev.statefulstack.plan.BackupStore;
 @Internal
 public record BackupLocation(String url, String endpoint, boolean hasKeys) {
     public static BackupLocation of(BackupStore store, String namespace, String stack) {
-        return new BackupLocation(
-                BackupStore.SCHEME + store.bucket() + "/" + store.path(namespace, stack),
-                store.endpointUrl(),
-                store.hasKeys());
+        return new BackupLocation(store.url(namespace, stack), store.endpointUrl(), store.hasKeys());
     }
 
     /** Returns the place without the means of access: {@code s3://backups/shop/db at https://s3.example.com}. */
     public String place() {
-        return url + " at " + endpoint;
+        return url.startsWith(endpoint + "/") ? url : url + " at " + endpoint;
     }
 }

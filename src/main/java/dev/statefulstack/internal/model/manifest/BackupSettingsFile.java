@@ -3,6 +3,7 @@ package dev.statefulstack.internal.model.manifest;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.plan.BackupMethod;
 import dev.statefulstack.plan.BackupPaths;
+import dev.statefulstack.plan.BackupStore;
 import dev.statefulstack.plan.Names;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -24,7 +25,8 @@ public record BackupSettingsFile(String text) {
     /** Whether the scripts back up to this location. They do not if an overlay or an edit has replaced the file. */
     boolean names(BackupLocation location) {
         String store = store();
-        String[] bucketAndPath = location.url().replaceFirst("^\\w+://", "").split("/", 2);
+        String[] bucketAndPath =
+                BackupStore.ROOT.matcher(location.url()).replaceFirst("").split("/", 2);
         return Stream.concat(Stream.of(location.endpoint()), Stream.of(bucketAndPath))
                 .allMatch(value -> store.contains("=" + BackupMethod.quoted(value)));
     }
@@ -42,8 +44,17 @@ public record BackupSettingsFile(String text) {
 
     /** 0 if the stack takes no backups. */
     public int keep() {
-        String keep = value(text, "keep");
-        return Names.isDecimal(keep, 9) ? Integer.parseInt(keep) : 0;
+        return number("keep");
+    }
+
+    /** 0 unless the retention is given in days. */
+    public int keepDays() {
+        return number("keep_days");
+    }
+
+    private int number(String name) {
+        String digits = value(text, name);
+        return Names.isDecimal(digits, 9) ? Integer.parseInt(digits) : 0;
     }
 
     /** The time that the stack is restored to; empty for none. */

@@ -2,6 +2,7 @@ package dev.statefulstack.internal.model.manifest;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.plan.BackupPaths;
+import dev.statefulstack.plan.GcsStore;
 import dev.statefulstack.tree.Node;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -61,7 +62,7 @@ public record Egress(Kind kind, String name, String port, String namespace, List
         // Servers that upload their own snapshots have the store in a variable.
         for (Node variable : Nodes.all(workload.template(), "spec.containers.env")) {
             Nodes.maps(variable).stream()
-                    .filter(each -> Nodes.text(each, "name").matches("s3\\..*\\.endpoint"))
+                    .filter(each -> Nodes.text(each, "name").matches("(s3|gcs|azure)\\..*\\.endpoint"))
                     .forEach(each -> store(Nodes.text(each, "value"), workload).ifPresent(found::add));
         }
         if (!found.isEmpty() || workload.isStatefulSet()) {
@@ -80,7 +81,12 @@ public record Egress(Kind kind, String name, String port, String namespace, List
                     && !BackupJobs.secretAt(workload, BackupPaths.passphraseIn(directory))
                             .isEmpty()) {
                 store(location.endpoint(), workload).ifPresent(found::add);
-                if (!location.hasKeys()) {
+                if (location.url().startsWith(GcsStore.ROOT_URL)) {
+                    found.add(
+                            location.hasKeys()
+                                    ? new Egress(Kind.EXTERNAL, "Google's token service on TCP port 443", "443")
+                                    : new Egress(Kind.EXTERNAL, "GKE's metadata server on TCP port 80", "80"));
+                } else if (!location.hasKeys()) {
                     found.add(new Egress(
                             Kind.EXTERNAL, "the token service of the workload identity on TCP port 443", "443"));
                 }

@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.model.manifest;
 
-import dev.statefulstack.plan.BackupStore;
 import dev.statefulstack.plan.Labels;
+import dev.statefulstack.plan.S3Store;
 import dev.statefulstack.tree.MapNode;
 import java.util.Collections;
 import java.util.Comparator;
@@ -109,10 +109,12 @@ final class Inference {
 
     /** Reads a store from its part of a {@link BackupSettingsFile}; null if that is empty. */
     static @Nullable BackupLocation backup(String settings) {
+        // Older manifests name no root, because they know only S3.
+        String root = BackupSettingsFile.value(settings, "root");
         return settings.isEmpty()
                 ? null
                 : new BackupLocation(
-                        BackupStore.SCHEME + BackupSettingsFile.value(settings, "bucket") + "/"
+                        (root.isEmpty() ? S3Store.ROOT_URL : root) + BackupSettingsFile.value(settings, "bucket") + "/"
                                 + BackupSettingsFile.value(settings, "path"),
                         BackupSettingsFile.value(settings, "endpoint"),
                         !BackupSettingsFile.value(settings, "key_file").isEmpty());

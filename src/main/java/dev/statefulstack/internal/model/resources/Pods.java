@@ -231,7 +231,9 @@ final class Pods {
         Container.Step step = new Container.Step("make-keystore", null, keystore.command());
         io.fabric8.kubernetes.api.model.Container made =
                 container(member.withEnv(List.of()).running(step), new Storage(List.of(), storage.scratch()));
-        made.getVolumeMounts().add(Volumes.secretsMount());
+        if (!keystore.secrets().isEmpty()) {
+            made.getVolumeMounts().add(Volumes.secretsMount());
+        }
         return made;
     }
 

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param method the option that restores this system
  * @param entries the oldest first
  * @param archives by history
+ * @param gaps the times between two backups that cannot be restored
+ * @param samples the parts that restore tests have covered, if they are tested by samples
  * @param chosen the backup that a restore would start from; null unless the list is that of a source
  */
 record BackupList(
@@ -23,6 +25,8 @@ record BackupList(
         String method,
         List<Entry> entries,
         Map<String, History.Archive> archives,
+        List<Gap> gaps,
+        List<Sample> samples,
         @Nullable Entry chosen) {
     private static final String PASSED = "passed@";
 
@@ -31,16 +35,20 @@ record BackupList(
      * @param heldUntil the time before which it does not expire; empty for none
      * @param version that of the servers; empty if it is unknown
      * @param origin the history and the time that its cluster was restored from, with an at sign; empty for none
+     * @param sample how many of its parts have passed, such as {@code 3/12}; empty if it is tested as a whole
      */
     record Entry(
             String time,
             String history,
+            String ref,
             long bytes,
             String test,
             boolean isKept,
             String heldUntil,
             String version,
-            String origin) {
+            String origin,
+            boolean hasChecksumErrors,
+            String sample) {
         String retention() {
             return isKept ? "; never expires" : heldUntil.isEmpty() ? "" : "; kept until " + heldUntil;
         }
@@ -50,11 +58,23 @@ record BackupList(
         }
     }
 
+    record Gap(String history, String from, String until) {}
+
+    /**
+     * The parts that have last passed a test in one backup.
+     *
+     * @param ref empty for those that have been in no sample
+     * @param plural what the parts are, such as {@code nodes}
+     */
+    record Sample(String history, String ref, long count, String plural, List<String> examples) {}
+
     static BackupList parse(String namespace, String stack, String log) {
         String location = "";
         String method = "";
         List<Entry> entries = new ArrayList<>();
         Map<String, History.Archive> archives = new HashMap<>();
+        List<Gap> gaps = new ArrayList<>();
+        List<Sample> samples = new ArrayList<>();
         List<String> lines = log.lines().toList();
         for (String line : lines) {
             String[] words = line.split(" ", -1);
@@ -65,12 +85,15 @@ record BackupList(
                 entries.add(new Entry(
                         words[1],
                         words[2],
+                        words[3],
                         Long.parseLong(words[4]),
                         words[5],
                         words[6].equals("yes"),
                         optional(words, 9),
                         optional(words, 10),
-                        optional(words, 11)));
+                        optional(words, 11),
+                        !optional(words, 12).isEmpty(),
+                        optional(words, 13)));
                 // A ref with this ending is a label of pgBackRest. The scripts of older manifests do not list its
                 // archive.
                 if (words[3].endsWith("F")) {
@@ -84,13 +107,22 @@ record BackupList(
                                 isTime(words[3]) ? words[3] : "",
                                 optional(words, 4),
                                 !optional(words, 5).isEmpty()));
+            } else if (words.length == 4 && words[0].equals("gap")) {
+                gaps.add(new Gap(words[1], words[2], words[3]));
+            } else if (words.length == 6 && words[0].equals("verified") && Names.isDecimal(words[3], 18)) {
+                samples.add(new Sample(
+                        words[1],
+                        optional(words, 2),
+                        Long.parseLong(words[3]),
+                        words[4],
+                        List.of(words[5].split(",", -1))));
             }
         }
         Entry chosen = entries.stream()
                 .filter(entry -> lines.contains("chosen " + entry.time() + " " + entry.history()))
                 .findFirst()
                 .orElse(null);
-        return new BackupList(namespace, stack, location, method, entries, archives, chosen);
+        return new BackupList(namespace, stack, location, method, entries, archives, gaps, samples, chosen);
     }
 
     private static String optional(String[] words, int index) {
@@ -148,15 +180,14 @@ record BackupList(
     String call(History.Point point) {
         return "." + method + "(store.of(\"" + namespace + "\", \"" + stack + "\")"
                 + (point.isEnd() ? ".toTheEnd()" : ".at(\"" + point.time() + "\")")
-                + (needsName(point.history()) ? ".history(\"" + point.history().name() + "\")" : "") + ")";
+                + (needsName(point.history()) ? ".history(\"" + point.history().name() + "\")" : "")
+                + (point.base().hasChecksumErrors() ? ".ignoreChecksumErrors()" : "") + ")";
     }
 
     /** Returns a warning for each sign that older backups have data that this point lacks. */
     List<String> losses(History.Point point) {
         List<String> warnings = new ArrayList<>();
-        Entry own = point.history().entries().stream()
-                .filter(entry -> isSince(point.time(), entry.time()))
-                .reduce(point.history().entries().get(0), (older, newer) -> newer);
+        Entry own = point.lastBackup();
         for (History source : histories()) {
             String fork = own.origin().startsWith(source.name() + "@")
                     ? own.origin().substring(source.name().length() + 1)

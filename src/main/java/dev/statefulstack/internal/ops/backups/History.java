@@ -28,7 +28,22 @@ record History(String name, List<Entry> entries, @Nullable Archive archive) {
     }
 
     /** A choice of what to restore, with the time of its newest data. */
-    record Point(History history, String time, boolean isEnd) {}
+    record Point(History history, String time, boolean isEnd) {
+        /** Returns the newest backup up to the time, or else the oldest. */
+        Entry lastBackup() {
+            return history.entries.stream()
+                    .filter(entry -> entry.time().compareTo(time) <= 0)
+                    .reduce(history.entries.get(0), (older, newer) -> newer);
+        }
+
+        /** Returns the backup that the restore starts from. */
+        Entry base() {
+            Archive archive = history.archive;
+            return isEnd && archive != null && !archive.base().isEmpty()
+                    ? history.at(archive.base()).lastBackup()
+                    : lastBackup();
+        }
+    }
 
     Entry newest() {
         return entries.get(entries.size() - 1);

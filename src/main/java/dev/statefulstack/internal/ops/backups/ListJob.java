@@ -1,11 +1,13 @@
 package dev.statefulstack.internal.ops.backups;
 
+import java.util.stream.Stream;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.manifest.DerivedPods;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.BackupPaths;
+import dev.statefulstack.plan.BackupStore;
 import dev.statefulstack.plan.Labels;
 import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;
@@ -121,7 +123,9 @@ record ListJob(MapNode job, MapNode scripts) {
 
     /** Otherwise, the ServiceAccount is the identity. */
     private static boolean hasKeys(List<Node> volumes) {
-        return volumes.stream().anyMatch(volume -> Nodes.text(volume, "name").endsWith("access-key-id"));
+        return volumes.stream()
+                .map(volume -> Nodes.text(volume, "name"))
+                .anyMatch(name -> Stream.of(BackupStore.Key.values()).anyMatch(key -> name.endsWith(key.inSecret)));
     }
 
     /** Keeps the limits on CPU and disk, which a ResourceQuota may demand. */

@@ -22,6 +22,7 @@ final class ListText {
         ListText printer = new ListText(list);
         if (!list.entries().isEmpty()) {
             printer.addTable();
+            printer.addUncovered();
             printer.histories.forEach(printer::addCalls);
         }
         return list.namespace() + "/" + list.stack() + ": "
@@ -43,8 +44,46 @@ final class ListText {
                     size(entry.bytes()),
                     version.isEmpty() ? "-" : version,
                     entry.history(),
-                    test + entry.retention()));
+                    test + details(entry) + entry.retention()));
         }
+    }
+
+    private String details(Entry entry) {
+        String[] counts = entry.sample().split("/", -1);
+        boolean isPartial = counts.length == 2 && !counts[0].equals(counts[1]) && !entry.hasFailed();
+        String plural =
+                list.samples().isEmpty() ? "parts" : list.samples().get(0).plural();
+        return (isPartial ? " for " + counts[0] + " of " + counts[1] + " " + plural : "")
+                + (entry.hasChecksumErrors() ? "; has page checksum errors" : "")
+                + (entry.ref().endsWith("D") ? "; differential" : "");
+    }
+
+    /** Says which times cannot be restored, and what the samples have covered unless that is everything. */
+    private void addUncovered() {
+        for (History history : histories) {
+            String of = histories.size() > 1 ? " of the history " + history.name() : "";
+            list.gaps().stream()
+                    .filter(gap -> gap.history().equals(history.name()))
+                    .forEach(gap -> add(
+                            "cannot be restored: the times" + of + " between " + gap.from() + " and " + gap.until()));
+            List<BackupList.Sample> samples = list.samples().stream()
+                    .filter(sample -> sample.history().equals(history.name()))
+                    .toList();
+            if (samples.size() > 1) {
+                samples.forEach(sample -> add(coverage(history, sample)));
+            }
+        }
+    }
+
+    private static String coverage(History history, BackupList.Sample sample) {
+        long more = sample.count() - sample.examples().size();
+        return history.entries().stream()
+                        .filter(entry -> entry.ref().equals(sample.ref()))
+                        .map(entry -> "last tested in the backup of " + entry.time() + ": ")
+                        .findFirst()
+                        .orElse("in no sample yet: ")
+                + String.join(", ", sample.examples())
+                + (more > 0 ? " and " + more + " more" : "");
     }
 
     private void addCalls(History history) {

@@ -25,7 +25,16 @@ final class RestoreText {
         lines.add("from the backup of " + chosen.time() + " in " + list.location()
                 + (list.needsName(history) ? ", history " + history.name() : "")
                 + (version.isEmpty() ? "" : ", version " + version));
-        if (chosen.hasFailed()) {
+        list.gaps().stream()
+                .filter(gap -> gap.history().equals(history.name())
+                        && gap.from().compareTo(point.time()) < 0
+                        && point.time().compareTo(gap.until()) < 0)
+                .forEach(gap -> lines.add("warning: the times between " + gap.from() + " and " + gap.until()
+                        + " cannot be restored, so the restore fails. To restore the next backup: "
+                        + list.call(history.at(gap.until()))));
+        if (chosen.hasChecksumErrors()) {
+            lines.add("warning: this backup has page checksum errors, so its restore needs .ignoreChecksumErrors()");
+        } else if (chosen.hasFailed()) {
             lines.add("warning: this backup has failed its restore test");
         }
         // A recovery to a time needs a commit after it.

@@ -6,8 +6,6 @@ import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.DesiredState;
 import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.tree.MapNode;
-import dev.statefulstack.tree.Node;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,42 +62,31 @@ public record ReconcileRun(Document pod) {
 
     private boolean hasSucceeded() {
         return Nodes.text(pod.root(), "status", "phase").equals("Succeeded")
-                || Nodes.text(exit(), "exitCode").equals("0");
+                || attempts().ofExit("exitCode").equals("0");
     }
 
     /** Returns why the program keeps failing before it can report; empty if it does not. */
     public String failure() {
-        MapNode status = status();
-        if (hasReport() || status == null || Nodes.integer(status, 0, "restartCount") < ATTEMPTS) {
+        if (hasReport() || attempts().restarts() < ATTEMPTS) {
             return "";
         }
-        return Nodes.text(exit(), "reason").equals("OOMKilled")
+        return attempts().ofExit("reason").equals("OOMKilled")
                 ? "it has exceeded its memory limit"
-                : message()
-                        .strip()
-                        .lines()
-                        .reduce((first, last) -> last)
-                        .orElse("exit code " + Nodes.text(exit(), "exitCode"));
+                : attempts().lastLine();
     }
 
-    /** Returns when the pod was created. Kubernetes' timestamps sort as strings. */
+    JobPod attempts() {
+        return new JobPod(pod, container(pod));
+    }
+
+    /** Returns when the pod was created. */
     public String created() {
-        return Nodes.text(pod.root(), "metadata", "creationTimestamp");
+        return attempts().created();
     }
 
     /** Returns when the last finished attempt began. */
     public String began() {
-        String time = Nodes.text(exit(), "startedAt");
-        return time.isEmpty() ? created() : time;
-    }
-
-    /** Returns when the newest attempt began, even if it has not finished. */
-    String lastStart() {
-        return isRunning() ? Nodes.text(status(), "state", "running", "startedAt") : began();
-    }
-
-    boolean isRunning() {
-        return Nodes.find(status(), "state", "running") != null;
+        return attempts().began();
     }
 
     /**
@@ -113,7 +100,9 @@ public record ReconcileRun(Document pod) {
         if (!isTruncated()) {
             return kept;
         }
-        List<Mismatch> all = kube == null ? List.of() : parse(log(kube, "--previous=" + isRunning()), target);
+        List<Mismatch> all = kube == null
+                ? List.of()
+                : parse(attempts().log(kube, "--previous=" + attempts().isRunning()), target);
         if (!all.isEmpty() && all.size() >= kept.size()) {
             return all;
         }
@@ -124,13 +113,6 @@ public record ReconcileRun(Document pod) {
 
     public String logCommand() {
         return "kubectl -n " + pod.namespace() + " logs " + pod.name();
-    }
-
-    /** Returns the program's log; empty if it cannot be read. */
-    String log(Kube kube, String option) {
-        Kube.Result result =
-                kube.call(pod.namespace(), "", "logs", "pod/" + pod.name(), "--container=" + container(pod), option);
-        return result.isSuccess() ? result.out() : "";
     }
 
     private boolean isTruncated() {
@@ -154,15 +136,6 @@ public record ReconcileRun(Document pod) {
     }
 
     private String message() {
-        return Nodes.text(exit(), "message");
-    }
-
-    private @Nullable Node exit() {
-        Node present = Nodes.find(status(), "state", "terminated");
-        return present == null ? Nodes.find(status(), "lastState", "terminated") : present;
-    }
-
-    private @Nullable MapNode status() {
-        return Nodes.named(Nodes.maps(pod.root(), "status", "containerStatuses"), container(pod));
+        return attempts().ofExit("message");
     }
 }

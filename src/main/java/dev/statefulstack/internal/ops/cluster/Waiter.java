@@ -42,7 +42,7 @@ public final class Waiter {
     }
 
     private final Set<String> expired = new HashSet<>();
-    private final ReconcileWatch jobs;
+    private final JobWatch jobs;
     private final Kube kube;
     private final Timer timer;
     private final ProgressLog log;
@@ -56,7 +56,7 @@ public final class Waiter {
         this.timer = timer;
         this.log = log;
         this.doctor = doctor;
-        jobs = new ReconcileWatch(kube, timer);
+        jobs = new JobWatch(kube, timer);
     }
 
     /**
@@ -185,7 +185,7 @@ public final class Waiter {
                 return Poll.DONE;
             }
             whileRunning.run();
-            return Poll.pending(last.get(0).toString());
+            return Poll.pending(last.get(0) + jobs.notes(last));
         });
         return last.isEmpty() ? null : last.get(0);
     }

@@ -10,7 +10,7 @@ import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.plan.BackupPaths;
-import dev.statefulstack.plan.BackupSettings;
+import dev.statefulstack.plan.BackupSchedule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -53,7 +53,7 @@ final class BackupRuns {
         }
         if (!stack.isStopped()) {
             String what = purpose.replace('-', ' ');
-            int hours = BackupSettings.Period.ofCron(Nodes.text(cronJob.root(), "spec", "schedule")).overdueHours;
+            int hours = BackupSchedule.Period.ofCron(Nodes.text(cronJob.root(), "spec", "schedule")).overdueHours;
             Instant since = later(success, time(cronJob, "metadata", "creationTimestamp"));
             if (failure.isAfter(success)) {
                 findings.problems.add("the last " + what + " has failed");

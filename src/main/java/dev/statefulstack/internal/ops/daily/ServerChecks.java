@@ -89,6 +89,7 @@ final class ServerChecks {
                     case MEMBER_OF -> clusters.add(fact.what());
                     case PROBLEM, DEGRADED, SOLE_COPY, CAUSE, VOLUME_FULL ->
                         findings.problems.add((pod.equals(Fact.CLUSTER) ? "" : pod + ": ") + fact.what());
+                    case WARNING -> findings.warnings.add(fact.what());
                     default -> {}
                 }
             }

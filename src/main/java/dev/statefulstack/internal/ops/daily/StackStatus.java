@@ -31,6 +31,7 @@ record StackStatus(
         Value<Instant> restoreTest,
         Value<Instant> certificate,
         List<String> problems,
+        List<String> serverWarnings,
         List<String> unseen,
         Drift drift,
         Consumers consumers,
@@ -54,6 +55,7 @@ record StackStatus(
                 Value.none(),
                 problems.isEmpty() ? List.of("it is in the manifests, but not in the cluster") : problems,
                 List.of(),
+                List.of(),
                 Drift.NONE,
                 Consumers.NONE,
                 Scale.NOT_COMPARED);
@@ -69,6 +71,7 @@ record StackStatus(
                 restoreTest,
                 certificate,
                 problems,
+                serverWarnings,
                 unseen,
                 drift,
                 read,
@@ -85,6 +88,7 @@ record StackStatus(
                 restoreTest,
                 certificate,
                 problems,
+                serverWarnings,
                 unseen,
                 drift,
                 consumers,
@@ -99,6 +103,7 @@ record StackStatus(
     /** Returns risks that do not make the stack unhealthy. */
     List<String> warnings() {
         List<String> warnings = new ArrayList<>(scale.warnings());
+        warnings.addAll(serverWarnings);
         warnings.addAll(SharedNodes.warnings(stack));
         usage().stream().filter(Usage::isNearLimit).forEach(usage -> warnings.add(usage.warning()));
         return warnings;

@@ -228,6 +228,7 @@ public final class Status {
                     test,
                     certificate,
                     masked(findings.problems),
+                    masked(findings.warnings),
                     masked(findings.unseen),
                     drifts.getOrDefault(stack.namespace(), Drift.NONE).of(stack),
                     Consumers.NONE,

@@ -4,6 +4,7 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.health.Diagnostics;
+import dev.statefulstack.internal.model.health.Fact;
 import dev.statefulstack.internal.model.health.FatalMessage;
 import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.internal.model.manifest.Document;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Diagnoses unhealthy StatefulSets from the output of {@code kubectl get -o yaml}. */
@@ -113,7 +115,7 @@ public final class Doctor {
 
         StringBuilder text = new StringBuilder();
         all.forEach(diagnosis -> text.append(diagnosis.text())
-                .append(nearlyFull(
+                .append(warnings(
                         answersBySet.getOrDefault(diagnosis.members().set().document(), List.of()))));
         List<Pod> orphans = live.isReadable("StatefulSet") ? orphans() : List.of();
         for (Pod orphan : orphans) {
@@ -139,14 +141,24 @@ public final class Doctor {
         return Printable.text(redactor.message(DeploymentProblems.in(live, stacks)));
     }
 
-    /** A server that is only nearly full is still healthy. */
-    private static String nearlyFull(List<Answer> answers) {
-        return Usage.fullest(answers.stream()
-                        .flatMap(answer -> answer.usage().stream())
-                        .toList())
-                .stream()
-                .filter(Usage::isNearLimit)
-                .map(usage -> "  warning: " + usage.warning() + "\n")
+    /** A server that is only nearly full, or has another warning, is still healthy. */
+    private static String warnings(List<Answer> answers) {
+        Stream<String> nearlyFull =
+                Usage.fullest(answers.stream()
+                                .flatMap(answer -> answer.usage().stream())
+                                .toList())
+                        .stream()
+                        .filter(Usage::isNearLimit)
+                        .map(Usage::warning);
+        Stream<String> said = answers.stream()
+                .filter(Answer::isGiven)
+                .flatMap(answer -> answer.observations().stream())
+                .map(Observation::fact)
+                .filter(fact -> fact.kind() == Fact.Kind.WARNING)
+                .map(Fact::what);
+        return Stream.concat(nearlyFull, said)
+                .distinct()
+                .map(warning -> "  warning: " + warning + "\n")
                 .collect(Collectors.joining());
     }
 

@@ -1,7 +1,9 @@
 package dev.statefulstack.internal.ops.backups;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import dev.statefulstack.internal.ops.backups.BackupList.Entry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +36,30 @@ class BackupListTest {
 
     static Stream<Arguments> lists() {
         return Stream.of(
+                Arguments.of(
+                        FULL + ARCHIVE + "gap old 2026-12-25T07:00:00Z 2026-12-26T02:00:00Z\n",
+                        END,
+                        "cannot be restored: the times between 2026-12-25T07:00:00Z and 2026-12-26T02:00:00Z\n"),
+                Arguments.of(FULL.replace("1F", "1F_2D") + ARCHIVE, END, "-; differential\n"),
+                Arguments.of(
+                        FULL + FAILED.replace(" 1\n", " 1 - - - checksums -\n") + ARCHIVE,
+                        END,
+                        "; has page checksum errors\n"),
+                Arguments.of(
+                        SNAPSHOT
+                                + NEXT.replace("none", "passed@2026-12-26T05:00:00Z")
+                                        .replace(" 1\n", " 1 - - - - 1/7\n")
+                                + """
+                        verified old - 1 nodes g
+                        verified old 1 5 nodes a,b,c
+                        verified old 2 1 nodes f
+                        """,
+                        CALL + ".at(\"2026-12-26T03:00:00Z\"))",
+                        """
+                        passed 2026-12-26T05:00:00Z for 1 of 7 nodes
+                          in no sample yet: g
+                          last tested in the backup of 2026-12-26T02:00:00Z: a, b, c and 2 more
+                        """),
                 Arguments.of(FULL + ARCHIVE, END, "history old: version 17, WAL archived until 2026-12-26T09:00:00Z\n"),
                 Arguments.of(
                         FULL + ARCHIVE,
@@ -165,26 +191,14 @@ class BackupListTest {
         assertThat(list.location()).isEqualTo("s3://backups/eu1/shop/cache");
         assertThat(list.method()).isEqualTo("restoredFrom");
         assertThat(list.entries())
+                .extracting(Entry::time, Entry::history, Entry::bytes, Entry::test, Entry::isKept)
                 .containsExactly(
-                        new BackupList.Entry("2026-12-28T04:25:02Z", "e3b0c442", 4266, "none", true, "", "", ""),
-                        new BackupList.Entry(
-                                "2026-12-28T04:25:23Z",
-                                "e3b0c442",
-                                182,
-                                "passed@2026-12-28T04:25:55Z",
-                                false,
-                                "",
-                                "",
-                                ""),
-                        new BackupList.Entry(
-                                "2026-12-28T04:26:22Z",
-                                "e3b0c442",
-                                182,
-                                "failed@2026-12-28T04:26:27Z",
-                                false,
-                                "",
-                                "",
-                                ""),
-                        new BackupList.Entry("2026-12-28T04:26:37Z", "e3b0c442", 182, "none", false, "", "", ""));
+                        tuple("2026-12-28T04:25:02Z", "e3b0c442", 4266L, "none", true),
+                        tuple("2026-12-28T04:25:23Z", "e3b0c442", 182L, "passed@2026-12-28T04:25:55Z", false),
+                        tuple("2026-12-28T04:26:22Z", "e3b0c442", 182L, "failed@2026-12-28T04:26:27Z", false),
+                        tuple("2026-12-28T04:26:37Z", "e3b0c442", 182L, "none", false));
+        assertThat(list.entries())
+                .extracting(Entry::heldUntil, Entry::version, Entry::origin, Entry::hasChecksumErrors, Entry::sample)
+                .containsOnly(tuple("", "", "", false, ""));
     }
 }

@@ -1,18 +1,17 @@
 package dev.statefulstack.internal.ops.cluster;
 
+import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.text.redact.Redactor;
-import dev.statefulstack.plan.Labels;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
-/** Follows the reconcile Jobs that a command waits for: shows their progress, and ends the wait for one that only a person can unblock. */
-final class ReconcileWatch {
+/** Follows the reconcile and backup Jobs that a command waits for: shows their progress, and ends the wait for one that only a person can unblock. */
+final class JobWatch {
     /** Each look takes two kubectl calls, which a short Job is not worth. */
     private static final Duration INTERVAL = Duration.ofSeconds(9);
 
@@ -22,14 +21,13 @@ final class ReconcileWatch {
 
     private final Kube kube;
     private final Timer timer;
+    private final BlockedJobs blocked;
     private final Map<String, Look> looks = new HashMap<>();
 
-    /** For each blocked Job, when its newest attempt had begun at the time that its servers were first seen rolled out. */
-    private final Map<String, String> settled = new HashMap<>();
-
-    ReconcileWatch(Kube kube, Timer timer) {
+    JobWatch(Kube kube, Timer timer) {
         this.kube = kube;
         this.timer = timer;
+        blocked = new BlockedJobs(kube);
     }
 
     /**
@@ -39,11 +37,16 @@ final class ReconcileWatch {
      */
     String notes(List<WorkloadStatus> statuses) {
         List<String> notes = statuses.stream()
-                .filter(status -> !status.isComplete() && ReconcileRun.reconciles(status.live()))
+                .filter(status -> !status.isComplete() && (ReconcileRun.reconciles(status.live()) || backsUp(status.live())))
                 .map(status -> note(status.live()))
                 .filter(note -> !note.isEmpty())
                 .toList();
         return notes.isEmpty() ? "" : " (" + String.join("; ", notes) + ")";
+    }
+
+    private static boolean backsUp(Document object) {
+        return object.kind().equals("Job")
+                && !BackupJobs.purpose(new Workload(object)).isEmpty();
     }
 
     private String note(Document job) {
@@ -57,41 +60,29 @@ final class ReconcileWatch {
 
     private String look(Document job) {
         Read pods = kube.read(job.namespace(), "pods", "--selector=job-name=" + job.name());
-        ReconcileRun run = pods.isUnknown()
-                ? null
-                : ReconcileRun.in(pods.documents()).stream()
-                        .max(Comparator.comparing(ReconcileRun::created))
+        JobPod newest = (pods.isUnknown() ? List.<Document>of() : pods.documents())
+                .stream()
+                        .map(pod -> backsUp(job) ? JobPod.ofBackup(pod) : new ReconcileRun(pod).attempts())
+                        .filter(pod -> !pod.container().isEmpty())
+                        .max(Comparator.comparing(JobPod::created))
                         .orElse(null);
-        if (run == null) {
+        if (newest == null) {
             return "";
         }
-        String stack = run.pod().stack();
-        if (run.isBlocked()) {
-            checkRetryCanHelp(job, run);
+        String stack = newest.pod().stack();
+        ReconcileRun run = new ReconcileRun(newest.pod());
+        if (backsUp(job)) {
+            blocked.checkStore(job, newest);
+        } else if (run.isBlocked()) {
+            blocked.checkRetryCanHelp(job, run);
             return stack + ": not as declared, trying again";
         }
         // Other lines may differ with each retry, and would keep the wait from timing out.
-        return (run.isRunning() ? run.log(kube, "--tail=20") : "")
+        return (newest.isRunning() ? newest.log(kube, "--tail=20") : "")
                 .lines()
                 .filter(line -> line.startsWith(PROGRESS))
                 .reduce((first, last) -> last)
                 .map(line -> stack + ": " + Redactor.text(line.substring(PROGRESS.length())))
                 .orElse("");
-    }
-
-    /** A rollout may bring what is missing, such as an image with an extension. So only an attempt that began after it counts. */
-    private void checkRetryCanHelp(Document job, ReconcileRun run) {
-        Read read = kube.read(job.namespace(), "statefulsets");
-        List<Workload> sets = Workload.statefulSetsIn(read.isUnknown() ? List.of() : read.documents()).stream()
-                .filter(set -> run.pod().stack().equals(set.podLabels().get(Labels.INSTANCE)))
-                .toList();
-        if (sets.isEmpty() || !sets.stream().allMatch(set -> new WorkloadStatus(set.document()).isComplete())) {
-            settled.remove(job.uid());
-        } else if (run.began().compareTo(settled.computeIfAbsent(job.uid(), uid -> run.lastStart())) > 0) {
-            throw StoppedException.failed(job + " cannot make the servers match the declarations:"
-                    + run.report(sets.get(0).name(), kube).stream()
-                            .map(each -> "\n" + each.severity() + ": " + each.what() + "\n  fix: " + each.fix())
-                            .collect(Collectors.joining()));
-        }
     }
 }

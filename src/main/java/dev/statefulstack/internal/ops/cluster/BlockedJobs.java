@@ -1,0 +1,56 @@
+package dev.statefulstack.internal.ops.cluster;
+
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.text.redact.Redactor;
+import dev.statefulstack.plan.BackupPaths;
+import dev.statefulstack.plan.Labels;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Decides that a Job's retries cannot succeed, and then throws {@link StoppedException} with the cause. */
+final class BlockedJobs {
+    /** New keys and permissions take some seconds to work everywhere in a cloud. */
+    private static final int STORE_RETRIES = 2;
+
+    private final Kube kube;
+
+    /** For each blocked Job, when its newest attempt had begun at the first look that counts. */
+    private final Map<String, String> settled = new HashMap<>();
+
+    BlockedJobs(Kube kube) {
+        this.kube = kube;
+    }
+
+    /** The user may just have corrected the Secret. So only an attempt that began during this wait counts. */
+    void checkStore(Document job, JobPod pod) {
+        if (pod.began().compareTo(settled.computeIfAbsent(job.uid(), uid -> pod.lastStart())) > 0
+                && pod.restarts() >= STORE_RETRIES
+                && pod.ofExit("exitCode").equals(BackupPaths.MISCONFIGURED)) {
+            throw StoppedException.failed(job + " cannot use the backup store: "
+                    + Redactor.text(pod.lastLine().replaceFirst("^error: ", ""))
+                    + "\n  fix: correct that, and run the same command");
+        }
+    }
+
+    /** A rollout may bring what is missing, such as an image with an extension. So only an attempt that began after it counts. */
+    void checkRetryCanHelp(Document job, ReconcileRun run) {
+        Read read = kube.read(job.namespace(), "statefulsets");
+        List<Workload> sets = Workload.statefulSetsIn(read.isUnknown() ? List.of() : read.documents()).stream()
+                .filter(set -> run.pod().stack().equals(set.podLabels().get(Labels.INSTANCE)))
+                .toList();
+        if (sets.isEmpty() || !sets.stream().allMatch(set -> new WorkloadStatus(set.document()).isComplete())) {
+            settled.remove(job.uid());
+        } else if (run.began()
+                        .compareTo(settled.computeIfAbsent(
+                                job.uid(), uid -> run.attempts().lastStart()))
+                > 0) {
+            throw StoppedException.failed(job + " cannot make the servers match the declarations:"
+                    + run.report(sets.get(0).name(), kube).stream()
+                            .map(each -> "\n" + each.severity() + ": " + each.what() + "\n  fix: " + each.fix())
+                            .collect(Collectors.joining()));
+        }
+    }
+}

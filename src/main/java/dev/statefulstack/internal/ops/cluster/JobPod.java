@@ -1,0 +1,66 @@
+package dev.statefulstack.internal.ops.cluster;
+
+import dev.statefulstack.internal.model.manifest.BackupJobs;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.tree.Node;
+import org.jspecify.annotations.Nullable;
+
+/** The attempts of a program in a Job's pod. */
+record JobPod(Document pod, String container) {
+    static JobPod ofBackup(Document pod) {
+        return new JobPod(pod, BackupJobs.purpose(new Workload(pod)));
+    }
+
+    /** Returns when the pod was created. Kubernetes' timestamps sort as strings. */
+    String created() {
+        return Nodes.text(pod.root(), "metadata", "creationTimestamp");
+    }
+
+    /** Returns when the last finished attempt began. */
+    String began() {
+        String time = ofExit("startedAt");
+        return time.isEmpty() ? created() : time;
+    }
+
+    /** Returns when the newest attempt began, even if it has not finished. */
+    String lastStart() {
+        return isRunning() ? Nodes.text(status(), "state", "running", "startedAt") : began();
+    }
+
+    boolean isRunning() {
+        return Nodes.find(status(), "state", "running") != null;
+    }
+
+    long restarts() {
+        return Nodes.integer(status(), 0, "restartCount");
+    }
+
+    /** Returns a field of the last finished attempt; empty if there is none. */
+    String ofExit(String field) {
+        Node present = Nodes.find(status(), "state", "terminated");
+        return Nodes.text(present == null ? Nodes.find(status(), "lastState", "terminated") : present, field);
+    }
+
+    /** Returns the last line of that attempt's message, or else its exit code. */
+    String lastLine() {
+        return ofExit("message")
+                .strip()
+                .lines()
+                .reduce((first, last) -> last)
+                .orElse("exit code " + ofExit("exitCode"));
+    }
+
+    /** Returns the program's log; empty if it cannot be read. */
+    String log(Kube kube, String option) {
+        Kube.Result result =
+                kube.call(pod.namespace(), "", "logs", "pod/" + pod.name(), "--container=" + container, option);
+        return result.isSuccess() ? result.out() : "";
+    }
+
+    private @Nullable MapNode status() {
+        return Nodes.named(Nodes.maps(pod.root(), "status", "containerStatuses"), container);
+    }
+}

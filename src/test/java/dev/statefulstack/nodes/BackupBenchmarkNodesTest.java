@@ -1,0 +1,124 @@
+package dev.statefulstack.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.statefulstack.StatefulStack;
+import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.plan.BackupPaths;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Prints the ratios of WAL archiving in {@code postgresql.md}. One server clears equal backlogs with three archive commands. */
+@Tag("extended")
+class BackupBenchmarkNodesTest {
+    private static final String NODES = Path.of("src/nodes").toAbsolutePath().toString();
+    private static final int ROUNDS = 3;
+
+    private static final String FORMER = """
+            emit(StatefulStack.postgresql("db").namespace("production").replicas(1).backup(
+                    Backup.toS3("s3://backups/eu1", "s3-keys").endpoint("https://s3.storage.svc.cluster.local:8333").ca("s3-ca", "ca.crt")));
+            """;
+
+    /** It has the compression and the encryption of the stack, and the same four workers. */
+    private static final String BARE = """
+            exec -i db-0 -c db -- bash -e <<'END'
+            . %1$s/settings.sh
+            store_settings
+            printf '%%s\\n' [global] archive-async=y process-max=4 compress-type=zst spool-path=/tmp/spool lock-path=/tmp/lock \\
+              log-level-file=off repo1-type=s3 repo1-s3-uri-style=path "repo1-s3-endpoint=${endpoint#https://}" "repo1-s3-bucket=$bucket" \\
+              "repo1-s3-region=$region" "repo1-storage-ca-file=$ca_file" "repo1-path=/$path/pgbackrest" repo1-cipher-type=aes-256-cbc \\
+              "repo1-cipher-pass=$(<"$passphrase_file")" "repo1-s3-key=$(<"$key_file")" "repo1-s3-key-secret=$(<"$secret_key_file")" >/tmp/bare.conf
+            END
+            """.formatted(BackupPaths.SCRIPTS);
+
+    /** Each file has some rows and is otherwise empty, so it compresses well. Prints the seconds until all are archived. */
+    private static final String MEASURE = """
+            exec -i db-0 -c db -- psql -XAtq -v ON_ERROR_STOP=1 <<'END'
+            ALTER SYSTEM SET archive_command = '';
+            SELECT FROM pg_reload_conf(), pg_sleep(1);
+            DO $$ BEGIN
+              FOR i IN 1..%d LOOP INSERT INTO numbers SELECT generate_series(1, 2000); PERFORM pg_switch_wal(); END LOOP;
+            END $$;
+            CHECKPOINT;
+            ALTER SYSTEM SET archive_command = '%s %%p';
+            SELECT clock_timestamp() AS begun FROM pg_reload_conf() \\gset
+            DO $$ BEGIN
+              WHILE EXISTS (SELECT FROM pg_ls_archive_statusdir() WHERE name LIKE '%%.ready') LOOP PERFORM pg_sleep(0.05); END LOOP;
+            END $$;
+            SELECT extract(epoch FROM clock_timestamp() - :'begun');
+            END
+            """;
+
+    @Test
+    void archiving() throws IOException {
+        try (BackupRun run = new BackupRun("postgresql")) {
+            Scenario scenario = run.scenario;
+            scenario.diagnose(false);
+            scenario.start(StatefulStack.postgresql("db")
+                    .namespace("production")
+                    .replicas(1)
+                    .backup(BackupRun.STORE)
+                    .yaml());
+            copyFormerScripts(run);
+            scenario.kubectl(BARE);
+            run.in("db-0", "psql -c 'CREATE TABLE numbers (number int)'");
+            String stanza = run.in("db-0", "psql -XAtc 'SELECT system_identifier FROM pg_control_system()'");
+            run.serve(
+                    "delay",
+                    "bash",
+                    "-ec",
+                    "mkdir \"$1\"; bash \"$0/publish.sh\" storage s3 8333:8334; { sleep 5; touch \"$1/ready\"; } & "
+                            + "exec python3 \"$0/delay.py\" 8334 8333 100",
+                    NODES,
+                    scenario.folder + "/delay");
+
+            List<double[]> rounds = new ArrayList<>();
+            for (int round = 0; round < ROUNDS; round++) {
+                double ours = rate(scenario, 64, String.join(" ", BackupPaths.command("pgbackrest_push")));
+                double bare = rate(
+                        scenario,
+                        64,
+                        "pgbackrest --config=/tmp/bare.conf --stanza=" + stanza + " --pg1-path=$PGDATA archive-push");
+                double former = rate(scenario, 16, BackupPaths.BUSYBOX + " sh /tmp/former/backup.sh pgbackrest_push");
+                scenario.say("files per second: ours %.1f, bare %.1f, 913f752e %.1f".formatted(ours, bare, former));
+                rounds.add(new double[] {ours / former, ours / bare});
+            }
+            scenario.say("median ratios: %.1f of 913f752e, %.2f of bare pgBackRest"
+                    .formatted(median(rounds, 0), median(rounds, 1)));
+        }
+    }
+
+    private static void copyFormerScripts(BackupRun run) {
+        String yaml = run.scenario.type(
+                PackedCommand.of("913f752e").words() + "run " + run.scenario.file("former.jsh", FORMER));
+        var scripts = Snapshot.ofText("former.yaml", yaml).documents().stream()
+                .filter(each -> each.kind().equals("ConfigMap") && each.name().equals("db-backup"))
+                .findFirst()
+                .orElseThrow();
+        for (String name : List.of("backup.sh", "catalog.sh", "agent.sh", "settings.sh", "system.sh")) {
+            String file = run.scenario.file("former-" + name, Nodes.text(scripts.root(), "data", name));
+            run.in("-i db-0", "sh -c 'mkdir -p /tmp/former && cat >/tmp/former/" + name + "' <" + file);
+        }
+    }
+
+    private static double rate(Scenario scenario, int files, String command) {
+        double seconds = Double.parseDouble(
+                scenario.kubectl(MEASURE.formatted(files, command)).strip());
+        assertThat(seconds).isPositive();
+        return files / seconds;
+    }
+
+    private static double median(List<double[]> rounds, int index) {
+        return rounds.stream()
+                .map(round -> round[index])
+                .sorted(Comparator.naturalOrder())
+                .toList()
+                .get(ROUNDS / 2);
+    }
+}
