@@ -604,9 +604,9 @@ data:
     # bounded MEBIBYTES COMMAND...: in the agent, the command gets the container's memory less this much. It then fails by itself, where
     # an OOM kill could end the whole container, and so make the server's pod unready.
     bounded() (
-      if [ -n "${AGENT_MEMORY-}" ]; then
+      if [ -n "${agent_memory-}" ]; then
         # shellcheck disable=SC3045
-        ulimit -d $(((AGENT_MEMORY > 2 * $1 ? AGENT_MEMORY - $1 : AGENT_MEMORY / 2) * 1024))
+        ulimit -d $(((agent_memory > 2 * $1 ? agent_memory - $1 : agent_memory / 2) * 1024))
       fi
       shift
       exec "$@"
@@ -614,8 +614,8 @@ data:
 
     # check_memory LOG: fails if a bounded command has reached its limit.
     check_memory() {
-      [ -z "${AGENT_MEMORY-}" ] || ! grep -qE 'out of memory|cannot allocate memory|unable to (re)?allocate' "$1" ||
-        fail "the backup needs more than the agent's ${AGENT_MEMORY}Mi: raise that with .helperResources(\"backup-agent\", cpu, memory)"
+      [ -z "${agent_memory-}" ] || ! grep -qE 'out of memory|cannot allocate memory|unable to (re)?allocate' "$1" ||
+        fail "the backup needs more than the agent's ${agent_memory}Mi: raise that with .helperResources(\"backup-agent\", cpu, memory)"
     }
 
     sign() { printf '%s %s' "$(cat "$agent_key_file")" "$1" | sha256sum | cut -c1-64; }
@@ -645,8 +645,6 @@ data:
       mkdir -p "$tmp/requests" "$tmp/www/cgi-bin"
       printf '#!%s sh\nexec %s sh %s request\n' "$busybox" "$busybox" "$0" >"$tmp/www/cgi-bin/agent"
       chmod +x "$tmp/www/cgi-bin/agent"
-      AGENT_MEMORY=$(memory_limit)
-      export AGENT_MEMORY
       # The pod is not ready while this container is down, so nothing may end it.
       set +e
       while :; do
@@ -659,7 +657,10 @@ data:
       done
     }
 
-    command_tick() { tick; }
+    command_tick() {
+      agent_memory=$(memory_limit)
+      tick
+    }
 
     command_request() {
       local request="${QUERY_STRING#*.}" result
@@ -688,7 +689,10 @@ data:
       fi
     }
 
-    command_run() { "agent_$1" "$2"; }
+    command_run() {
+      agent_memory=$(memory_limit)
+      "agent_$1" "$2"
+    }
   backup.sh: |
     # shellcheck shell=dash disable=SC2034,SC2154,SC3040
     # backup.sh COMMAND: backs up, tests, lists or restores one stack. It runs in the system's image, with copies of BusyBox and restic.
@@ -847,7 +851,7 @@ data:
       mkdir "$files"
       more_tags=''
       take "$files"
-      echo "$ref $size" | grep -qxE '[0-9FD_-]+ [0-9]+' || fail "the servers have not reported the backup's name and size"
+      echo "$ref $size $more_tags" | grep -qxE '[0-9FD_-]+ [0-9]+ (,.*)?' || fail "the servers have not reported the backup's name and size"
       echo "$ref" >"$files/ref"
       # The time is rounded up, so that a backup never has data from after its time.
       sleep 1
@@ -1262,6 +1266,7 @@ data:
         [ "$count" = 0 ] || [ "$(date +%s)" -lt "$end" ] || break
         test_part "$part" </dev/null
         count=$((count + 1))
+        say "progress: $count of $(wc -l <"$tmp/order") $part_plural tested"
       done <"$tmp/order"
       mkdir -p "$tmp/sample"
       awk -v count="$count" -v ref="$ref" '{ print $2, (NR <= count ? ref : $1) }' "$tmp/order" >"$tmp/sample/verified"
@@ -1372,7 +1377,8 @@ data:
         [ -n "$uuid" ] && [ "$marker" = "$uuid" ]
     }
 
-    is_up() (api GET "_cluster/health?wait_for_nodes=ge($(echo "$members" | wc -w))&wait_for_status=${1:-red}&timeout=5s")
+    # A killed test may have left a red scratch index.
+    is_up() (api GET "_cluster/health/*,-$scratch*?expand_wildcards=all&wait_for_nodes=ge($(echo "$members" | wc -w))&wait_for_status=${1:-red}&timeout=5s")
     is_ready() { is_up yellow && { [ -z "$has_source" ] || is_restored || ! echo 'the restore is not complete'; }; }
 
     take() {
@@ -1411,7 +1417,7 @@ data:
 
     # names_in REPOSITORY FIELD
     names_in() { api GET "_snapshot/$1/$ref?filter_path=snapshots.$2" | { grep -oE '"[^"]*"[],]' || true; } | sed 's/^"//; s/".$//'; }
-    delete_scratch() { api DELETE "$scratch?ignore_unavailable=true" >/dev/null; }
+    delete_scratch() (api DELETE "$scratch?ignore_unavailable=true" >/dev/null)
 
     # The scratch space is the cluster itself: one hidden index at a time, without replicas. A restore verifies every checksum.
     restore_to_scratch() {
@@ -1449,7 +1455,7 @@ data:
       local indices system_indices
       indices=$(names_in "$own" indices)
       system_indices=$(names_in "$own" feature_states.indices)
-      trap delete_scratch EXIT
+      trap "await 'the cluster' delete_scratch" EXIT
       echo "$indices" | grep -vxF "${system_indices:-/}" >"$tmp/indices" || true
       test_sample "$tmp/indices"
     }

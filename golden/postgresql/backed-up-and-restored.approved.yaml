@@ -728,9 +728,9 @@ data:
     # bounded MEBIBYTES COMMAND...: in the agent, the command gets the container's memory less this much. It then fails by itself, where
     # an OOM kill could end the whole container, and so make the server's pod unready.
     bounded() (
-      if [ -n "${AGENT_MEMORY-}" ]; then
+      if [ -n "${agent_memory-}" ]; then
         # shellcheck disable=SC3045
-        ulimit -d $(((AGENT_MEMORY > 2 * $1 ? AGENT_MEMORY - $1 : AGENT_MEMORY / 2) * 1024))
+        ulimit -d $(((agent_memory > 2 * $1 ? agent_memory - $1 : agent_memory / 2) * 1024))
       fi
       shift
       exec "$@"
@@ -738,8 +738,8 @@ data:
 
     # check_memory LOG: fails if a bounded command has reached its limit.
     check_memory() {
-      [ -z "${AGENT_MEMORY-}" ] || ! grep -qE 'out of memory|cannot allocate memory|unable to (re)?allocate' "$1" ||
-        fail "the backup needs more than the agent's ${AGENT_MEMORY}Mi: raise that with .helperResources(\"backup-agent\", cpu, memory)"
+      [ -z "${agent_memory-}" ] || ! grep -qE 'out of memory|cannot allocate memory|unable to (re)?allocate' "$1" ||
+        fail "the backup needs more than the agent's ${agent_memory}Mi: raise that with .helperResources(\"backup-agent\", cpu, memory)"
     }
 
     sign() { printf '%s %s' "$(cat "$agent_key_file")" "$1" | sha256sum | cut -c1-64; }
@@ -769,8 +769,6 @@ data:
       mkdir -p "$tmp/requests" "$tmp/www/cgi-bin"
       printf '#!%s sh\nexec %s sh %s request\n' "$busybox" "$busybox" "$0" >"$tmp/www/cgi-bin/agent"
       chmod +x "$tmp/www/cgi-bin/agent"
-      AGENT_MEMORY=$(memory_limit)
-      export AGENT_MEMORY
       # The pod is not ready while this container is down, so nothing may end it.
       set +e
       while :; do
@@ -783,7 +781,10 @@ data:
       done
     }
 
-    command_tick() { tick; }
+    command_tick() {
+      agent_memory=$(memory_limit)
+      tick
+    }
 
     command_request() {
       local request="${QUERY_STRING#*.}" result
@@ -812,7 +813,10 @@ data:
       fi
     }
 
-    command_run() { "agent_$1" "$2"; }
+    command_run() {
+      agent_memory=$(memory_limit)
+      "agent_$1" "$2"
+    }
   archive.sh: |
     # shellcheck shell=dash disable=SC2034,SC2154
     # The WAL archive: how files get there and back, and its gaps. pgBackRest's workers copy several files ahead of PostgreSQL's calls.
@@ -943,6 +947,9 @@ data:
         return
       fi
       sql 'SELECT pg_current_xact_id()' >/dev/null
+      # A backup that began before the last drop would wait an hour for its WAL, and hold up the one that closes the gap.
+      # shellcheck disable=SC3013
+      [ ! "$gap" -nt "$tmp/backup.lock" ] || pkill -f '^pgbackrest .* backup$' || true
       exec 8>"$tmp/tick.lock"
       flock -n 8 || return 0
       state="$(own_history) $(sql 'SELECT substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8)')"
@@ -1242,7 +1249,7 @@ data:
       mkdir "$files"
       more_tags=''
       take "$files"
-      echo "$ref $size" | grep -qxE '[0-9FD_-]+ [0-9]+' || fail "the servers have not reported the backup's name and size"
+      echo "$ref $size $more_tags" | grep -qxE '[0-9FD_-]+ [0-9]+ (,.*)?' || fail "the servers have not reported the backup's name and size"
       echo "$ref" >"$files/ref"
       # The time is rounded up, so that a backup never has data from after its time.
       sleep 1
@@ -1763,7 +1770,7 @@ data:
     # A differential backup has the changes since the last full one. After a failed restore test, that one may be damaged.
     backup_type() {
       local base failed
-      base=$(stored_refs | sed -n '/F$/h; ${x; p}')
+      base=$(stored_refs | sed -n '/F$/p' | tail -n 1)
       failed=$(backups_of "$history" | awk -v base="$base" '$5 ~ /^failed/ && index($3, base) == 1')
       # A label begins with its time. The margin of half a day keeps daily backups from drifting to an eighth day.
       if [ -z "$failed" ] && is_at_most "$(date -d "@$(($(date +%s) - 156 * 3600))" +%Y%m%d-%H%M%S)" "$base"; then echo diff; else echo full; fi

@@ -254,9 +254,9 @@ data:
     # bounded MEBIBYTES COMMAND...: in the agent, the command gets the container's memory less this much. It then fails by itself, where
     # an OOM kill could end the whole container, and so make the server's pod unready.
     bounded() (
-      if [ -n "${AGENT_MEMORY-}" ]; then
+      if [ -n "${agent_memory-}" ]; then
         # shellcheck disable=SC3045
-        ulimit -d $(((AGENT_MEMORY > 2 * $1 ? AGENT_MEMORY - $1 : AGENT_MEMORY / 2) * 1024))
+        ulimit -d $(((agent_memory > 2 * $1 ? agent_memory - $1 : agent_memory / 2) * 1024))
       fi
       shift
       exec "$@"
@@ -264,8 +264,8 @@ data:
 
     # check_memory LOG: fails if a bounded command has reached its limit.
     check_memory() {
-      [ -z "${AGENT_MEMORY-}" ] || ! grep -qE 'out of memory|cannot allocate memory|unable to (re)?allocate' "$1" ||
-        fail "the backup needs more than the agent's ${AGENT_MEMORY}Mi: raise that with .helperResources(\"backup-agent\", cpu, memory)"
+      [ -z "${agent_memory-}" ] || ! grep -qE 'out of memory|cannot allocate memory|unable to (re)?allocate' "$1" ||
+        fail "the backup needs more than the agent's ${agent_memory}Mi: raise that with .helperResources(\"backup-agent\", cpu, memory)"
     }
 
     sign() { printf '%s %s' "$(cat "$agent_key_file")" "$1" | sha256sum | cut -c1-64; }
@@ -295,8 +295,6 @@ data:
       mkdir -p "$tmp/requests" "$tmp/www/cgi-bin"
       printf '#!%s sh\nexec %s sh %s request\n' "$busybox" "$busybox" "$0" >"$tmp/www/cgi-bin/agent"
       chmod +x "$tmp/www/cgi-bin/agent"
-      AGENT_MEMORY=$(memory_limit)
-      export AGENT_MEMORY
       # The pod is not ready while this container is down, so nothing may end it.
       set +e
       while :; do
@@ -309,7 +307,10 @@ data:
       done
     }
 
-    command_tick() { tick; }
+    command_tick() {
+      agent_memory=$(memory_limit)
+      tick
+    }
 
     command_request() {
       local request="${QUERY_STRING#*.}" result
@@ -338,7 +339,10 @@ data:
       fi
     }
 
-    command_run() { "agent_$1" "$2"; }
+    command_run() {
+      agent_memory=$(memory_limit)
+      "agent_$1" "$2"
+    }
   backup.sh: |
     # shellcheck shell=dash disable=SC2034,SC2154,SC3040
     # backup.sh COMMAND: backs up, tests, lists or restores one stack. It runs in the system's image, with copies of BusyBox and restic.
@@ -497,7 +501,7 @@ data:
       mkdir "$files"
       more_tags=''
       take "$files"
-      echo "$ref $size" | grep -qxE '[0-9FD_-]+ [0-9]+' || fail "the servers have not reported the backup's name and size"
+      echo "$ref $size $more_tags" | grep -qxE '[0-9FD_-]+ [0-9]+ (,.*)?' || fail "the servers have not reported the backup's name and size"
       echo "$ref" >"$files/ref"
       # The time is rounded up, so that a backup never has data from after its time.
       sleep 1

@@ -20,6 +20,8 @@ install() {
     [ -x "$gcs/fake-gcs-server" ] || GOBIN=$gcs bash "$here/../kube/programs.sh" go install "github.com/fsouza/fake-gcs-server@v$gcs_version"
   elif [ ! -d "$azurite" ]; then
     npm install --silent --no-audit --no-fund --ignore-scripts --prefix "$azurite.new" "azurite@$azurite_version"
+    # restic sends an empty x-ms-access-tier for the account's default, which Azurite rejects.
+    sed -i 's/options\.tier !== undefined/options.tier/' "$azurite.new/node_modules/azurite/dist/src/blob/handlers/BlockBlobHandler.js"
     mv "$azurite.new" "$azurite"
   fi
 }
@@ -61,16 +63,15 @@ signature() {
 }
 
 azure() {
-  local host=shop.blob.svc.cluster.local version=2020-12-06 end of_account
+  local host=shop.blob.svc.cluster.local version=2020-12-06 end
   enter "$1" $host
   openssl rand 32 | base64 | tee account-key | rev | tr -d = | sed 's/$/=/' >wrong-account-key
   end=$(date -u -d +2days +%F)
-  of_account="sv=$version&ss=b&srt=c&sp=wc&se=$end&sig=$(signature shop wc b c '' "$end" '' '' $version '' '')"
-  # As the manual advises, this token is for the container alone.
-  echo "?sv=$version&sr=c&sp=rcwdl&se=$end&sig=$(signature rcwdl '' "$end" /blob/shop/backups '' '' '' $version c '' '' '' '' '' '' '')" >sas-token
-  sed s/sp=rcwdl/sp=racwdl/ sas-token >wrong-sas-token
+  # For a container's token, Azurite denies restic's "init" with another error than the one that restic expects of Azure.
+  echo "?sv=$version&ss=b&srt=sco&sp=rwdlc&se=$end&sig=$(signature shop rwdlc b sco '' "$end" '' '' $version '' '')" >sas-token
+  sed s/sp=rwdlc/sp=rwdlac/ sas-token >wrong-sas-token
   bash "$here/publish.sh" blob shop 10000
-  { request $host 10000 "backups?restype=container&$of_account" -X PUT -H Content-Length:0 && touch ready; } &
+  { request $host 10000 "backups?restype=container&$(tr -d '?' <sas-token)" -X PUT -H Content-Length:0 && touch ready; } &
   AZURITE_ACCOUNTS=shop:$(<account-key) exec "$azurite/node_modules/.bin/azurite-blob" --blobHost 0.0.0.0 --blobPort 10000 --location data \
     --cert ca.crt --key tls.key --disableTelemetry --skipApiVersionCheck --silent
 }

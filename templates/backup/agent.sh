@@ -9,9 +9,9 @@ tick() { :; }
 # bounded MEBIBYTES COMMAND...: in the agent, the command gets the container's memory less this much. It then fails by itself, where
 # an OOM kill could end the whole container, and so make the server's pod unready.
 bounded() (
-  if [ -n "${AGENT_MEMORY-}" ]; then
+  if [ -n "${agent_memory-}" ]; then
     # shellcheck disable=SC3045
-    ulimit -d $(((AGENT_MEMORY > 2 * $1 ? AGENT_MEMORY - $1 : AGENT_MEMORY / 2) * 1024))
+    ulimit -d $(((agent_memory > 2 * $1 ? agent_memory - $1 : agent_memory / 2) * 1024))
   fi
   shift
   exec "$@"
@@ -19,8 +19,8 @@ bounded() (
 
 # check_memory LOG: fails if a bounded command has reached its limit.
 check_memory() {
-  [ -z "${AGENT_MEMORY-}" ] || ! grep -qE 'out of memory|cannot allocate memory|unable to (re)?allocate' "$1" ||
-    fail "the backup needs more than the agent's ${AGENT_MEMORY}Mi: raise that with .helperResources(\"backup-agent\", cpu, memory)"
+  [ -z "${agent_memory-}" ] || ! grep -qE 'out of memory|cannot allocate memory|unable to (re)?allocate' "$1" ||
+    fail "the backup needs more than the agent's ${agent_memory}Mi: raise that with .helperResources(\"backup-agent\", cpu, memory)"
 }
 
 sign() { printf '%s %s' "$(cat "$agent_key_file")" "$1" | sha256sum | cut -c1-64; }
@@ -50,8 +50,6 @@ command_agent() {
   mkdir -p "$tmp/requests" "$tmp/www/cgi-bin"
   printf '#!%s sh\nexec %s sh %s request\n' "$busybox" "$busybox" "$0" >"$tmp/www/cgi-bin/agent"
   chmod +x "$tmp/www/cgi-bin/agent"
-  AGENT_MEMORY=$(memory_limit)
-  export AGENT_MEMORY
   # The pod is not ready while this container is down, so nothing may end it.
   set +e
   while :; do
@@ -64,7 +62,10 @@ command_agent() {
   done
 }
 
-command_tick() { tick; }
+command_tick() {
+  agent_memory=$(memory_limit)
+  tick
+}
 
 command_request() {
   local request="${QUERY_STRING#*.}" result
@@ -93,4 +94,7 @@ command_request() {
   fi
 }
 
-command_run() { "agent_$1" "$2"; }
+command_run() {
+  agent_memory=$(memory_limit)
+  "agent_$1" "$2"
+}

@@ -8,10 +8,12 @@ no_bucket_fix="there is no container $bucket at $endpoint: create it, or correct
 connect_restic() {
   local host="${endpoint#https://}"
   repositories=azure:$bucket:/$path
+  # For Azure, restic holds each of its five uploads in memory.
+  export RESTIC_PACK_SIZE=8
   export AZURE_ACCOUNT_NAME="${host%%.*}" AZURE_ENDPOINT_SUFFIX="${host#*.blob.}" AZURE_ACCOUNT_KEY='' AZURE_ACCOUNT_SAS=''
   if [ -z "$key_file" ]; then
     # Without one, restic would take the identity of the Kubernetes node.
-    [ -n "${AZURE_FEDERATED_TOKEN_FILE-}" ] && [ -n "${AZURE_CLIENT_ID-}" ] ||
+    [ -n "${AZURE_FEDERATED_TOKEN_FILE:+${AZURE_CLIENT_ID-}}" ] ||
       fail 'the pod has no workload identity: annotate the ServiceAccount of .serviceAccount(name) with azure.workload.identity/client-id, and restart the pod'
   elif ! grep -q '[A-Za-z0-9]' "$key_file"; then
     misconfigured "the key ${key_file##*/} of the Secret $secret is empty"

@@ -155,7 +155,7 @@ command_backup() {
   mkdir "$files"
   more_tags=''
   take "$files"
-  echo "$ref $size" | grep -qxE '[0-9FD_-]+ [0-9]+' || fail "the servers have not reported the backup's name and size"
+  echo "$ref $size $more_tags" | grep -qxE '[0-9FD_-]+ [0-9]+ (,.*)?' || fail "the servers have not reported the backup's name and size"
   echo "$ref" >"$files/ref"
   # The time is rounded up, so that a backup never has data from after its time.
   sleep 1

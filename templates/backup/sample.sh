@@ -19,6 +19,7 @@ test_sample() {
     [ "$count" = 0 ] || [ "$(date +%s)" -lt "$end" ] || break
     test_part "$part" </dev/null
     count=$((count + 1))
+    say "progress: $count of $(wc -l <"$tmp/order") $part_plural tested"
   done <"$tmp/order"
   mkdir -p "$tmp/sample"
   awk -v count="$count" -v ref="$ref" '{ print $2, (NR <= count ? ref : $1) }' "$tmp/order" >"$tmp/sample/verified"

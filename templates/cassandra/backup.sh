@@ -25,7 +25,7 @@ is_ready() {
 }
 
 # The keyspace "system" is left out: it has the node's identity and the addresses of its peers.
-agent_upload() {
+agent_upload_part() {
   local out="$volume/backup-out" snapshot table
   tag=statefulstack-${1%--*}
   exec 9>"$tmp/upload.lock"
@@ -57,7 +57,7 @@ take() {
   echo "$ref" >"$1/ref"
   upload "$1" nodes "history=$history,ref=$ref,node=$(echo "$parts" | sed 's/ /,node=/g')"
   for host in $members; do
-    ask "$host" upload "$ref--$history" >"$tmp/${host%%.*}.part" 2>"$tmp/${host%%.*}.error" &
+    ask "$host" upload_part "$ref--$history" >"$tmp/${host%%.*}.part" 2>"$tmp/${host%%.*}.error" &
     uploads="$uploads $!:${host%%.*}"
   done
   for host in $uploads; do

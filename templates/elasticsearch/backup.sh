@@ -43,7 +43,8 @@ is_restored() {
     [ -n "$uuid" ] && [ "$marker" = "$uuid" ]
 }
 
-is_up() (api GET "_cluster/health?wait_for_nodes=ge($(echo "$members" | wc -w))&wait_for_status=${1:-red}&timeout=5s")
+# A killed test may have left a red scratch index.
+is_up() (api GET "_cluster/health/*,-$scratch*?expand_wildcards=all&wait_for_nodes=ge($(echo "$members" | wc -w))&wait_for_status=${1:-red}&timeout=5s")
 is_ready() { is_up yellow && { [ -z "$has_source" ] || is_restored || ! echo 'the restore is not complete'; }; }
 
 take() {
@@ -82,7 +83,7 @@ await_shards() {
 
 # names_in REPOSITORY FIELD
 names_in() { api GET "_snapshot/$1/$ref?filter_path=snapshots.$2" | { grep -oE '"[^"]*"[],]' || true; } | sed 's/^"//; s/".$//'; }
-delete_scratch() { api DELETE "$scratch?ignore_unavailable=true" >/dev/null; }
+delete_scratch() (api DELETE "$scratch?ignore_unavailable=true" >/dev/null)
 
 # The scratch space is the cluster itself: one hidden index at a time, without replicas. A restore verifies every checksum.
 restore_to_scratch() {
@@ -120,7 +121,7 @@ test_backup() {
   local indices system_indices
   indices=$(names_in "$own" indices)
   system_indices=$(names_in "$own" feature_states.indices)
-  trap delete_scratch EXIT
+  trap "await 'the cluster' delete_scratch" EXIT
   echo "$indices" | grep -vxF "${system_indices:-/}" >"$tmp/indices" || true
   test_sample "$tmp/indices"
 }

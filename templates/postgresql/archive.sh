@@ -127,6 +127,9 @@ tick() {
     return
   fi
   sql 'SELECT pg_current_xact_id()' >/dev/null
+  # A backup that began before the last drop would wait an hour for its WAL, and hold up the one that closes the gap.
+  # shellcheck disable=SC3013
+  [ ! "$gap" -nt "$tmp/backup.lock" ] || pkill -f '^pgbackrest .* backup$' || true
   exec 8>"$tmp/tick.lock"
   flock -n 8 || return 0
   state="$(own_history) $(sql 'SELECT substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8)')"

@@ -64,7 +64,7 @@ agent_history() { ! is_primary || own_history; }
 # A differential backup has the changes since the last full one. After a failed restore test, that one may be damaged.
 backup_type() {
   local base failed
-  base=$(stored_refs | sed -n '/F$/h; ${x; p}')
+  base=$(stored_refs | sed -n '/F$/p' | tail -n 1)
   failed=$(backups_of "$history" | awk -v base="$base" '$5 ~ /^failed/ && index($3, base) == 1')
   # A label begins with its time. The margin of half a day keeps daily backups from drifting to an eighth day.
   if [ -z "$failed" ] && is_at_most "$(date -d "@$(($(date +%s) - 156 * 3600))" +%Y%m%d-%H%M%S)" "$base"; then echo diff; else echo full; fi

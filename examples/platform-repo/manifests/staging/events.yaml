@@ -616,6 +616,8 @@ spec:
           value: "65536"
         - name: KAFKA_MAX_DECOMPRESSED_MESSAGE_BYTES
           value: "16777216"
+        - name: KAFKA_REPLICA_FETCH_MAX_BYTES
+          value: "262144"
         resources:
           limits:
             memory: 2Gi

@@ -19,7 +19,8 @@ public sealed interface BackupStore extends SecretKeys permits S3Store, GcsStore
     enum Key {
         ACCESS_KEY("access-key-id", "key_file", "the access key ID of the backup store"),
         SECRET_KEY("secret-access-key", "secret_key_file", "the secret access key of the backup store"),
-        SERVICE_ACCOUNT_KEY("service-account-key", "key_file", "the JSON key file of the backup store's Google service account"),
+        SERVICE_ACCOUNT_KEY(
+                "service-account-key", "key_file", "the JSON key file of the backup store's Google service account"),
         ACCOUNT_KEY("account-key", "key_file", "an access key of the backup store's Azure storage account"),
         SAS_TOKEN("sas-token", "key_file", "the SAS token of the backup store");
 

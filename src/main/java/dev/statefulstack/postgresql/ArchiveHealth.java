@@ -32,8 +32,9 @@ final class ArchiveHealth {
                     "ArchiveBehind",
                     1,
                     "pg_archive_waiting_seconds{$own} > " + LATE_SECONDS,
-                    "The oldest unarchived WAL file has waited for {{ $value | humanizeDuration }}.",
-                    CONSEQUENCE + " Check the backup store and its bandwidth, or write more slowly."),
+                    "The oldest unarchived WAL file has waited for more than 5 minutes.",
+                    "It has waited for {{ $value | humanizeDuration }}. " + CONSEQUENCE
+                            + " Check the backup store and its bandwidth, or write more slowly."),
             Alert.critical(
                     "ArchiveGap",
                     1,
@@ -70,8 +71,7 @@ final class ArchiveHealth {
                                     .next("psql", "-xc", "TABLE pg_stat_archiver"));
         }
         for (Matcher gap = GAP.matcher(answer); gap.find(); ) {
-            String what =
-                    "the WAL archive has a gap from before " + gap.group(2);
+            String what = "the WAL archive has a gap from before " + gap.group(2);
             facts.add(
                     gap.group(1).equals("t")
                             ? Fact.problem(what + ", so later commits cannot be restored")

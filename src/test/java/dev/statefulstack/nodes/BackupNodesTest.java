@@ -412,10 +412,9 @@ class BackupNodesTest {
                 run.in("search-0", curl + (i < 9 ? "orders" : "logs") + "/_doc?refresh -d '{\"number\": " + i + "}'");
             }
             String data = run.in("search-0", read);
-            run.succeeds("--now");
+            aScratchIndexBlocksNoRollout(run, curl);
             String time = run.backUp();
             run.in("search-0", curl + "orders/_doc?refresh -d '{\"number\": 12}'");
-            aScratchIndexBlocksNoRollout(run, curl);
 
             run.loseNamespace();
             directory.start(search.restoredFrom(run.printedCall())
@@ -449,6 +448,7 @@ class BackupNodesTest {
         run.scenario.stage(
                 "a restart during a restore test",
                 () -> run.scenario.type("statefulstack restart search-2 --yes -n production >>apply.log"));
+        run.takeAs("search-backup", "beside-scratch");
         run.in("search-0", curl + "statefulstack-restore-test -X DELETE");
     }
 }

@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.ops.backups;
 
-import java.util.stream.Stream;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.manifest.DerivedPods;
 import dev.statefulstack.internal.model.manifest.Document;
@@ -16,6 +15,7 @@ import dev.statefulstack.tree.ScalarNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.internal.model.action.Console;
 import static dev.statefulstack.internal.ops.engine.FakeCluster.error;
 import static dev.statefulstack.internal.ops.engine.FakeCluster.ok;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.etcd.EtcdStack;
+import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.engine.FakeCluster;
