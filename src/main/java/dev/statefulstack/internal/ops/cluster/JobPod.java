@@ -35,7 +35,8 @@ record JobPod(Document pod, String container) {
     }
 
     long restarts() {
-        return Nodes.integer(status(), 0, "restartCount");
+        MapNode status = status();
+        return status == null ? 0 : Nodes.integer(status, 0, "restartCount");
     }
 
     /** Returns a field of the last finished attempt; empty if there is none. */
