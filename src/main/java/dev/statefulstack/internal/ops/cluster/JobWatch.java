@@ -37,7 +37,8 @@ final class JobWatch {
      */
     String notes(List<WorkloadStatus> statuses) {
         List<String> notes = statuses.stream()
-                .filter(status -> !status.isComplete() && (ReconcileRun.reconciles(status.live()) || backsUp(status.live())))
+                .filter(status ->
+                        !status.isComplete() && (ReconcileRun.reconciles(status.live()) || backsUp(status.live())))
                 .map(status -> note(status.live()))
                 .filter(note -> !note.isEmpty())
                 .toList();
