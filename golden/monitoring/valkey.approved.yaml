@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: valkey-config-2678e374d4
+  name: valkey-config-a53eb4033e
   namespace: production
   labels:
     app.kubernetes.io/instance: valkey
@@ -363,6 +363,8 @@ data:
       limit=$(ask "$primary" 6379 info memory | field maxmemory)
       limit=$((${limit:-0} / 5))
       ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
+      # Its hook lets it ping after the handover, which forces a full resync: see before-stop.sh. Sentinel's messages keep the links alive.
+      ask "$primary" 6379 config set repl-ping-replica-period 1000000 >/dev/null || true
       # It has no room for a fork that copies all pages. One that waits for neither the network nor compression ends much sooner.
       ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no rdbcompression no >/dev/null || true
     }
@@ -736,7 +738,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "2678e374d4d54439693ca15824f1a5c06be433736fc1c2f7d43aa486de4e2052"
+        statefulstack.dev/config-checksum: a53eb4033ed1d8a4e94d498ab4b2e4c16f6379fd96dd539059fe16294b245e37
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -875,7 +877,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: valkey-config-2678e374d4
+          name: valkey-config-a53eb4033e
       - name: members
         configMap:
           name: valkey-members

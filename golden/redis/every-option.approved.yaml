@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-1f0041f727
+  name: cache-config-f9e11673ff
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -389,6 +389,8 @@ data:
       limit=$(ask "$primary" 6379 info memory | field maxmemory)
       limit=$((${limit:-0} / 5))
       ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
+      # Its hook lets it ping after the handover, which forces a full resync: see before-stop.sh. Sentinel's messages keep the links alive.
+      ask "$primary" 6379 config set repl-ping-replica-period 1000000 >/dev/null || true
       # It has no room for a fork that copies all pages. One that waits for neither the network nor compression ends much sooner.
       ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no rdbcompression no >/dev/null || true
     }
@@ -805,7 +807,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: "1f0041f727dd014a528bb49b86cc78b19ecd0982081c582b3d32e76e25ac823b"
+        statefulstack.dev/config-checksum: f9e11673ff39cc9b1c8391ece24b3dc3285e86f8f120c8ac365c17933652c248
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -947,7 +949,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-1f0041f727
+          name: cache-config-f9e11673ff
       - name: secret-etc-redis-tls
         secret:
           secretName: cache-tls

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-e0179241a4
+  name: cache-config-56f1e835bf
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -377,6 +377,8 @@ data:
       limit=$(ask "$primary" 6379 info memory | field maxmemory)
       limit=$((${limit:-0} / 5))
       ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
+      # Its hook lets it ping after the handover, which forces a full resync: see before-stop.sh. Sentinel's messages keep the links alive.
+      ask "$primary" 6379 config set repl-ping-replica-period 1000000 >/dev/null || true
       # It has no room for a fork that copies all pages. One that waits for neither the network nor compression ends much sooner.
       ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no rdbcompression no >/dev/null || true
     }
@@ -669,7 +671,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: e0179241a435b4759c4714c124b497ed3ac44a2c85dc7123427adc43fffd556d
+        statefulstack.dev/config-checksum: "56f1e835bfcb43e6d697d5d8de5e12aabcfaadb0da646f451b9c9748289a7f25"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -808,7 +810,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-e0179241a4
+          name: cache-config-56f1e835bf
       - name: members
         configMap:
           name: cache-members

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-5c1c3a4dd2
+  name: cache-config-ecb5c5f351
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -363,6 +363,8 @@ data:
       limit=$(ask "$primary" 6379 info memory | field maxmemory)
       limit=$((${limit:-0} / 5))
       ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
+      # Its hook lets it ping after the handover, which forces a full resync: see before-stop.sh. Sentinel's messages keep the links alive.
+      ask "$primary" 6379 config set repl-ping-replica-period 1000000 >/dev/null || true
       # It has no room for a fork that copies all pages. One that waits for neither the network nor compression ends much sooner.
       ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no rdbcompression no >/dev/null || true
     }
@@ -1453,7 +1455,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "5c1c3a4dd246e44d8e9e4b4c74d0b2f2d762a82f519d77b6ca072eae9fa1e465"
+        statefulstack.dev/config-checksum: ecb5c5f3515a035ead8d2d03e4afe4eaa26417289d6e4f3e93c34374b7c19110
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1780,7 +1782,7 @@ spec:
           sizeLimit: 64Mi
       - name: config
         configMap:
-          name: cache-config-5c1c3a4dd2
+          name: cache-config-ecb5c5f351
       - name: members
         configMap:
           name: cache-members
@@ -2024,7 +2026,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: cache-first-backup-f9fc1164
+  name: cache-first-backup-768f1fdc
   namespace: production
   labels:
     app.kubernetes.io/instance: cache

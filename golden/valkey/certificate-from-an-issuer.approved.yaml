@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-6a513e51d0
+  name: cache-config-0965f4adf1
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -370,6 +370,8 @@ data:
       limit=$(ask "$primary" 6379 info memory | field maxmemory)
       limit=$((${limit:-0} / 5))
       ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
+      # Its hook lets it ping after the handover, which forces a full resync: see before-stop.sh. Sentinel's messages keep the links alive.
+      ask "$primary" 6379 config set repl-ping-replica-period 1000000 >/dev/null || true
       # It has no room for a fork that copies all pages. One that waits for neither the network nor compression ends much sooner.
       ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no rdbcompression no >/dev/null || true
     }
@@ -731,7 +733,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "6a513e51d075e0e2aa17cdf666216a2115bda918e7b55ff916fcfc8b60f45164"
+        statefulstack.dev/config-checksum: "0965f4adf165ac96a30eb1f1d48d72b996e650a31312ebfff82db69cd88d5f93"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -873,7 +875,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-6a513e51d0
+          name: cache-config-0965f4adf1
       - name: secret-etc-valkey-tls
         secret:
           secretName: cache-tls

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: sessions-config-9e2ad533d9
+  name: sessions-config-b97a79f0f5
   namespace: platform
   labels:
     app.kubernetes.io/instance: sessions
@@ -369,6 +369,8 @@ data:
       limit=$(ask "$primary" 6379 info memory | field maxmemory)
       limit=$((${limit:-0} / 5))
       ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
+      # Its hook lets it ping after the handover, which forces a full resync: see before-stop.sh. Sentinel's messages keep the links alive.
+      ask "$primary" 6379 config set repl-ping-replica-period 1000000 >/dev/null || true
       # It has no room for a fork that copies all pages. One that waits for neither the network nor compression ends much sooner.
       ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no rdbcompression no >/dev/null || true
     }
@@ -807,7 +809,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "9e2ad533d9e3f5d305896c8a3d2dc00b33c061d4801b0868c3ef36831a3ca21b"
+        statefulstack.dev/config-checksum: b97a79f0f5b5c44a02280272484584db2d6fcc7bd21afeff8eeecaaf87e36a08
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -949,7 +951,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: sessions-config-9e2ad533d9
+          name: sessions-config-b97a79f0f5
       - name: secret-etc-valkey-tls
         secret:
           secretName: sessions-tls

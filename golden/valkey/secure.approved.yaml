@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-5ef799af8d
+  name: cache-config-9475a2703d
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -412,6 +412,8 @@ data:
       limit=$(ask "$primary" 6379 info memory | field maxmemory)
       limit=$((${limit:-0} / 5))
       ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
+      # Its hook lets it ping after the handover, which forces a full resync: see before-stop.sh. Sentinel's messages keep the links alive.
+      ask "$primary" 6379 config set repl-ping-replica-period 1000000 >/dev/null || true
       # It has no room for a fork that copies all pages. One that waits for neither the network nor compression ends much sooner.
       ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no rdbcompression no >/dev/null || true
     }
@@ -1042,7 +1044,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "5ef799af8da308fe016c55bb21030e0381e241e4bdb69bc163eb41f6d1f737de"
+        statefulstack.dev/config-checksum: "9475a2703d14715f06127cd0dc40f1ddfabd4889314aacdf3f43c9675171e717"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1216,7 +1218,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: cache-config-5ef799af8d
+          name: cache-config-9475a2703d
       - name: secret-etc-valkey-tls
         secret:
           secretName: cache-tls

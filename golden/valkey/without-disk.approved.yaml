@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-ac83c55c88
+  name: cache-config-730781b28e
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -304,6 +304,8 @@ data:
       limit=$(ask "$primary" 6379 info memory | field maxmemory)
       limit=$((${limit:-0} / 5))
       ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
+      # Its hook lets it ping after the handover, which forces a full resync: see before-stop.sh. Sentinel's messages keep the links alive.
+      ask "$primary" 6379 config set repl-ping-replica-period 1000000 >/dev/null || true
       # It has no room for a fork that copies all pages. One that waits for neither the network nor compression ends much sooner.
       ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no rdbcompression no >/dev/null || true
     }
@@ -609,7 +611,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: ac83c55c88662f31dd895523418e9aaf773dab027d2f8052bd7adeb5653fad2c
+        statefulstack.dev/config-checksum: "730781b28ecf984e3e2a39249c4076345189ab23c415e88c4b962d65026401b3"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -748,7 +750,7 @@ spec:
           sizeLimit: 2Gi
       - name: config
         configMap:
-          name: cache-config-ac83c55c88
+          name: cache-config-730781b28e
       - name: members
         configMap:
           name: cache-members

@@ -77,6 +77,8 @@ prepare_old_primary() {
   limit=$(ask "$primary" 6379 info memory | field maxmemory)
   limit=$((${limit:-0} / 5))
   ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
+  # Its hook lets it ping after the handover, which forces a full resync: see before-stop.sh. Sentinel's messages keep the links alive.
+  ask "$primary" 6379 config set repl-ping-replica-period 1000000 >/dev/null || true
   # It has no room for a fork that copies all pages. One that waits for neither the network nor compression ends much sooner.
   ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no rdbcompression no >/dev/null || true
 }
