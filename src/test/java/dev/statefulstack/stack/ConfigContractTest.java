@@ -142,7 +142,7 @@ class ConfigContractTest {
         contract.dependencies.forEach(dependency -> keys.add(dependency.keys()));
         contract.budgets.forEach(budget -> budget.sizes().forEach(size -> keys.add(size.keys())));
         // The lists lack the settings of modules and plugins, and have some only as a prefix.
-        keys.removeIf(key -> key.matches("(xpack|s3|prometheus|metrics\\\\.jmx).*")
+        keys.removeIf(key -> key.matches("(xpack|\\(s3|prometheus|metrics\\\\.jmx).*")
                 || known.stream()
                         .anyMatch(name -> name.matches(key)
                                 || (name.endsWith(".") && key.replace("\\", "").startsWith(name))));
