@@ -64,8 +64,8 @@ class KafkaPeersTest {
                         + " -Xlog:gc*:file=/opt/kafka/logs/kafkaServer-gc.log:time,tags:filecount=3,filesize=10M -Dsun.net.inetaddr.ttl=1"
                         + " -XX:-UseBASE64Intrinsics");
         expected.put("KAFKA_MAX_CONNECTIONS", "65536");
-        expected.put("KAFKA_REPLICA_FETCH_MAX_BYTES", "262144");
         expected.put("KAFKA_MAX_DECOMPRESSED_MESSAGE_BYTES", "16777216");
+        expected.put("KAFKA_REPLICA_FETCH_MAX_BYTES", "262144");
 
         assertThat(env(THREE)).containsExactlyEntriesOf(expected);
     }
@@ -258,7 +258,6 @@ class KafkaPeersTest {
         expected.put("KAFKA_LISTENER_NAME_INTERNAL_SSL_ALLOW_DN_CHANGES", "true");
         expected.put("KAFKA_LISTENER_NAME_INTERNAL_SSL_ALLOW_SAN_CHANGES", "true");
         expected.put("KAFKA_MAX_CONNECTIONS", "8192");
-        expected.put("KAFKA_REPLICA_FETCH_MAX_BYTES", "262144");
         Map<String, String> tls = new LinkedHashMap<>(env(stack));
         tls.entrySet().removeAll(env(THREE).entrySet());
         assertThat(tls).containsExactlyEntriesOf(expected);
