@@ -87,11 +87,14 @@ schedule: ["30 2 * * *", "@daily", "*/5 * * * MON-FRI"]
 
 # backups
 toS3.url: [s3://backups, s3://a.b-c/eu_1/x.y/]
+toGcs.url: [gs://backups, gs://a-b/eu_1/x.y/]
+toAzure.url: ["https://account.blob.core.windows.net/backups", "https://abc.blob.core.windows.net/a-b/eu_1/x.y/"]
 endpoint.url: ["https://s3.example.com:9000", "http://10.0.0.1/"]
 region: [eu-central-1, auto]
 ca.key: [ca.crt, passphrase]
 hour: [0, 23]
 backups: [1, 14]
+keepDays.days: [1, 30]
 at.time: ["2026-12-26T07:44:13Z"]
 history.name: [7a1b2c3d, "1"]
 
