@@ -28,7 +28,8 @@ class LoadedValkeyNodesTest {
         try (LoadedRun run = new LoadedRun(LoadProfile.VALKEY)) {
             FormerValkey former = new FormerValkey(run);
             former.startAndFill();
-            // Without load: it makes the former primary rewrite its files, and that fork does not always fit its memory.
+            // Without load: it makes the former primary rewrite its files, and that fork does not always fit its
+            // memory.
             run.scenario.stage("refused upgrade", former::assertSameMemoryIsRefused);
             rollByApply(run);
             checkStatusAndData(run);
