@@ -447,7 +447,7 @@ class BackupNodesTest {
         assertThat(run.in("search-0", curl + "_cluster/health")).doesNotContain("green");
         run.scenario.stage(
                 "a restart during a restore test",
-                () -> run.scenario.type("statefulstack restart search-2 --yes -n production >>apply.log"));
+                () -> run.scenario.type("statefulstack restart search --yes -n production >>apply.log"));
         run.takeAs("search-backup", "beside-scratch");
         run.in("search-0", curl + "statefulstack-restore-test -X DELETE");
     }
