@@ -1,7 +1,6 @@
 import java.util.*;
 import java.util.concurrent.*;
 import org.apache.kafka.clients.admin.*;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.*;
 
 /** One reading of offsets and lag, with the metric names of kafka_exporter. A value that cannot be read has no series. */
@@ -14,8 +13,6 @@ final class LagMetrics {
         this.admin = admin;
     }
 
-    // Clients before 4.1 have no other way to list groups.
-    @SuppressWarnings({"deprecation", "removal"})
     String read() throws Exception {
         Collection<Node> brokers = admin.describeCluster().nodes().get();
         add("brokers", "", brokers.size());
@@ -28,15 +25,19 @@ final class LagMetrics {
         }
         // Starts, then commits, then ends: in this order, a healthy group's offset lies between the other two.
         offsets(online, OffsetSpec.earliest()).forEach((partition, start) -> add("topic_partition_oldest_offset", labels(partition), start));
-        Map<String, Map<TopicPartition, OffsetAndMetadata>> commits = new TreeMap<>();
-        for (var batch : Clients.batches(admin.listConsumerGroups().all().get().stream().map(group -> group.groupId()).toList())) {
-            Map<String, ListConsumerGroupOffsetsSpec> all = new HashMap<>();
-            batch.forEach(group -> all.put(group, new ListConsumerGroupOffsetsSpec()));
-            var offsets = admin.listConsumerGroupOffsets(all);
-            var descriptions = admin.describeConsumerGroups(batch).describedGroups();
+        Map<String, Map<TopicPartition, Long>> commits = new TreeMap<>();
+        Groups groups = new Groups(admin);
+        Map<String, String> types = groups.list();
+        for (var batch : Clients.batches(types.keySet())) {
+            var offsets = groups.askOffsets(batch, types);
+            var descriptions = groups.askMembers(batch, types);
             for (String group : batch) {
-                answer(offsets.partitionsToOffsetAndMetadata(group)).ifPresent(committed -> commits.put(group, committed));
-                answer(descriptions.get(group)).ifPresent(it -> add("consumergroup_members", label("consumergroup", group), it.members().size()));
+                for (Object committed : answer(offsets.get(group)).stream().toList()) {
+                    commits.put(group, Groups.offsets(committed));
+                }
+                for (Object description : answer(descriptions.get(group)).stream().toList()) {
+                    add("consumergroup_members", label("consumergroup", group), Groups.members(description));
+                }
             }
         }
         ends.putAll(offsets(online, OffsetSpec.latest()));
@@ -62,19 +63,16 @@ final class LagMetrics {
         }
     }
 
-    private void addGroup(String name, Map<TopicPartition, OffsetAndMetadata> commits) {
+    private void addGroup(String name, Map<TopicPartition, Long> commits) {
         String group = label("consumergroup", name) + ",";
         Map<String, Long> offsets = new TreeMap<>();
         Map<String, Long> lags = new TreeMap<>();
         Set<String> incomplete = new HashSet<>();
         commits.forEach((partition, commit) -> {
-            if (commit == null) {
-                return;
-            }
-            add("consumergroup_current_offset", group + labels(partition), commit.offset());
-            offsets.merge(partition.topic(), commit.offset(), Long::sum);
+            add("consumergroup_current_offset", group + labels(partition), commit);
+            offsets.merge(partition.topic(), commit, Long::sum);
             if (ends.containsKey(partition)) {
-                long lag = Math.max(0, ends.get(partition) - commit.offset());
+                long lag = Math.max(0, ends.get(partition) - commit);
                 add("consumergroup_lag", group + labels(partition), lag);
                 lags.merge(partition.topic(), lag, Long::sum);
             } else {

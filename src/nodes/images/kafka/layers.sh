@@ -10,8 +10,8 @@ declare -A kafka_tools=(
   [delegation-tokens]=DelegationTokenCommand [delete-records]=DeleteRecordsCommand [dump-log]=DumpLogSegments
   [features]=FeatureCommand [get-offsets]=GetOffsetShell [groups]=GroupsCommand [leader-election]=LeaderElectionCommand
   [log-dirs]=LogDirsCommand [metadata-quorum]=MetadataQuorumCommand [producer-perf-test]=ProducerPerformance
-  [reassign-partitions]=ReassignPartitionsCommand [share-groups]=ShareGroupCommand [storage]=StorageTool [topics]=TopicCommand
-  [transactions]=TransactionsCommand
+  [reassign-partitions]=ReassignPartitionsCommand [share-groups]=ShareGroupCommand [storage]=StorageTool
+  [streams-groups]=StreamsGroupCommand [topics]=TopicCommand [transactions]=TransactionsCommand
 )
 
 # java_layers VERSION: the layers jre-VERSION and jdk-VERSION, each a whole system with Temurin's paths. The bootstrap gate uses the

@@ -2,23 +2,48 @@ package dev.statefulstack.kafka;
 
 import dev.statefulstack.internal.model.health.ConsumerCheck;
 import dev.statefulstack.internal.model.health.HealthCheck;
+import dev.statefulstack.internal.model.manifest.Groups;
+import dev.statefulstack.plan.Version;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Reads the lag of consumer groups with {@code kafka-consumer-groups}. */
+/** Reads the lag of groups with Kafka's tools. Each type of group has its own. */
 final class ConsumerGroups {
     /** The group, which may contain spaces, the topic, the lag and the consumer of a partition with a committed offset. */
     private static final Pattern ROW =
             Pattern.compile("(?m)^(\\S.*?) +([\\w.-]+) +\\d+ +\\d+ +(?:\\d+|-) +(-?\\d{1,18}|-) +(\\S+)");
 
+    /** The same columns of the other tools, which name no consumer. */
+    private static final Map<String, Pattern> OTHER_ROWS = new TreeMap<>(Map.of(
+            "Share", Pattern.compile("(?m)^(\\S.*?) +([\\w.-]+) +\\d+ +(?:\\d+|-) +(-?\\d{1,18}|-) *$"),
+            "Streams", Pattern.compile("(?m)^(\\S.*?) +([\\w.-]+) +\\d+ +(-?\\d{1,18}|-) *$")));
+
+    private static final Pattern LISTED = Pattern.compile("(?m)^(\\S.*?) +(Share|Streams) +(?:share|streams) *$");
+    private static final Version ALL_TYPES = Version.of(4, 2, 0);
+    private static final String SECTION = "groups of the type ";
+
     private ConsumerGroups() {}
 
     static ConsumerCheck check(Server broker, String pod) {
-        String describe = new AdminCommands(broker, pod)
-                .script("kafka-consumer-groups", "--describe", "--all-groups", "--timeout", "30000");
+        AdminCommands tools = new AdminCommands(broker, pod);
+        StringBuilder describe = new StringBuilder(describe(tools, "Consumer"));
+        KafkaImage image = broker.running();
+        Version version = image == null ? null : image.kafka();
+        if (version != null && version.isAtLeast(ALL_TYPES)) {
+            describe.append(" && groups=$(" + tools.script("kafka-groups", "--list") + ") && echo \"$groups\"");
+            // Each tool is a JVM, so it starts only for a type that exists.
+            OTHER_ROWS
+                    .keySet()
+                    .forEach(type -> describe.append(" && if [[ $groups == *' " + type + " '* ]]; then echo '" + SECTION
+                            + type + "' && " + describe(tools, type) + "; fi"));
+        }
         // The tool exits with 0 after an error too.
         return new ConsumerCheck(
                 HealthCheck.of(
@@ -30,16 +55,33 @@ final class ConsumerGroups {
                 ConsumerGroups::lags);
     }
 
+    private static String describe(AdminCommands tools, String type) {
+        return tools.script(
+                "kafka-" + type.toLowerCase(Locale.ROOT) + "-groups",
+                "--describe",
+                "--all-groups",
+                "--timeout",
+                "30000");
+    }
+
     static List<ConsumerCheck.Lag> lags(String answer) {
-        return ROW
-                .matcher(answer)
+        Map<String, List<MatchResult>> rows = new TreeMap<>();
+        for (String section : answer.split("(?m)^" + SECTION, -1)) {
+            OTHER_ROWS
+                    .getOrDefault(section.lines().findFirst().orElse(""), ROW)
+                    .matcher(section)
+                    .results()
+                    .forEach(row -> Groups.add(rows, row.group(1) + " " + row.group(2), row));
+        }
+        List<ConsumerCheck.Lag> lags = new ArrayList<>();
+        rows.values().forEach(each -> lags.add(sum(each)));
+        Set<String> described = lags.stream().map(ConsumerCheck.Lag::group).collect(Collectors.toSet());
+        // The tool shows the offsets of a streams group only while it has members.
+        LISTED.matcher(answer)
                 .results()
-                .collect(Collectors.groupingBy(
-                        row -> row.group(1) + " " + row.group(2), TreeMap::new, Collectors.toList()))
-                .values()
-                .stream()
-                .map(ConsumerGroups::sum)
-                .toList();
+                .filter(group -> !described.contains(group.group(1)))
+                .forEach(group -> lags.add(new ConsumerCheck.Lag(group.group(1), "-", null, null)));
+        return lags;
     }
 
     private static ConsumerCheck.Lag sum(List<MatchResult> rows) {
@@ -52,10 +94,12 @@ final class ConsumerGroups {
                                 .mapToLong(row -> Math.max(0, Long.parseLong(row.group(3))))
                                 .sum()
                         : null,
-                (int) rows.stream()
-                        .map(row -> row.group(4))
-                        .filter(id -> !id.equals("-"))
-                        .distinct()
-                        .count());
+                rows.get(0).groupCount() < 4
+                        ? null
+                        : (Integer) (int) rows.stream()
+                                .map(row -> row.group(4))
+                                .filter(id -> !id.equals("-"))
+                                .distinct()
+                                .count());
     }
 }

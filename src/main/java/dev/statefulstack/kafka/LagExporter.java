@@ -40,7 +40,8 @@ final class LagExporter {
 
     static ConfigData config(Settings settings) {
         return new ConfigData(
-                Task.name(settings.name(), PURPOSE), AdminProgram.files("LagServer", "LagMetrics", "Clients"));
+                Task.name(settings.name(), PURPOSE),
+                AdminProgram.files("LagServer", "LagMetrics", "Groups", "Clients"));
     }
 
     /** Adds the exporter to the monitor of {@code metrics}, if there is one. */

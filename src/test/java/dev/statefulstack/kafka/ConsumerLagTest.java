@@ -68,6 +68,27 @@ class ConsumerLagTest {
     }
 
     @Test
+    void allTypesOfGroupsAreListed() {
+        assertThat(ConsumerGroups.lags("""
+                GROUP   TYPE    PROTOCOL
+                jobs    Share   share
+                counter Streams streams
+                stopped Streams streams
+                groups of the type Share
+                GROUP TOPIC  PARTITION START-OFFSET LAG
+                jobs  orders 0         4            6
+                groups of the type Streams
+                GROUP   TOPIC  PARTITION OFFSET-LAG
+                counter orders 0         2
+                counter orders 1         3
+                """))
+                .containsExactly(
+                        new ConsumerCheck.Lag("counter", "orders", 5L, null),
+                        new ConsumerCheck.Lag("jobs", "orders", 6L, null),
+                        new ConsumerCheck.Lag("stopped", "-", null, null));
+    }
+
+    @Test
     void theLagOfAnOfflinePartitionIsUnknown() {
         assertThat(ConsumerGroups.lags("""
                 Consumer group 'old mailer' has no active members.

@@ -16,7 +16,11 @@ public record ConsumerCheck(HealthCheck command, Function<String, List<Lag>> lag
      * What a group has yet to read in one topic.
      *
      * @param records null if a partition's end is unknown
-     * @param consumers how many members read the topic now
+     * @param consumers how many members read the topic now; null if that is unknown
      */
-    public record Lag(String group, String topic, @Nullable Long records, int consumers) {}
+    public record Lag(
+            String group,
+            String topic,
+            @Nullable Long records,
+            @Nullable Integer consumers) {}
 }

@@ -63,7 +63,7 @@ record Consumers(Value<List<ConsumerCheck.Lag>> lags, String failure) {
                         Redactor.text(lag.group()),
                         lag.topic(),
                         records(lag).toString(),
-                        Integer.toString(lag.consumers()))));
+                        consumers(lag).toString())));
         return "\n" + StatusText.table(rows)
                 + (all.size() > SHOWN ? "and " + (all.size() - SHOWN) + " more in --format json\n" : "");
     }
@@ -79,8 +79,12 @@ record Consumers(Value<List<ConsumerCheck.Lag>> lags, String failure) {
                         "lag",
                         records(lag),
                         "consumers",
-                        lag.consumers()))
+                        consumers(lag)))
                 .toList());
+    }
+
+    private static Object consumers(ConsumerCheck.Lag lag) {
+        return Objects.requireNonNullElse(lag.consumers(), Value.UNKNOWN);
     }
 
     private static Object records(ConsumerCheck.Lag lag) {
