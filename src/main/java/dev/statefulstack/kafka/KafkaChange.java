@@ -80,7 +80,12 @@ public final class KafkaChange implements SystemComparison {
     @Override
     public List<Rule> rules() {
         return Rule.in(
-                KafkaChange.class, BrokerChange.class, RemovedUsers.class, TopicChange.class, FactorChange.class);
+                KafkaChange.class,
+                BrokerChange.class,
+                RemovedUsers.class,
+                TopicChange.class,
+                FirstDeclarations.class,
+                FactorChange.class);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.statefulstack.kafka;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.stack.Option;
 import java.util.List;
+import java.util.regex.PatternSyntaxException;
 
 /** The ACLs of a login that mirrors topics. It must see topics and groups that nobody has declared, so no grant covers them. */
 @Internal
@@ -11,6 +12,15 @@ public record MirrorAccess(String login, boolean isTarget) {
 
     /** The topic that no mirror may copy: the target's Job would take the source's users and ACLs for its own. */
     public static final String LEDGER = KafkaState.LEDGER;
+
+    /** Whether one of the regular expressions in a list of MirrorMaker matches a whole name. An invalid list matches none. */
+    public static boolean matches(String list, String name) {
+        try {
+            return name.matches(list.strip().replaceAll("\\s*,\\s*", "|"));
+        } catch (PatternSyntaxException e) {
+            return false;
+        }
+    }
 
     /** Returns its lines in the {@link Declarations}. */
     List<String> lines() {

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /** How long a topic keeps its records: by its own settings, or else by the brokers'. Source: Apache Kafka documentation, topic configs. */
 record Retention(long millis, long bytes, boolean deletes, boolean compacts) {
@@ -12,9 +13,13 @@ record Retention(long millis, long bytes, boolean deletes, boolean compacts) {
     private static final long DEFAULT_HOURS = 168;
 
     static Retention of(Map<String, String> topic, Server broker) {
-        long hours =
-                limit(broker.setting(ConfigKey.of("log.retention.hours")), 60 * MINUTE, DEFAULT_HOURS * 60 * MINUTE);
-        long minutes = limit(broker.setting(ConfigKey.of("log.retention.minutes")), MINUTE, hours);
+        return of(topic, key -> broker.setting(ConfigKey.of(key)));
+    }
+
+    /** @param broker returns a setting of the brokers; empty if they have the default */
+    static Retention of(Map<String, String> topic, UnaryOperator<String> broker) {
+        long hours = limit(broker.apply("log.retention.hours"), 60 * MINUTE, DEFAULT_HOURS * 60 * MINUTE);
+        long minutes = limit(broker.apply("log.retention.minutes"), MINUTE, hours);
         String policy = setting(TopicKeys.CLEANUP, topic, broker);
         return new Retention(
                 limit(setting(TopicKeys.RETENTION_MS, topic, broker), 1, minutes),
@@ -23,9 +28,15 @@ record Retention(long millis, long bytes, boolean deletes, boolean compacts) {
                 policy.contains("compact"));
     }
 
-    private static String setting(String key, Map<String, String> topic, Server broker) {
-        return topic.getOrDefault(
-                key, broker.setting(ConfigKey.of("log." + key)).strip());
+    /** Whether these settings could make any topic keep less. */
+    static boolean isLimitedBy(Map<String, String> topic) {
+        return topic.containsKey(TopicKeys.CLEANUP)
+                || limit(topic.getOrDefault(TopicKeys.RETENTION_MS, ""), 1, UNLIMITED) < UNLIMITED
+                || limit(topic.getOrDefault(TopicKeys.RETENTION_BYTES, ""), 1, UNLIMITED) < UNLIMITED;
+    }
+
+    private static String setting(String key, Map<String, String> topic, UnaryOperator<String> broker) {
+        return topic.getOrDefault(key, broker.apply("log." + key).strip());
     }
 
     private static long limit(String text, long unit, long unset) {

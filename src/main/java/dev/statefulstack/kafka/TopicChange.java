@@ -41,7 +41,7 @@ final class TopicChange {
             "kafka-partitions-added",
             "existing records stay where they are, so new records of a key can go to another partition and be read out of order",
             "Apache Kafka documentation: modifying topics");
-    private static final Rule RETENTION = Rule.warning(
+    static final Rule RETENTION = Rule.warning(
             "kafka-retention-shortened",
             "brokers delete the records beyond the new limit within minutes, and a revert does not restore them",
             "Apache Kafka documentation: retention.ms, log.retention.check.interval.ms");
@@ -78,9 +78,7 @@ final class TopicChange {
     static void check(Versions versions, Verdicts verdicts) {
         Map<String, Pair> configs = new HashMap<>();
         for (Pair pair : versions.pairs()) {
-            if (pair.kind().equals("ConfigMap")
-                    && pair.before() != null
-                    && pair.name().endsWith("-" + DesiredState.JOB)) {
+            if (pair.kind().equals("ConfigMap") && pair.name().endsWith("-" + DesiredState.JOB)) {
                 configs.put(pair.document().stackId(), pair);
             }
         }
@@ -138,6 +136,11 @@ final class TopicChange {
                 shorter.add(name + " (" + String.join(", ", losses) + ")");
             }
         });
+        Map<String, Map<String, String>> added = new HashMap<>();
+        after.topics().keySet().stream()
+                .filter(name -> !before.topics().containsKey(name))
+                .forEach(name -> added.put(name, after.config(name)));
+        shorter.addAll(new FirstDeclarations(spot, was, broker, versions, verdicts).losses(added));
         report(
                 Effect.IGNORED,
                 FEWER,

@@ -183,7 +183,8 @@ final class TopicValidator extends ChecksBase {
         String prefix = grant.name();
         if (INTERNAL.stream().anyMatch(topic -> topic.startsWith(prefix))) {
             add(ILLEGAL, setting, grant + " covers a reserved topic", "use a longer prefix");
-        } else if (declared.topics().keySet().stream().noneMatch(topic -> topic.startsWith(prefix))
+        } else if (!isMirrorTarget()
+                && declared.topics().keySet().stream().noneMatch(topic -> topic.startsWith(prefix))
                 && logins.stream().noneMatch(login -> login.startsWith(prefix) || prefix.startsWith(login + "."))) {
             add(
                     GRANT,
@@ -208,7 +209,7 @@ final class TopicValidator extends ChecksBase {
         if (meant.isEmpty() && !isOwned) {
             meant = Nearest.to(name, new TreeSet<>(logins));
         }
-        if (!isOwned || !meant.isEmpty()) {
+        if ((!isOwned && !isMirrorTarget()) || !meant.isEmpty()) {
             add(
                     GRANT,
                     setting,
@@ -217,6 +218,11 @@ final class TopicValidator extends ChecksBase {
                             ? declaration(name)
                             : "did you mean \"" + meant + "\"? If not, " + declaration(name));
         }
+    }
+
+    /** A mirror creates its topics with the source's settings, which a bare declaration would prevent. */
+    private boolean isMirrorTarget() {
+        return settings.options().values(MirrorAccess.OPTION).stream().anyMatch(MirrorAccess::isTarget);
     }
 
     private static String declaration(String topic) {

@@ -39,6 +39,9 @@ public interface Console {
     /** Stores a value in the cluster until the procedure has finished. */
     void remember(String key, String value);
 
+    /** Whether the user has accepted the risk with this rule ID. */
+    boolean accepts(String risk);
+
     /** Returns the bytes per second at which a member may copy data. */
     long throttle();
 }

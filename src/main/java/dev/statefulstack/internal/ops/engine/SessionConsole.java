@@ -116,6 +116,11 @@ public record SessionConsole(Session session, Notes notes) implements Console {
     }
 
     @Override
+    public boolean accepts(String risk) {
+        return session.options.acceptedRisks().contains(risk);
+    }
+
+    @Override
     public long throttle() {
         return session.options.throttle();
     }

@@ -1,0 +1,161 @@
+package dev.statefulstack.kafka;
+
+import dev.statefulstack.change.Effect;
+import dev.statefulstack.change.Remedy;
+import dev.statefulstack.change.Spot;
+import dev.statefulstack.change.Verdicts;
+import dev.statefulstack.change.Versions;
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.action.Console;
+import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.action.Preconditions;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.text.yaml.YamlDocument;
+import dev.statefulstack.internal.text.yaml.YamlReader;
+import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.tree.Node;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Plans the first declaration of a topic that may exist already, because the Job then gives it the declared settings. */
+record FirstDeclarations(Spot spot, Server was, Server broker, Versions versions, Verdicts verdicts) {
+    private static final Rule UNKNOWN = Rule.info(
+            "kafka-topic-may-exist",
+            "the Job gives an existing topic the declared settings, and the brokers then delete the records beyond them",
+            "statefulstack");
+
+    private static final Pattern DESCRIPTION = Pattern.compile("(?m)^Topic: (\\S+)\\s.*\\sConfigs: ?(.*)$");
+    private static final Pattern SETTING = Pattern.compile("([\\w.]+)=(.*?)(?=,[\\w.]+=|$)");
+
+    /**
+     * Returns what the topics of captures and mirrors would lose, and lets {@code apply} ask the brokers about the others.
+     *
+     * @param added the settings of each newly declared topic
+     */
+    List<String> losses(Map<String, Map<String, String>> added) {
+        Map<String, Map<String, String>> limited = new TreeMap<>(added);
+        limited.values().removeIf(config -> !Retention.isLimitedBy(config));
+        Predicate<String> exists = limited.isEmpty() ? topic -> false : createdByConnectors();
+        List<String> shorter = new ArrayList<>();
+        Map<String, Map<String, String>> unknown = new TreeMap<>();
+        limited.forEach((topic, config) -> {
+            String loss = exists.test(topic) ? loss(topic, Collections.emptyMap(), config) : "";
+            if (loss.isEmpty()) {
+                unknown.put(topic, config);
+            } else {
+                shorter.add(loss);
+            }
+        });
+        if (!unknown.isEmpty() && was.set().replicas() > 0) {
+            verdicts.add(
+                    Effect.IN_PLACE,
+                    UNKNOWN,
+                    spot,
+                    "apply compares the retention with that of an existing topic: "
+                            + TopicChange.names(List.copyOf(unknown.keySet())),
+                    Remedy.steps()
+                            .applyRequires(Preconditions.ofServers(was.set(), console -> compare(console, unknown))));
+        }
+        return shorter;
+    }
+
+    private String loss(String topic, Map<String, String> present, Map<String, String> declared) {
+        Map<String, String> next = new HashMap<>(present);
+        next.putAll(declared);
+        List<String> losses = Retention.of(next, broker).lossesSince(Retention.of(present, was));
+        return losses.isEmpty() ? "" : topic + " (" + String.join(", ", losses) + ")";
+    }
+
+    /** Kafka's manifests do not name the connectors, so this reads the input of Connect's Job. */
+    private Predicate<String> createdByConnectors() {
+        List<Predicate<String>> creators = new ArrayList<>();
+        for (Document document : versions.before().all()) {
+            String json = document.isGenerated() ? Nodes.text(document.root(), "data", "connectors.json") : "";
+            for (YamlDocument file : YamlReader.read("connectors.json", json).documents()) {
+                if (Nodes.text(file.root(), "kafka").equals(was.set().document().stackId())
+                        && Nodes.find(file.root(), "connectors") instanceof MapNode connectors) {
+                    connectors.entries().forEach(each -> creators.add(topic -> creates(each.value(), topic)));
+                }
+            }
+        }
+        return topic -> creators.stream().anyMatch(creator -> creator.test(topic));
+    }
+
+    private static boolean creates(Node connector, String topic) {
+        return switch (Nodes.text(connector, "statefulstack.kind")) {
+            case "capture" ->
+                List.of(Nodes.text(connector, "table.include.list")
+                                .replace("[.]", ".")
+                                .split(",", -1))
+                        .stream()
+                        .anyMatch(table -> topic.equals(Nodes.text(connector, "topic.prefix") + "." + table));
+            case "mirror" ->
+                MirrorAccess.matches(Nodes.text(connector, "topics"), topic)
+                        && !MirrorAccess.matches(Nodes.text(connector, "topics.exclude"), topic);
+            default -> false;
+        };
+    }
+
+    private void compare(Console console, Map<String, Map<String, String>> declared) {
+        String risk = TopicChange.RETENTION.id();
+        if (console.accepts(risk)) {
+            return;
+        }
+        String accept = "add --accept-risk " + risk;
+        String pod = was.set().pods().stream()
+                .filter(each ->
+                        console.read("pod/" + each).filter(Workload::isReadyPod).isPresent())
+                .findFirst()
+                .orElseThrow(() -> console.failure(
+                        "no broker is ready, so it is unknown whether these topics exist with a longer retention: "
+                                + TopicChange.names(List.copyOf(declared.keySet())),
+                        "declare them when the brokers run, or " + accept));
+        // A list of many topics would not fit into one argument.
+        String pattern = declared.size() > 100
+                ? ".*"
+                : String.join("|", declared.keySet()).replace(".", "[.]");
+        String script =
+                new AdminCommands(was, pod).script("kafka-topics", "--describe", "--if-exists", "--topic", pattern);
+        String answer = console.ask(
+                new Operation.Exec(
+                        pod,
+                        was.text("name"),
+                        List.of("bash", "-o", "pipefail", "-c", script + " | sed '/Partition:/d' && echo described"),
+                        List.of()),
+                "(?m)^described$");
+        List<String> shorter = new ArrayList<>();
+        settings(answer).forEach((topic, present) -> {
+            Map<String, String> config = declared.get(topic);
+            shorter.add(config == null ? "" : loss(topic, present, config));
+        });
+        shorter.removeIf(String::isEmpty);
+        if (!shorter.isEmpty()) {
+            throw console.failure(
+                    "these topics exist, and their declaration would delete records: " + TopicChange.names(shorter),
+                    "declare their present settings, or " + accept);
+        }
+    }
+
+    /** Reads the settings of each topic from the output of {@code kafka-topics --describe}. */
+    static Map<String, Map<String, String>> settings(String answer) {
+        Map<String, Map<String, String>> topics = new TreeMap<>();
+        DESCRIPTION
+                .matcher(answer)
+                .results()
+                .forEach(topic -> topics.put(
+                        topic.group(1),
+                        SETTING.matcher(topic.group(2).strip())
+                                .results()
+                                .collect(Collectors.toMap(each -> each.group(1), each -> each.group(2)))));
+        return topics;
+    }
+}
