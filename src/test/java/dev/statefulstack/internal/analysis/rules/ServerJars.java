@@ -2,6 +2,7 @@ package dev.statefulstack.internal.analysis.rules;
 
 import java.io.IOException;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -62,7 +63,8 @@ final class ServerJars {
             switch (system) {
                 case "kafka" -> server.kafka();
                 case "cassandra" -> server.cassandra();
-                default -> server.elasticsearch();
+                case "elasticsearch" -> server.elasticsearch();
+                default -> server.connect(system);
             }
             return server;
         } finally {
@@ -134,7 +136,56 @@ final class ServerJars {
     // ---- Kafka
 
     private void kafka() throws ReflectiveOperationException {
-        Object definition = call(type("kafka.server.KafkaConfig"), null, "configDef");
+        define(call(type("kafka.server.KafkaConfig"), null, "configDef"));
+        Map<?, ?> ofTopics = (Map<?, ?>) type("org.apache.kafka.server.config.ServerTopicConfigSynonyms")
+                .getField("TOPIC_CONFIG_SYNONYMS")
+                .get(null);
+        ofTopics.forEach((topic, server) -> settings.putIfAbsent(String.valueOf(topic), "see " + server));
+    }
+
+    /** Reads one of the lists of Kafka Connect. */
+    private void connect(String list) throws ReflectiveOperationException {
+        String clients = "org.apache.kafka.clients.";
+        String runtime = "org.apache.kafka.connect.runtime.";
+        String mirror = "org.apache.kafka.connect.mirror.";
+        switch (list) {
+            case "producer" -> define(call(type(clients + "producer.ProducerConfig"), null, "configDef"));
+            case "consumer" -> define(call(type(clients + "consumer.ConsumerConfig"), null, "configDef"));
+            case "admin" -> define(call(type(clients + "admin.AdminClientConfig"), null, "configDef"));
+            case "connect" -> {
+                Class<?> crypto = type(runtime + "distributed.Crypto");
+                Method config = type(runtime + "distributed.DistributedConfig").getDeclaredMethod("config", crypto);
+                config.setAccessible(true);
+                define(config.invoke(null, crypto.getField("SYSTEM").get(null)));
+            }
+            case "connector" -> {
+                define(call(type(runtime + "SourceConnectorConfig"), null, "configDef"));
+                define(call(type(runtime + "SinkConnectorConfig"), null, "configDef"));
+            }
+            case "mirror" -> {
+                defineConnector(mirror + "MirrorSourceConnector");
+                defineConnector(mirror + "MirrorCheckpointConnector");
+            }
+            default -> {
+                String postgres = "io.debezium.connector.postgresql.PostgresConnector";
+                // Its ConfigDef lacks some settings that it reads, such as offset.mismatch.strategy.
+                Class<?> setting = type("io.debezium.config.Field");
+                for (Field constant : type(postgres + "Config").getFields()) {
+                    if (constant.getType() == setting) {
+                        settings.put((String) call(setting, constant.get(null), "name"), "");
+                    }
+                }
+                defineConnector(postgres);
+            }
+        }
+    }
+
+    private void defineConnector(String name) throws ReflectiveOperationException {
+        define(call(type(name), type(name).getConstructor().newInstance(), "config"));
+    }
+
+    /** @param definition a {@code ConfigDef} */
+    private void define(Object definition) throws ReflectiveOperationException {
         Map<?, ?> keys = (Map<?, ?>) call(definition.getClass(), definition, "configKeys");
         for (Map.Entry<?, ?> key : keys.entrySet()) {
             Object type = key.getValue().getClass().getField("type").get(key.getValue());
@@ -144,10 +195,6 @@ final class ServerJars {
             settings.put(name, secret ? "secret" : "");
             types.put(name, JarTypes.kafka(key.getValue()));
         }
-        Map<?, ?> ofTopics = (Map<?, ?>) type("org.apache.kafka.server.config.ServerTopicConfigSynonyms")
-                .getField("TOPIC_CONFIG_SYNONYMS")
-                .get(null);
-        ofTopics.forEach((topic, server) -> settings.putIfAbsent(String.valueOf(topic), "see " + server));
     }
 
     // ---- Cassandra

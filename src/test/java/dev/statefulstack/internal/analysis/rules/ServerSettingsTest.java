@@ -35,15 +35,29 @@ class ServerSettingsTest {
             .thenComparing(version -> Version.parse(version).minor());
 
     @ParameterizedTest
-    @ValueSource(strings = {"kafka", "cassandra", "elasticsearch", "rabbitmq"})
+    @ValueSource(
+            strings = {
+                "kafka",
+                "cassandra",
+                "elasticsearch",
+                "rabbitmq",
+                "connect",
+                "connector",
+                "producer",
+                "consumer",
+                "admin",
+                "mirror",
+                "debezium"
+            })
     void theListHasWhatTheServersHave(String system) throws IOException, ReflectiveOperationException {
         Map<String, Map<String, String>> listed = read(system);
         Map<String, Map<String, String>> real = new TreeMap<>(BY_NUMBER);
         Map<String, Map<String, String>> types = new TreeMap<>(BY_NUMBER);
         if (Files.isDirectory(SERVERS)) {
-            try (DirectoryStream<Path> servers = Files.newDirectoryStream(SERVERS, system + "-*")) {
+            String folder = system.matches("connector|producer|consumer|admin|mirror") ? "connect" : system;
+            try (DirectoryStream<Path> servers = Files.newDirectoryStream(SERVERS, folder + "-*")) {
                 for (Path server : servers) {
-                    String version = server.getFileName().toString().substring(system.length() + 1);
+                    String version = server.getFileName().toString().substring(folder.length() + 1);
                     ServerJars jars = ServerJars.read(system, server.resolve("lib"));
                     real.put(version, jars.settings());
                     types.put(version, jars.types());
