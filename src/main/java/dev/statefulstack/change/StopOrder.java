@@ -5,8 +5,10 @@ import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Groups;
+import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.StoppedWorkloads;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.plan.DesiredState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -53,7 +55,8 @@ record StopOrder(Versions versions, List<SystemComparison> systems) {
             if (before == null || after == null) {
                 continue;
             }
-            if (pair.kind().equals("CronJob") && stacks.contains(after.stackId())) {
+            // A resync can be killed at any line, and retries for as long as a connector fails.
+            if (pair.kind().equals("CronJob") && stacks.contains(after.stackId()) && !isResync(before)) {
                 runs.add(new Action(new Operation.AwaitRuns(before.name()), before));
             } else if (pair.kind().equals("Deployment")
                     && StoppedWorkloads.is(after)
@@ -84,6 +87,10 @@ record StopOrder(Versions versions, List<SystemComparison> systems) {
                     "Stop " + names(turn) + " before the other servers.",
                     stopServers(turn));
         }
+    }
+
+    private static boolean isResync(Document cronJob) {
+        return cronJob.isGenerated() && Nodes.named(new Workload(cronJob).containers(), DesiredState.CRON_JOB) != null;
     }
 
     private static List<Action> stopDeployments(List<Workload> deployments) {

@@ -41,7 +41,8 @@ final class Servers {
             set -> "",
             set -> List.of(),
             set -> true,
-            null));
+            null,
+            set -> null));
 
     private static final String END_OF_PROGRAM = "statefulstack-exit-code";
     private static final Pattern LEAVES = Pattern.compile("decommission|stop_app");

@@ -64,6 +64,11 @@ public interface Administration {
         return null;
     }
 
+    /** Returns how to ask a member for declared work that has failed, and that the resync Job restarts; null if the system has none. */
+    default @Nullable HealthCheck failedWork() {
+        return null;
+    }
+
     /** Returns how to move the leader; null if the system has no command for that. */
     default @Nullable Handover handover() {
         return null;

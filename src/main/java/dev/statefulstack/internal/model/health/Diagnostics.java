@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param clientServices the names of the client Services that a stack generates with such a StatefulSet
  * @param isReplaceable whether {@code replace} works on such a StatefulSet
  * @param rebuild how that command rebuilds its members; null where it never works
+ * @param failedWork see {@link Administration#failedWork}; null for the StatefulSets of other systems
  */
 @Internal
 public record Diagnostics(
@@ -33,4 +34,5 @@ public record Diagnostics(
         Function<Workload, String> onceRunning,
         Function<Workload, List<String>> clientServices,
         Predicate<Workload> isReplaceable,
-        @Nullable Rebuild rebuild) {}
+        @Nullable Rebuild rebuild,
+        Function<Workload, @Nullable HealthCheck> failedWork) {}

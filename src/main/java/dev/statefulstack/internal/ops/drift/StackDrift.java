@@ -105,6 +105,18 @@ public record StackDrift(
         return found;
     }
 
+    /** Returns a copy with what the servers say now, unless the report has an error, which has the cause. */
+    public StackDrift with(List<Mismatch> present) {
+        return hasErrors()
+                ? this
+                : new StackDrift(
+                        stack,
+                        resync,
+                        time,
+                        Stream.concat(ofServers.stream(), present.stream()).toList(),
+                        ofVolumes);
+    }
+
     /** Returns the errors, and then the warnings. */
     public List<Mismatch> all() {
         return Stream.concat(ofServers.stream(), ofVolumes.stream())

@@ -16,8 +16,8 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
- * Ends a command by comparing stacks with their declarations. It reads the reports of the reconcile Jobs. A later step or a person may have
- * fixed a difference since, so it runs the resync CronJob of each stack that has one, and prints what is left. It corrects nothing itself.
+ * Ends a command by comparing stacks with their declarations. It reads the reports of the reconcile Jobs, and asks workers for failed tasks. A later step or a person may have
+ * fixed a difference since, so it runs the resync CronJob of each stack that has one, and prints what is left. Only that Job corrects anything.
  *
  * @param documents include the StatefulSets of the stacks
  */
@@ -26,7 +26,7 @@ public record DriftCheck(Cluster cluster, List<Document> documents, PrintStream 
 
     /** Is the whole of an apply that changes no manifest. Without an approval, it shows the last reports. */
     public void runAlone(Session session, User user) {
-        Drift drift = read();
+        Drift drift = read(session);
         List<LiveStack> outdated = drift.stacks().stream()
                 .filter(StackDrift::isWorthComparingAgain)
                 .map(StackDrift::stack)
@@ -65,7 +65,7 @@ public record DriftCheck(Cluster cluster, List<Document> documents, PrintStream 
     }
 
     private Drift refreshed(Session session) {
-        Drift drift = read();
+        Drift drift = read(session);
         List<StackDrift> outdated = drift.stacks().stream()
                 .filter(StackDrift::isWorthComparingAgain)
                 .toList();
@@ -74,7 +74,7 @@ public record DriftCheck(Cluster cluster, List<Document> documents, PrintStream 
             // The Job stays, because its pod has the report. The CronJob's history limit removes it.
             Actions.runOnce(Objects.requireNonNull(each.resync()), "-compare").forEach(session::run);
         }
-        return outdated.isEmpty() ? drift : read();
+        return outdated.isEmpty() ? drift : read(session);
     }
 
     private void conclude(Drift drift) {
@@ -86,7 +86,15 @@ public record DriftCheck(Cluster cluster, List<Document> documents, PrintStream 
         }
     }
 
-    private Drift read() {
-        return Drift.read(cluster.kube(), documents);
+    private Drift read(Session session) {
+        Drift reported = Drift.read(cluster.kube(), documents);
+        return new Drift(
+                reported.stacks().stream()
+                        .map(each -> each.resync() == null
+                                ? each
+                                : each.with(session.servers.failedWork(
+                                        each.stack().sets().get(0))))
+                        .toList(),
+                reported.forbidden());
     }
 }

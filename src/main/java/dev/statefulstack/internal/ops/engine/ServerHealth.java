@@ -8,6 +8,7 @@ import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.internal.model.health.UsageCheck;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.ops.cluster.Mismatch;
 import dev.statefulstack.internal.ops.cluster.ParallelCalls;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.text.redact.Redactor;
@@ -132,6 +133,30 @@ public final class ServerHealth {
                 suspects,
                 soleCopies.keySet(),
                 crowded);
+    }
+
+    /** Asks the members of a StatefulSet for {@linkplain Administration#failedWork failed work}, until one answers. */
+    public List<Mismatch> failedWork(Workload set) {
+        for (Diagnostics system : systems) {
+            HealthCheck check = system.failedWork().apply(set);
+            if (check == null) {
+                continue;
+            }
+            for (String pod : set.pods()) {
+                Kube.Result result = answer(new Query(set, pod, check, List.of()));
+                if (result.isSuccess() && check.isAnsweredBy(result.out())) {
+                    return check.facts().apply(result.out()).stream()
+                            .map(fact -> new Mismatch(
+                                    true, fact.what(), "run apply, which restarts it and reports the cause"))
+                            .toList();
+                }
+            }
+            return List.of(new Mismatch(
+                    false,
+                    "no member says whether its work has failed",
+                    "find the cause with statefulstack doctor --ask-servers"));
+        }
+        return List.of();
     }
 
     private List<Query> queries(List<Members> sets) {

@@ -555,7 +555,8 @@ public final class SystemSpec implements ServerFacts {
                 onceRunning,
                 this::clientServicesOf,
                 this::isReplaceable,
-                administration == null ? null : administration.rebuild());
+                administration == null ? null : administration.rebuild(),
+                set -> administration != null && administration.isMember(set) ? administration.failedWork() : null);
     }
 
     /** A custom stack may run the same image, under its own name. */
