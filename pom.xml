@@ -60,6 +60,7 @@
     <!-- 31.0.0 is published without its util artifact. -->
     <approvaltests.version>30.1.1</approvaltests.version>
     <archunit.version>1.5.0</archunit.version>
+    <kafka.version>4.3.1</kafka.version>
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>
     <snakeyaml.version>2.7</snakeyaml.version>
@@ -257,6 +258,19 @@
       <artifactId>jqwik</artifactId>
       <version>${jqwik.version}</version>
       <scope>test</scope>
+    </dependency>
+    <!-- The tests of Connect's Job write and read with Kafka's own clients. Their topology has no state store. -->
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-streams</artifactId>
+      <version>${kafka.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.rocksdb</groupId>
+          <artifactId>rocksdbjni</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 

@@ -920,6 +920,11 @@ data:
       GRANT USAGE ON SCHEMA :"name" TO PUBLIC;
       GRANT SELECT ON ALL TABLES IN SCHEMA :"name" TO PUBLIC;
     \endif
+    -- Connect's Job keeps its notes here. ALTER TABLE would wait for every pg_dump, so it runs only once.
+    SELECT to_regproc(format('%I.snapshot', :'name')) IS NULL AS lacks_notes \gset
+    \if :lacks_notes
+      ALTER TABLE :"name".published ADD gap text, ADD files text, ADD horizon xid8, ADD awaits_snapshot boolean NOT NULL DEFAULT false, ADD notified text;
+    \endif
     SELECT format('CREATE PUBLICATION %I WITH (publish_via_partition_root)', :'name')
     WHERE :'name' NOT IN (SELECT pubname FROM pg_publication) \gexec
 
@@ -943,6 +948,24 @@ data:
           LEFT JOIN pg_class c ON relnamespace = n.oid AND relname = split_part(declared, '.', 2)
       $body$
     $$, :'name', :'tables'), format($$
+      -- Requests a copy of a table's rows. Without a slot, the first snapshot is still to come.
+      CREATE OR REPLACE FUNCTION %1$I.snapshot(wanted text) RETURNS void
+      LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $body$
+      BEGIN
+        UPDATE %1$I.published SET awaits_snapshot = EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = %1$L) WHERE name = wanted;
+        IF NOT FOUND THEN
+          RAISE 'the capture has no table %%', wanted USING HINT = 'Write schema.table, as in .captures(...).';
+        END IF;
+        INSERT INTO %1$I.signals
+        SELECT gen_random_uuid(), 'execute-snapshot', json_build_object('data-collections', ARRAY[wanted], 'type',
+          CASE WHEN EXISTS (
+            SELECT FROM pg_index JOIN pg_class c ON c.oid = indrelid JOIN pg_namespace n ON n.oid = relnamespace
+            WHERE indisprimary AND nspname = split_part(wanted, '.', 1) AND relname = split_part(wanted, '.', 2)
+          ) THEN 'incremental' ELSE 'blocking' END)
+        FROM %1$I.published WHERE name = wanted AND awaits_snapshot;
+      END
+      $body$
+    $$, :'name'), format($$
       CREATE OR REPLACE FUNCTION %1$I.publish() RETURNS void
       LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp SET lock_timeout = '2s' AS $body$
       DECLARE
@@ -952,11 +975,8 @@ data:
         FOR added IN SELECT * FROM %1$I.tables() WHERE state = 'unpublished' LOOP
           -- The rows of a transaction that is open now would be neither in the snapshot nor in the stream.
           EXECUTE 'LOCK TABLE ' || added.id || ' IN SHARE MODE';
-          INSERT INTO %1$I.published VALUES (added.name) ON CONFLICT (name) DO UPDATE SET has_gap = true;
-          INSERT INTO %1$I.signals
-          SELECT gen_random_uuid(), 'execute-snapshot', json_build_object('data-collections', ARRAY[added.name], 'type',
-            CASE WHEN EXISTS (SELECT FROM pg_index WHERE indrelid = added.id AND indisprimary) THEN 'incremental' ELSE 'blocking' END)
-          FROM pg_replication_slots WHERE slot_name = %1$L;
+          INSERT INTO %1$I.published VALUES (added.name) ON CONFLICT (name) DO UPDATE SET has_gap = true, gap = NULL, files = NULL;
+          PERFORM %1$I.snapshot(added.name);
         END LOOP;
         EXECUTE concat('ALTER PUBLICATION %1$I SET TABLE %1$I.heartbeat, %1$I.signals',
           (SELECT string_agg(', ONLY ' || id, '') FROM %1$I.tables() WHERE state IN ('published', 'unpublished')));
@@ -966,6 +986,7 @@ data:
     REVOKE ALL ON FUNCTION :"name".publish FROM PUBLIC;
     GRANT EXECUTE ON FUNCTION :"name".publish TO :"role";
     GRANT INSERT, UPDATE, DELETE ON :"name".heartbeat, :"name".signals TO :"role";
+    GRANT UPDATE ON :"name".published TO :"role";
     COMMIT;
   captures: |
     capture_connect_orders orders connect:owner public.outbox
@@ -1966,7 +1987,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: db-reconcile-7d3092b6
+  name: db-reconcile-815f28da
   namespace: shop
   labels:
     app.kubernetes.io/instance: db
@@ -2013,7 +2034,7 @@ spec:
         - name: PGSSLROOTCERT
           value: /etc/statefulstack/ca/ca.crt
         - name: DESIRED_STATE_CHECKSUM
-          value: "6de07f3d88bfeab90b9ebe061243b859eac7a06d365f9c0adf15a145daa8571a"
+          value: c94ef4aff608e62d1fb61efa55b98872324b664a80d9d675aa92b193c506b9b8
         resources:
           limits:
             memory: 128Mi

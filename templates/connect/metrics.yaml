@@ -17,7 +17,7 @@ rules:
     name: kafka_connect_$1_records_total
     labels: {connector: "$2", task: "$3"}
     type: COUNTER
-  - pattern: 'kafka.connect<type=task-error-metrics, connector=([^,>]+), task=(\d+)><>total-records?-(errors|skipped)'
+  - pattern: 'kafka.connect<type=task-error-metrics, connector=([^,>]+), task=(\d+)><>total-(?:records?-)?(errors|skipped|failures|retries):'
     name: kafka_connect_record_$3_total
     labels: {connector: "$1", task: "$2"}
     type: COUNTER
@@ -26,6 +26,10 @@ rules:
     valueFactor: 0.001
     labels: {topic: "$1", partition: "$2"}
     type: GAUGE
+  - pattern: 'debezium.postgres<type=connector-metrics, context=streaming, server=([^,>]+)><>NumberOfErroneousEvents:'
+    name: kafka_connect_capture_errors_total
+    labels: {capture: "$1"}
+    type: COUNTER
   - pattern: 'debezium.postgres<type=connector-metrics, context=streaming, server=([^,>]+)><>MilliSecondsBehindSource:'
     name: kafka_connect_capture_lag_seconds
     valueFactor: 0.001

@@ -1,61 +1,50 @@
-import java.sql.*;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.sql.SQLException;
 import java.util.*;
 
-/** Publishes a capture's tables with the functions that PostgreSQL's Job has created, and runs its connector. */
-record Capture(Connector connector, Connection database, String name) {
+/** Publishes a capture's tables with the functions that PostgreSQL's Job has created, runs its connector, and confirms the result. */
+record Capture(Connector connector, Database database, Records kafka) {
     private static final String NEW_SNAPSHOT = "take a new snapshot, as the page about Kafka Connect describes";
 
     static void run(Connector connector) throws Exception {
-        Properties login = connector.resolved("database.");
-        login.putAll(connector.resolved("driver."));
-        String url = "jdbc:postgresql://" + login.get("hostname") + ":" + login.get("port") + "/" + login.get("dbname");
-        try (Connection database = DriverManager.getConnection(url, login)) {
-            new Capture(connector, database, connector.setting("slot.name")).run();
+        try (Database database = Database.open(connector); Records kafka = connector.kafka()) {
+            new Capture(connector, database, kafka).run();
         }
     }
 
     private void run() throws Exception {
-        if (!column("SHOW wal_level").contains("logical")) {
+        if (!database.column("SHOW wal_level").contains("logical")) {
             throw Difference.pending("the primary has not restarted with wal_level=logical");
         }
-        if (!String.join(",", tables("%")).equals(connector.setting("table.include.list").replace("[.]", "."))) {
+        if (!String.join(",", database.tables("%")).equals(connector.setting("table.include.list").replace("[.]", "."))
+                || database.column("SELECT 1 WHERE to_regproc('{schema}.snapshot') IS NOT NULL").isEmpty()) {
             throw Difference.pending("PostgreSQL's Job has not declared its tables");
         }
-        if (hasSlot("invalidation_reason IS NOT NULL") || (!hasSlot("true") && hasPosition())) {
-            throw Difference.failure("changes are missing, because the slot " + name + " is lost", NEW_SNAPSHOT, 0);
+        if (database.hasSlot("invalidation_reason IS NOT NULL") || (!database.hasSlot("true") && !connector.offsets().isEmpty())) {
+            throw Difference.failure("changes are missing, because the slot " + database.name() + " is lost", NEW_SNAPSHOT, 0);
         }
-        if (!hasSlot("true")) {
-            checkTables();
+        Tables tables = new Tables(database);
+        Snapshots snapshots = new Snapshots(database, kafka);
+        snapshots.createTopic();
+        if (!database.hasSlot("true")) {
+            tables.check();
             publish();
         }
+        tables.watch();
         connector.run();
         connector.requireTask();
-        if (!tables("unpublished").isEmpty()) {
+        // An earlier notification must not confirm the request that follows.
+        snapshots.awaited();
+        if (!database.tables("unpublished").isEmpty()) {
+            tables.checkKinds("unpublished");
             awaitTableList();
         }
         publish();
-        checkTables();
-        for (String table : column("SELECT name FROM " + name + ".published WHERE has_gap")) {
-            throw Difference.error(
-                    "the table " + table + " was replaced. Its rows are copied again, but the changes in between are missing",
-                    "check its consumers, and confirm with: statefulstack shell " + server() + " -- psql "
-                            + connector.setting("database.dbname") + " -c 'UPDATE " + name + ".published SET has_gap = false'",
-                    0);
-        }
-        // A task that cannot connect counts as running.
-        if (!hasSlot("active")) {
-            throw Difference.warning("it does not stream changes", "wait for the end of its snapshot, or read the workers' logs", 180);
-        }
-    }
-
-    private String server() {
-        String[] labels = connector.setting("database.hostname").split("[.]");
-        return labels[0] + " -n " + labels[1];
-    }
-
-    private boolean hasPosition() throws Exception {
-        return !connector.live().isMissingNode()
-                && !connector.api().call("GET", connector.path() + "/offsets").path("offsets").isEmpty();
+        tables.watch();
+        tables.reportGaps();
+        tables.checkColumns();
+        tables.check();
+        confirm(snapshots);
     }
 
     /** A task with the former list would ignore the request for the new table's snapshot. */
@@ -64,51 +53,53 @@ record Capture(Connector connector, Connection database, String name) {
         if (!list.equals(connector.setting("table.include.list"))) {
             throw Difference.pending("its task has the former list of tables");
         }
-        if (!hasSlot("active")) {
+        if (!database.hasSlot("active")) {
             throw Difference.error("a new table waits until it streams changes", "wait for the end of its snapshot", 180);
         }
         connector.api().call("POST", connector.path() + "/tasks/0/restart");
+        connector.forgetProgress();
     }
 
     /** The publication also has the tables for heartbeats and signals. */
     private void publish() throws SQLException {
-        int published = column("SELECT prrelid FROM pg_publication_rel JOIN pg_publication p ON p.oid = prpubid WHERE pubname = '" + name + "'").size();
-        if (!tables("unpublished").isEmpty() || published != tables("published").size() + 2) {
-            column("SELECT " + name + ".publish()");
-            Connectors.log("published " + tables("published"));
+        int published = database.column("SELECT prrelid FROM pg_publication_rel JOIN pg_publication p ON p.oid = prpubid WHERE pubname = ?", database.name()).size();
+        if (!database.tables("unpublished").isEmpty() || published != database.tables("published").size() + 2) {
+            database.column("SELECT {schema}.publish()");
+            Connectors.log("published " + database.tables("published"));
         }
     }
 
-    private void checkTables() throws Difference, SQLException {
-        for (String table : tables("anonymous")) {
-            throw Difference.failure(
-                    "the table " + table + " has no usable replica identity, so publishing it would make UPDATE and DELETE fail",
-                    "give it a primary key or REPLICA IDENTITY FULL, without a generated column",
-                    15);
-        }
-        for (String table : tables("unlogged")) {
-            throw Difference.failure(table + " is not a logged table", "remove it from .captures(...)", 0);
-        }
-        for (String table : tables("missing")) {
-            throw Difference.error("the table " + table + " does not exist", "run its migration; the CronJob then starts its capture", 180);
-        }
-    }
-
-    private List<String> tables(String state) throws SQLException {
-        return column("SELECT name FROM " + name + ".tables() WHERE state LIKE '" + state + "' ORDER BY name COLLATE \"C\"");
-    }
-
-    private boolean hasSlot(String condition) throws SQLException {
-        return !column("SELECT 1 FROM pg_replication_slots WHERE slot_name = '" + name + "' AND " + condition).isEmpty();
-    }
-
-    private List<String> column(String query) throws SQLException {
-        try (Statement statement = database.createStatement(); ResultSet rows = statement.executeQuery(query)) {
-            List<String> values = new ArrayList<>();
-            while (rows.next()) {
-                values.add(rows.getString(1));
+    /** Connect stores an offset when Kafka has all records before it. The heartbeats move it also in a quiet database. */
+    private void confirm(Snapshots snapshots) throws Exception {
+        Progress progress = connector.progress();
+        long mark = progress.mark(() -> Long.valueOf(database.column("SELECT pg_current_wal_lsn() - '0/0'").get(0)));
+        JsonNode offset = connector.offsets().path(0).path("offset");
+        List<String> awaited = snapshots.awaited();
+        if (offset.isMissingNode() || offset.has("incremental_snapshot_collections")
+                || (offset.has("snapshot") && !offset.path("snapshot_completed").asBoolean() && !offset.path("last_snapshot_record").asBoolean())) {
+            if (!offset.isMissingNode() || hasHeartbeats()) {
+                progress.require(written(), "its snapshot is not complete");
+                connector.add(Difference.warning("its snapshot is still running", "wait; the CronJob confirms its end", 0));
             }
-            return values;
+        } else if (offset.path("lsn").asLong() < mark && hasHeartbeats()) {
+            progress.require(awaited.isEmpty() ? offset : written(), "it has changes to send");
+        } else {
+            for (String table : awaited) {
+                connector.add(Difference.error("Debezium has not confirmed the snapshot of " + table + ", so its existing rows may be missing",
+                        "find the cause in the workers' logs, and request it again: " + database.command("SELECT {schema}.snapshot('" + table + "')"), 90));
+            }
         }
+    }
+
+    private boolean hasHeartbeats() {
+        return connector.setting("heartbeat.interval.ms").strip().matches("[1-9]\\d{0,4}");
+    }
+
+    /** The offset stands still during a snapshot, but the tables' topics grow. */
+    private Object written() throws Exception {
+        List<String> topics = new ArrayList<>();
+        connector.api().call("GET", connector.path() + "/topics").path(connector.name()).path("topics").forEach(each -> topics.add(each.asText()));
+        topics.removeIf(topic -> topic.equals(connector.setting("topic.heartbeat.prefix") + "." + connector.setting("topic.prefix")));
+        return kafka.ranges(kafka.partitions(topics)).values().stream().mapToLong(Records.Range::to).sum();
     }
 }

@@ -5,6 +5,9 @@ import java.nio.file.*;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.*;
+import java.util.concurrent.ExecutionException;
+import java.util.regex.PatternSyntaxException;
+import org.apache.kafka.common.KafkaException;
 
 /**
  * Makes the connectors match connectors.json, in rounds. Each round reads all anew, so a rebalance or a kill loses nothing.
@@ -13,7 +16,7 @@ import java.util.*;
  */
 final class Connectors {
     /** This setting marks a declared connector, and holds its kind. The program changes no other connector. */
-    private static final String KIND = "statefulstack.kind";
+    static final String KIND = "statefulstack.kind";
 
     private static final long PAUSE_MILLIS = 5000;
     private static final Set<String> logged = new HashSet<>();
@@ -23,7 +26,8 @@ final class Connectors {
         void run() throws Exception;
     }
 
-    private final Map<String, Difference> differences = new TreeMap<>();
+    private final Map<String, List<Difference>> differences = new TreeMap<>();
+    private final List<String> notes = new ArrayList<>();
 
     public static void main(String[] arguments) throws Exception {
         Clients.silenceLogging();
@@ -38,7 +42,7 @@ final class Connectors {
         boolean wasSettled = true;
         while (text.equals(Files.readString(Path.of(arguments[0])))) {
             Connectors round = new Connectors();
-            round.attempt("Kafka Connect", () -> round.reconcile(Api.find(client, declared.path("workers")), declared.path("connectors")));
+            round.attempt("Kafka Connect", () -> round.reconcile(Api.find(client, declared.path("workers")), declared));
             boolean isSettled = round.isSettled(since);
             // A task that has just started may fail with its first record.
             if ((isSettled && wasSettled) || Instant.now().isAfter(deadline)) {
@@ -51,7 +55,8 @@ final class Connectors {
         System.exit(1);
     }
 
-    private void reconcile(Api api, JsonNode declared) throws Exception {
+    private void reconcile(Api api, JsonNode stack) throws Exception {
+        JsonNode declared = stack.path("connectors");
         JsonNode all = api.call("GET", "/connectors?expand=status&expand=info");
         for (var live : all.properties()) {
             if (!declared.has(live.getKey()) && live.getValue().at("/info/config").has(KIND)) {
@@ -59,19 +64,21 @@ final class Connectors {
             }
         }
         for (var each : declared.properties()) {
-            Connector connector = new Connector(api, each.getKey(), each.getValue(), all.path(each.getKey()));
-            attempt("the connector " + each.getKey(), () -> {
+            String subject = "the connector " + each.getKey();
+            Connector connector = new Connector(api, stack, each.getKey(), all.path(each.getKey()), of(subject), notes);
+            attempt(subject, () -> {
                 switch (connector.setting(KIND)) {
                     case "capture" -> Capture.run(connector);
                     case "mirror" -> Mirror.run(connector);
-                    case "offsets" -> Mirror.start(connector);
-                    default -> {
-                        connector.run();
-                        connector.requireTask();
-                    }
+                    case "offsets" -> Mirror.runOffsets(connector);
+                    default -> new Plugin(connector).run();
                 }
             });
         }
+    }
+
+    private List<Difference> of(String subject) {
+        return differences.computeIfAbsent(subject, key -> new ArrayList<>());
     }
 
     /** Workers report even a stopped connector as failed once its plugin is gone. Deleting it keeps its offsets too. */
@@ -91,9 +98,13 @@ final class Connectors {
         try {
             step.run();
         } catch (Difference e) {
-            differences.put(subject, e);
+            of(subject).add(e);
         } catch (IOException | SQLException e) {
-            differences.put(subject, Difference.pending(String.valueOf(e.getMessage())));
+            of(subject).add(Difference.pending(String.valueOf(e.getMessage())));
+        } catch (ExecutionException | KafkaException e) {
+            of(subject).add(Difference.pending("Kafka does not answer: " + Clients.reason(e)));
+        } catch (PatternSyntaxException e) {
+            of(subject).add(Difference.failure("'" + e.getPattern() + "' is not a regular expression", "correct its declaration", 0));
         }
     }
 
@@ -101,11 +112,12 @@ final class Connectors {
     private boolean isSettled(Map<String, Instant> since) {
         boolean isSettled = true;
         for (var each : differences.entrySet()) {
-            Difference difference = each.getValue();
-            Instant first = since.computeIfAbsent(each.getKey() + difference.fix, key -> Instant.now());
-            if (first.plusSeconds(difference.patienceSeconds).isAfter(Instant.now())) {
-                log("progress: " + each.getKey() + ": " + difference.getMessage());
-                isSettled = false;
+            for (Difference difference : each.getValue()) {
+                Instant first = since.computeIfAbsent(each.getKey() + difference.fix, key -> Instant.now());
+                if (difference.patienceSeconds > 0 && first.plusSeconds(difference.patienceSeconds).isAfter(Instant.now())) {
+                    log("progress: " + each.getKey() + ": " + difference.getMessage());
+                    isSettled = false;
+                }
             }
         }
         return isSettled;
@@ -113,11 +125,12 @@ final class Connectors {
 
     /** Returns the exit code. */
     private int report(Path terminationLog) throws IOException {
+        notes.forEach(Connectors::log);
         List<String> lines = new ArrayList<>();
-        differences.forEach((subject, each) -> lines.add(each.severity + ": " + subject + ": " + line(each.getMessage()) + "; fix: " + each.fix));
+        differences.forEach((subject, all) -> all.forEach(each -> lines.add(each.severity + ": " + subject + ": " + line(each.getMessage()) + "; fix: " + each.fix)));
         System.out.println(lines.isEmpty() ? "the connectors are as declared" : String.join("\n", lines));
         Files.write(terminationLog, lines);
-        return differences.values().stream().anyMatch(each -> each.failsJob) ? 1 : 0;
+        return differences.values().stream().flatMap(List::stream).anyMatch(each -> each.failsJob) ? 1 : 0;
     }
 
     static void log(String text) {

@@ -1,13 +1,17 @@
 package dev.statefulstack.connect;
 
+import dev.statefulstack.kafka.MirrorAccess;
 import dev.statefulstack.plan.Connection;
 import dev.statefulstack.postgresql.Publication;
 import dev.statefulstack.stack.Connections;
 import dev.statefulstack.stack.Purpose;
 import dev.statefulstack.stack.Settings;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The Debezium connector of {@code captures}. Source: debezium/debezium aad55199 PostgresConnectorTask, postgresql.adoc. */
 record Capture(String database, List<String> tables) implements Purpose {
@@ -19,6 +23,9 @@ record Capture(String database, List<String> tables) implements Purpose {
     static final String FIXED =
             "database\\.(hostname|port|dbname|user|password|ssl.*)|slot\\.(name|failover|drop.*)|publication\\..*|plugin\\.name"
                     + "|(table|schema)\\.(in|ex)clude\\.list|topic\\.prefix|signal\\.data\\.collection|heartbeat\\.action\\.query|offset\\.mismatch\\.strategy";
+
+    static final String INCLUDED_COLUMNS = "column.include.list";
+    static final String EXCLUDED_COLUMNS = "column.exclude.list";
 
     @Override
     public List<Demand<?>> demands(Settings worker) {
@@ -39,13 +46,31 @@ record Capture(String database, List<String> tables) implements Purpose {
         new Connections(settings)
                 .wired(Capture.class)
                 .forEach(each -> servers.put(each.server().name(), each));
+        Map<String, String> sizes = servers.isEmpty() ? Collections.emptyMap() : new RecordSizes(settings).ofCapture();
         return servers.values().stream()
                 .flatMap(each -> Publication.in(each.server().options()).stream()
                         .filter(publication -> publication.login().equals(settings.name()))
-                        .map(publication -> connector(publication, each)
-                                .with(ConnectSizing.QUEUE, Long.toString(new ConnectSizing(settings).queueBytes()))
-                                .configured(settings)))
+                        .map(publication -> withSignals(
+                                connector(publication, each).with(sizes).configured(settings))))
                 .toList();
+    }
+
+    /** The Job requests snapshots through the signal table, and confirms them by notifications. No setting may hide either. */
+    private static Connector withSignals(Connector configured) {
+        String signals = configured.setting("slot.name") + "[.]signals[.]";
+        Connector connector = configured.including("notification.enabled.channels", "sink");
+        if (connector.settings().containsKey("signal.enabled.channels")) {
+            connector = connector.including("signal.enabled.channels", "source");
+        }
+        if (!connector.setting(INCLUDED_COLUMNS).isBlank()) {
+            connector = connector.including(INCLUDED_COLUMNS, signals + ".*");
+        }
+        List<String> excluded = new ArrayList<>(Connector.items(connector.setting(EXCLUDED_COLUMNS)));
+        excluded.replaceAll(item -> Stream.of("id", "type", "data")
+                        .anyMatch(column -> MirrorAccess.matches("(?i)" + item, signals.replace("[.]", ".") + column))
+                ? "(?!" + signals + ")(?:" + item + ")"
+                : item);
+        return excluded.isEmpty() ? connector : connector.with(EXCLUDED_COLUMNS, String.join(",", excluded));
     }
 
     private static Connector connector(Publication publication, Wired<Capture> use) {
@@ -67,6 +92,10 @@ record Capture(String database, List<String> tables) implements Purpose {
         all.put("heartbeat.interval.ms", "10000");
         all.put("heartbeat.action.query", "UPDATE " + name + ".heartbeat SET at = now()");
         all.put("signal.data.collection", name + ".signals");
+        // A user's transforms that spare the heartbeats then spare this topic too.
+        all.put(
+                "notification.sink.topic.name",
+                all.get("topic.heartbeat.prefix") + "." + all.get("topic.prefix") + ".notifications");
         all.put("incremental.snapshot.watermarking.strategy", "insert_delete");
         // The default encodes bytes, which are unreadable without the scale in a schema.
         all.put("decimal.handling.mode", "string");

@@ -5,6 +5,7 @@ import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.ClientShell;
 import dev.statefulstack.internal.model.health.Forwarding;
+import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.RoleCheck;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -33,6 +34,11 @@ final class ConnectAdministration implements Administration {
     @Override
     public RoleCheck roles(Workload set, String pod, List<Workload> sets) {
         return RoleCheck.ofMember(ConnectHealth.CONNECTORS, answer -> ConnectHealth.role(answer, pod));
+    }
+
+    @Override
+    public HealthCheck failedWork() {
+        return ConnectHealth.DECLARED;
     }
 
     @Override

@@ -28,7 +28,32 @@ final class ConnectHealth {
     static final HealthCheck CONNECTORS = HealthCheck.of(
             ConnectPlanner.CONTAINER, get("/connectors?expand=status"), "(?m)^\\{|" + SILENT, ConnectHealth::facts);
 
+    /** The Job restarts only the connectors that it has created. */
+    static final HealthCheck DECLARED = HealthCheck.of(
+            ConnectPlanner.CONTAINER,
+            get("/connectors?expand=status&expand=info"),
+            "(?m)^\\{(?!\"error_code\")",
+            ConnectHealth::failures);
+
     private ConnectHealth() {}
+
+    private static List<Fact> failures(String answer) {
+        MapNode all = connectors(answer);
+        return all == null
+                ? List.of(Fact.problem("the state of the connectors is unknown"))
+                : all.entries().stream()
+                        .filter(each -> !Nodes.text(each.value(), "info", "config", Connector.KIND)
+                                        .isEmpty()
+                                && states(each).contains("FAILED"))
+                        .map(each -> Fact.problem("the connector " + each.key().text() + " has failed"))
+                        .toList();
+    }
+
+    private static List<String> states(MapNode.Entry connector) {
+        List<String> states = new ArrayList<>(List.of(Nodes.text(connector.value(), "status", "connector", "state")));
+        Nodes.maps(connector.value(), "status", "tasks").forEach(task -> states.add(Nodes.text(task, "state")));
+        return states;
+    }
 
     private static List<String> get(String path) {
         return List.of("bash", ConnectPlanner.API, "GET", path);
@@ -45,14 +70,13 @@ final class ConnectHealth {
         List<Fact> facts = new ArrayList<>();
         for (MapNode.Entry entry : all.entries()) {
             String name = entry.key().text();
-            List<String> states = new ArrayList<>(List.of(Nodes.text(entry.value(), "status", "connector", "state")));
-            Nodes.maps(entry.value(), "status", "tasks").forEach(task -> states.add(Nodes.text(task, "state")));
+            List<String> states = states(entry);
             String[] next = get("/connectors/" + name + "/status").toArray(String[]::new);
             if (states.contains("FAILED")) {
                 facts.add(Fact.problem("the connector " + name + " has failed")
                         .aboutCluster()
                         .why(
-                                "it moves no data. The CronJob restarts a declared connector every 10 minutes, and reports the cause")
+                                "it moves no data. apply restarts a declared connector and reports the cause, and so does the CronJob every 10 minutes")
                         .next(next));
             } else if (states.contains("UNASSIGNED")) {
                 facts.add(Fact.problem("the connector " + name + " waits for a worker")

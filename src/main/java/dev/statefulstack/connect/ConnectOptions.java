@@ -28,9 +28,7 @@ final class ConnectOptions {
     record Plain(boolean isKafka) implements Purpose {
         @Override
         public List<Demand<?>> demands(Settings worker) {
-            boolean hasMirror = worker.options().setting(OUTSIDE_MIRROR) != null
-                    || !new Connections(worker).purposes(Mirror.class).isEmpty();
-            return isKafka && hasMirror
+            return isKafka && Mirror.isIn(worker)
                     ? List.of(new Demand<>(MirrorAccess.OPTION, new MirrorAccess(worker.name(), true)))
                     : List.of();
         }

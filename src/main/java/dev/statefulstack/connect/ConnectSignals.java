@@ -18,6 +18,22 @@ final class ConnectSignals {
                     "sum by (connector) (kafka_connect_tasks{$own,state=\"failed\"}) > 0\nor sum by (connector) (kafka_connect_connector_state{$own,state=\"failed\"})",
                     "The connector {{ $labels.connector }} or one of its tasks has failed.",
                     "It moves no data. The CronJob restarts it every 10 minutes, and statefulstack status shows the cause."),
+            // A record that the producer drops counts only as a failure. Source: apache/kafka
+            // RetryWithToleranceOperator.executeFailed.
+            Alert.warning(
+                    "ConnectorSkipsRecords",
+                    0,
+                    "sum by (connector) (increase(kafka_connect_record_failures_total{$own}[15m]) - increase(kafka_connect_record_errors_total{$own}[15m])"
+                            + " - increase(kafka_connect_record_retries_total{$own}[15m])) > 0.5"
+                            + "\nor sum by (connector) (increase(kafka_connect_record_skipped_total{$own}[15m])) > 0",
+                    "The connector {{ $labels.connector }} has skipped records.",
+                    "They are missing in its destination. The workers' logs have the cause. Without errors.tolerance, the task would stop instead."),
+            Alert.warning(
+                    "CaptureSkipsChanges",
+                    0,
+                    "increase(kafka_connect_capture_errors_total{$own}[15m]) > 0",
+                    "The capture {{ $labels.capture }} could not process changes.",
+                    "With event.processing.failure.handling.mode, they are missing in Kafka. The workers' logs have the cause."),
             Alert.warning(
                     "CaptureBehind",
                     15,

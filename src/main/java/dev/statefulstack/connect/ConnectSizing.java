@@ -1,6 +1,5 @@
 package dev.statefulstack.connect;
 
-import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Settings;
@@ -10,16 +9,7 @@ import java.util.Map;
 
 /** Divides a worker's memory. While Kafka is slow or down, each source task fills its buffers, and then waits. */
 record ConnectSizing(Settings settings) implements Sizing {
-    /** By default, Debezium limits its queue only by the number of rows. */
-    static final String QUEUE = "max.queue.size.in.bytes";
-
     private static final String BUFFER = "producer.buffer.memory";
-
-    /** Returns the queue of one capture. It ignores the others, so that a new one restarts none of them. */
-    long queueBytes() {
-        Long memory = Quantities.parseBytes(settings.resources().memory());
-        return memory == null ? 0 : memory / 64;
-    }
 
     @Override
     public MemoryUse resident() {
@@ -34,7 +24,7 @@ record ConnectSizing(Settings settings) implements Sizing {
     /** The other workers take over the tasks of one that is down. A sink's fetches count like a source's buffer. */
     @Override
     public List<MemoryUse> fullHeap() {
-        MemoryUse byDefault = new MemoryUse(BUFFER, 32 * MIB)
+        MemoryUse byDefault = new MemoryUse(BUFFER, RecordSizes.DEFAULT_BUFFER)
                 .orConfigured(settings.options().sorted(ConnectOptions.CONFIG).get(BUFFER), 1, "");
         long buffers = 0;
         long queues = 0;
@@ -44,7 +34,7 @@ record ConnectSizing(Settings settings) implements Sizing {
                     * byDefault
                             .orConfigured(config.get("producer.override.buffer.memory"), 1, "")
                             .bytes();
-            queues += ConfigContract.number(config.get(QUEUE), 0);
+            queues += ConfigContract.number(config.get(RecordSizes.QUEUE), 0);
         }
         int workers = Math.max(1, settings.replicas() - 1);
         return List.of(

@@ -2,6 +2,7 @@ package dev.statefulstack.connect;
 
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.kafka.AdminProgram;
+import dev.statefulstack.kafka.DeclaredTopics;
 import dev.statefulstack.plan.AdminClient;
 import dev.statefulstack.plan.ClientView;
 import dev.statefulstack.plan.Container;
@@ -26,6 +27,25 @@ final class ConnectState {
 
     private static final String DRIVER = "/opt/statefulstack/jdbc";
 
+    private static final List<String> CLASSES = List.of(
+            "Api",
+            "Capture",
+            "Connector",
+            "Connectors",
+            "Copies",
+            "Cutover",
+            "Database",
+            "Difference",
+            "Digest",
+            "Mirror",
+            "MirrorTopics",
+            "Plugin",
+            "Progress",
+            "Records",
+            "Snapshots",
+            "Tables",
+            "TopicSettings");
+
     private ConnectState() {}
 
     static DesiredState of(Settings settings) {
@@ -37,10 +57,12 @@ final class ConnectState {
         Connector.in(settings)
                 .forEach(each -> connectors.put(
                         each.name(), each.with("name", each.name()).settings()));
+        Map<String, String> client =
+                WorkerConfig.client(ConnectOptions.kafka(settings).get(0).connection());
         List<Env> env = env(settings, connectors.toString());
 
-        Map<String, String> files = AdminProgram.files("Clients");
-        for (String name : List.of("Connectors", "Connector", "Capture", "Mirror", "Difference", "Api")) {
+        Map<String, String> files = AdminProgram.files("Clients", "Groups");
+        for (String name : CLASSES) {
             files.put(
                     name + ".java",
                     Template.load("connect/admin/" + name + ".java").fill());
@@ -61,6 +83,10 @@ final class ConnectState {
                                         && !key.key().equals(SecurePaths.USERNAME))
                                 .map(Env::name)
                                 .toList(),
+                        "client",
+                        client,
+                        "declaredTopics",
+                        Mirror.isIn(settings) ? List.copyOf(new DeclaredTopics(kafka).names()) : List.of(),
                         "connectors",
                         connectors)));
 

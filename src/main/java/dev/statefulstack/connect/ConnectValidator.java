@@ -1,13 +1,16 @@
 package dev.statefulstack.connect;
 
+import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.kafka.DeclaredTopics;
 import dev.statefulstack.kafka.Kafka;
 import dev.statefulstack.kafka.MirrorAccess;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Names;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.ChecksBase;
+import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.Connections;
 import dev.statefulstack.stack.JvmOptions;
 import dev.statefulstack.stack.KeyValue;
@@ -28,6 +31,8 @@ final class ConnectValidator extends ChecksBase {
             "connect-mirror-loop",
             "mirrored topics keep their names, so each record would be copied forever",
             "statefulstack");
+    private static final Rule IMPAIRED = Rule.warning(
+            "connect-setting-impairs-workers", "the workers or their Job depend on this setting", "statefulstack");
 
     private static final Version OLDEST = Version.of(4, 0, 0);
 
@@ -56,7 +61,32 @@ final class ConnectValidator extends ChecksBase {
             }
         }
         if (checkKafka()) {
+            settings.options().given(ConnectOptions.CONFIG).forEach(this::checkContract);
             new ConnectorValidator(settings, report).run();
+        }
+    }
+
+    private void checkContract(Setting<KeyValue> line) {
+        String key = line.get().key();
+        String value = line.get().value().strip();
+        if (key.endsWith(".storage.replication.factor")) {
+            int brokers =
+                    new DeclaredTopics(ConnectOptions.kafka(settings).get(0).server()).brokers();
+            if (ConfigContract.number(value, 0) > brokers) {
+                add(
+                        IMPAIRED,
+                        line,
+                        "Kafka has " + Counts.of(brokers, "broker") + ", so the workers cannot create their topic",
+                        "remove the call, so that the brokers' default applies");
+            }
+        } else if (key.matches("topic\\.(creation|tracking)\\.enable") && value.equalsIgnoreCase("false")) {
+            add(
+                    IMPAIRED,
+                    line,
+                    key.contains("creation")
+                            ? "a capture or source stalls at its first record for a topic that is not declared"
+                            : "the Job cannot see the progress of a capture's snapshot",
+                    "remove the call");
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A connector's name, and some or all of its settings. */
@@ -42,6 +43,26 @@ record Connector(String name, Map<String, String> settings) {
         return hasNull ? null : Omitted.SETTINGS;
     }
 
+    /** Returns an empty string for a setting that it does not have. */
+    String setting(String key) {
+        return settings.getOrDefault(key, "");
+    }
+
+    /** Splits a list at the commas that no backslash escapes. */
+    static List<String> items(String list) {
+        return Stream.of(list.split("(?<!\\\\),", -1))
+                .map(String::strip)
+                .filter(item -> !item.isEmpty())
+                .toList();
+    }
+
+    /** Returns a copy whose list has this item, too. */
+    Connector including(String key, String item) {
+        return items(setting(key)).contains(item)
+                ? this
+                : with(key, setting(key).isBlank() ? item : setting(key) + "," + item);
+    }
+
     Connector with(String key, String value) {
         return with(Collections.singletonMap(key, value));
     }
@@ -73,12 +94,14 @@ record Connector(String name, Map<String, String> settings) {
     static List<Connector> in(Settings stack) {
         List<Connector> all = new ArrayList<>(Capture.connectors(stack));
         all.addAll(Mirror.connectors(stack));
+        Map<String, String> ofSources = topicCreation();
+        ofSources.putAll(new RecordSizes(stack).ofProducer());
         for (Connector declared : stack.options().values(ConnectOptions.CONNECTOR)) {
             Map<String, String> own = declared.configured(stack).settings;
             // A sink's default group is outside the login's prefix.
             Map<String, String> defaults = own.containsKey("topics") || own.containsKey("topics.regex")
                     ? Collections.singletonMap("consumer.override.group.id", stack.name() + "." + declared.name)
-                    : topicCreation();
+                    : ofSources;
             all.add(new Connector(declared.name, defaults).with(own).with(KIND, "connector"));
         }
         return all;

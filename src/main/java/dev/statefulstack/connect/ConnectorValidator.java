@@ -1,42 +1,40 @@
 package dev.statefulstack.connect;
 
 import dev.statefulstack.check.Counts;
-import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.analysis.rules.SettingRules;
-import dev.statefulstack.internal.text.redact.Redactor;
-import dev.statefulstack.internal.text.redact.Span;
-import dev.statefulstack.plan.Env;
+import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.Connections;
+import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Purpose;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
 
-/** Validates the declared connectors. Only the workers know a plugin's settings, so the Job reports mistakes in those. */
+/** Validates the declared connectors. Only the workers know a plugin's own settings, so the Job reports mistakes in those. */
 final class ConnectorValidator extends ChecksBase {
-    private static final Rule ILLEGAL = Rule.fatal(
+    static final Rule ILLEGAL = Rule.fatal(
             "connector-illegal", "the connector would not run, or could miss records without failing", "statefulstack");
-    private static final Rule VARIABLE = Rule.error(
-            "connector-variable-unknown", "Connect would use the reference itself as the value", "statefulstack");
 
-    private static final Pattern REFERENCE = Pattern.compile("\\$\\{env:([^}]*)}");
     private static final int LONGEST_TOPIC = 249;
 
     /** The kind of each connector, by name. */
     private final Map<String, String> kinds = new TreeMap<>();
 
-    private final Set<String> variables = new TreeSet<>(List.of(Env.POD_NAME));
+    private final Set<String> extensions = new HashSet<>();
+    private final ValueValidator values;
+    private final ConnectSettings known;
 
     ConnectorValidator(Settings settings, Report report) {
         super(settings, report);
+        values = new ValueValidator(settings, report);
+        ImageReference image = settings.imageReference();
+        known = new ConnectSettings(image == null ? null : image.version());
     }
 
     void run() {
@@ -47,9 +45,10 @@ final class ConnectorValidator extends ChecksBase {
                 < connections.purposes(Purpose.class).size()) {
             return;
         }
-        connections.env().forEach(variable -> variables.add(variable.name()));
-        settings.envSettings().forEach(call -> variables.add(call.get().name()));
-        for (Connector each : Connector.in(settings)) {
+        List<Connector> all = Connector.in(settings);
+        for (Connector each : all) {
+            Connector.items(each.setting("converters") + "," + each.setting("post.processors"))
+                    .forEach(name -> extensions.add(each.name() + " " + name));
             if (kinds.put(each.name(), each.settings().getOrDefault(Connector.KIND, "")) != null) {
                 add(
                         ILLEGAL,
@@ -60,14 +59,20 @@ final class ConnectorValidator extends ChecksBase {
         }
         for (Setting<Connector> call : settings.options().given(ConnectOptions.CONNECTOR)) {
             checkDeclaration(call, Connector.CLASS);
+            call.get().settings().forEach((key, value) -> add(call, known.ofConnector("", key, value)));
         }
         for (Setting<Connector> call : settings.options().given(ConnectOptions.OUTSIDE_MIRROR)) {
             checkDeclaration(call, "bootstrap.servers");
+            call.get()
+                    .settings()
+                    .forEach((key, value) -> add(call, known.ofSource(call.get().name(), key, value)));
         }
         settings.options().given(ConnectOptions.CONNECTOR_CONFIG).forEach(this::checkOverride);
-        settings.options()
-                .given(ConnectOptions.CONFIG)
-                .forEach(call -> checkValue(call, call.get().key(), call.get().value()));
+        for (Setting<KeyValue> call : settings.options().given(ConnectOptions.CONFIG)) {
+            values.check(call, call.get().key(), call.get().value());
+            add(call, known.ofWorker(call.get().key(), call.get().value()));
+        }
+        new DeliveryValidator(settings, report).run(all);
     }
 
     private void checkTables(Purpose.Wired<Capture> use) {
@@ -114,7 +119,7 @@ final class ConnectorValidator extends ChecksBase {
         if (!connector.settings().getOrDefault("name", connector.name()).equals(connector.name())) {
             add(ILLEGAL, call, "the settings have another name", "remove the setting name");
         }
-        connector.settings().forEach((key, value) -> checkValue(call, key, value));
+        connector.settings().forEach((key, value) -> values.check(call, key, value));
     }
 
     private void checkOverride(Setting<Connector> call) {
@@ -152,34 +157,15 @@ final class ConnectorValidator extends ChecksBase {
                         call,
                         "this snapshot.mode would hide a gap, or stream no changes",
                         "write initial or no_data");
+            } else if (!isOfExtension(name, key)) {
+                add(call, known.ofConnector(kind, key, value));
             }
-            checkValue(call, key, value);
+            values.check(call, key, value);
         });
     }
 
-    private void checkValue(Setting<?> call, String key, String value) {
-        if (Redactor.isCredential(key, value)
-                || Redactor.secrets(key, value).stream().anyMatch(Span::isCertain)) {
-            add(
-                    SettingRules.SECRET,
-                    call,
-                    key + " contains a secret",
-                    "call .envFromSecret(\"NAME\", secret, key), and write ${env:NAME} in the value");
-        }
-        REFERENCE
-                .matcher(value)
-                .results()
-                .map(each -> each.group(1))
-                .filter(name -> !variables.contains(name))
-                .forEach(name -> {
-                    String meant = Nearest.to(name, variables);
-                    add(
-                            VARIABLE,
-                            call,
-                            key + " refers to " + name + ", which the workers do not have",
-                            meant.isEmpty()
-                                    ? "call .envFromSecret(\"" + name + "\", secret, key)"
-                                    : "did you mean " + meant + "?");
-                });
+    /** Debezium's converters and post processors have settings below names of their own. */
+    private boolean isOfExtension(String connector, String key) {
+        return extensions.contains(connector + " " + key.split("\\.", 2)[0]);
     }
 }

@@ -196,8 +196,13 @@ public final class KafkaConnectStack extends WorkerBase<KafkaConnectStack> {
 
     @Override
     protected List<Rule> rules() {
-        List<Rule> rules = new ArrayList<>(
-                Rule.in(ConnectValidator.class, ConnectorValidator.class, SettingRules.class, JvmOptions.class));
+        List<Rule> rules = new ArrayList<>(Rule.in(
+                ConnectValidator.class,
+                ConnectorValidator.class,
+                ValueValidator.class,
+                DeliveryValidator.class,
+                SettingRules.class,
+                JvmOptions.class));
         rules.addAll(Connections.rules());
         return rules;
     }

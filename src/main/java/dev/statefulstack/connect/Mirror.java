@@ -9,7 +9,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 
 /** The two MirrorMaker connectors of {@code mirrors}: one for records, and one for consumer offsets. They share their settings. */
 record Mirror() implements Purpose {
@@ -20,6 +19,9 @@ record Mirror() implements Purpose {
     static final String FIXED =
             "target\\.cluster\\..*|source\\.cluster\\.(alias|bootstrap\\.servers)|(topic|group)\\.filter\\.class|replication\\.policy\\..*|sync\\.topic\\.acls\\.enabled";
 
+    /** The topics that the Job does not compare with the source. */
+    static final String PARTIAL = "statefulstack.partial.topics";
+
     private static final String PACKAGE = "org.apache.kafka.connect.mirror.";
     private static final String EXCLUDE = "topics.exclude";
     private static final String INTERNAL = MirrorAccess.LEDGER
@@ -28,6 +30,11 @@ record Mirror() implements Purpose {
     @Override
     public List<Demand<?>> demands(Settings worker) {
         return List.of(new Demand<>(MirrorAccess.OPTION, new MirrorAccess(worker.name(), false)));
+    }
+
+    static boolean isIn(Settings settings) {
+        return settings.options().setting(ConnectOptions.OUTSIDE_MIRROR) != null
+                || !new Connections(settings).purposes(Mirror.class).isEmpty();
     }
 
     static List<Connector> connectors(Settings settings) {
@@ -51,7 +58,7 @@ record Mirror() implements Purpose {
     }
 
     private static Map<String, String> defaults(Connector source, Settings settings) {
-        Map<String, String> all = new TreeMap<>();
+        Map<String, String> all = new RecordSizes(settings).ofMirror();
         source.settings().forEach((key, value) -> all.put("source.cluster." + key, value));
         WorkerConfig.client(ConnectOptions.kafka(settings).get(0).connection())
                 .forEach((key, value) -> all.put("target.cluster." + key, value));
@@ -65,7 +72,7 @@ record Mirror() implements Purpose {
         // The source may be read-only, or lost.
         all.put("offset-syncs.topic.location", "target");
         all.put("sync.group.offsets.enabled", "true");
-        // The target's Job maintains both. A new topic still starts with the source's settings.
+        // The target's Job maintains both. Connect's Job gives a new topic the source's settings.
         all.put("sync.topic.acls.enabled", "false");
         all.put("sync.topic.configs.enabled", "false");
         for (String part : List.of("key", "value", "header")) {

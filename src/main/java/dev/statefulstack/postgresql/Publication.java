@@ -4,12 +4,13 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.plan.Sha256;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The tables of one database whose changes a login captures. */
@@ -34,13 +35,15 @@ public record Publication(String login, String database, List<String> tables) {
 
     /** Returns a server's publications, with the tables of all calls. */
     public static List<Publication> in(Options server) {
-        Map<String, Publication> all = new TreeMap<>();
+        Map<List<String>, Set<String>> tables = new HashMap<>();
         for (Publication each : server.values(OPTION)) {
-            Set<String> tables = new TreeSet<>(each.tables);
-            tables.addAll(all.getOrDefault(each.name(), each).tables);
-            all.put(each.name(), new Publication(each.login, each.database, List.copyOf(tables)));
+            tables.computeIfAbsent(List.of(each.login, each.database), first -> new TreeSet<>())
+                    .addAll(each.tables);
         }
-        return List.copyOf(all.values());
+        return tables.entrySet().stream()
+                .map(each -> new Publication(each.getKey().get(0), each.getKey().get(1), List.copyOf(each.getValue())))
+                .sorted(Comparator.comparing(Publication::name))
+                .toList();
     }
 
     String line() {

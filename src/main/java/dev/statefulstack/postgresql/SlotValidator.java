@@ -11,6 +11,7 @@ import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -23,6 +24,10 @@ final class SlotValidator extends ChecksBase {
     private static final Rule DATABASE = Rule.warning(
             "postgres-capture-database-unknown",
             "the capture waits until somebody creates the database",
+            "statefulstack");
+    private static final Rule WIDENED = Rule.warning(
+            "postgres-capture-widens-login",
+            "a capture's login gets REPLICATION and BYPASSRLS, so it reads all databases, ignores row security, and cannot use the pooler",
             "statefulstack");
 
     private static final int SINCE = 17;
@@ -57,7 +62,11 @@ final class SlotValidator extends ChecksBase {
                     "call .synchronousReplication() on " + settings.name());
         }
         options.given(PostgreSqlStack.CONFIG).forEach(this::checkParameter);
-        options.given(Publication.OPTION).forEach(this::checkCapture);
+        Set<List<String>> checked = new HashSet<>();
+        options.given(Publication.OPTION).stream()
+                .filter(each ->
+                        checked.add(List.of(each.get().login(), each.get().database())))
+                .forEach(this::checkCapture);
         int needed = settings.replicas() + Publication.in(options).size();
         for (String key : List.of("max_replication_slots", "max_wal_senders")) {
             String limit = PostgreSqlConfig.custom(options).getOrDefault(key, LIMIT);
@@ -93,6 +102,13 @@ final class SlotValidator extends ChecksBase {
                     call,
                     "Debezium needs the primary's Service, and with etcd there is none",
                     "remove .leaderIn(...) from " + settings.name());
+        }
+        if (settings.hasOtherUser(call.get().login())) {
+            add(
+                    WIDENED,
+                    call,
+                    "the capture shares the login " + call.get().login() + " with a declared login or an application",
+                    "give the Connect stack another name. If only the workers use the login, remove its declaration");
         }
         Set<String> known = PostgreSqlLogins.declaredDatabases(settings);
         String database = call.get().database();

@@ -205,6 +205,14 @@ public final class Settings {
         return options.given(CommonOptions.LOGIN);
     }
 
+    /** Whether a worker's login on this server is also declared with {@code login}, or named by an application. */
+    public boolean hasOtherUser(String login) {
+        return loginSettings().stream()
+                        .anyMatch(call -> call.isCallOf(CommonOptions.LOGIN)
+                                && call.get().name().equals(login))
+                || applications().stream().anyMatch(each -> login.equals(each.options.find(ApplicationOptions.LOGIN)));
+    }
+
     /** Returns the certificate in this Secret, with the user's cert-manager issuer if there is one. */
     public Certificate certificate(String secret, List<String> names, Set<Certificate.Need> needs) {
         return new Certificate(secret, names, needs, options.find(CommonOptions.ISSUER));

@@ -49,6 +49,10 @@ class ConnectChangeTest {
                 arguments(shop(CAPTURE.image("apache/kafka:4.3.2")), shop(CAPTURE), ""),
                 arguments(shop(CAPTURE), shop(CAPTURE.stopped()), "sts-stopped"),
                 arguments(shop(CAPTURE.stopped()), shop(CAPTURE), ""),
+                firstDeclaration(CAPTURE, "connect.db.orders.public.outbox", "3600000", "kafka-retention-shortened"),
+                firstDeclaration(CAPTURE, "connect.db.orders.public.outbox", "999000000", ""),
+                firstDeclaration(CAPTURE, "other", "3600000", ""),
+                firstDeclaration(CONNECT.mirrors(OLD), "other", "3600000", "kafka-retention-shortened"),
                 arguments(
                         shop(CAPTURE),
                         Environment.only(KAFKA, OLD, DB.memory("3Gi"), CAPTURE).secure(),
@@ -96,6 +100,14 @@ class ConnectChangeTest {
                         ""));
     }
 
+    private static Arguments firstDeclaration(KafkaConnectStack connect, String topic, String retention, String rule) {
+        return arguments(
+                shop(connect),
+                Environment.only(KAFKA.topic(topic, 12).topicConfig(topic, "retention.ms", retention), OLD, DB, connect)
+                        .secure(),
+                rule);
+    }
+
     @ParameterizedTest
     @MethodSource("changes")
     void planFindsOnlyTheRealRisk(Environment old, Environment now, String rule) {
@@ -125,6 +137,13 @@ class ConnectChangeTest {
                         .text())
                 .contains("sts-stopped")
                 .doesNotContain("Deletes data");
+    }
+
+    /** The resync retries for as long as a connector fails. */
+    @Test
+    void aStopDoesNotWaitForTheResync() {
+        assertThat(between(shop(CAPTURE), shop(CAPTURE.stopped())).procedure())
+                .doesNotContain("Wait for the running Jobs");
     }
 
     @Test

@@ -50,8 +50,8 @@ class KafkaConnectTest {
                 .orElseThrow();
     }
 
-    private static Map<String, String> settings(KafkaConnectStack connect, String connector) {
-        return Nodes.strings(KafkaConnect.json(file(shop(connect), ConnectState.FILE)), "connectors", connector);
+    static Map<String, String> settings(Environment environment, String connector) {
+        return Nodes.strings(KafkaConnect.json(file(environment, ConnectState.FILE)), "connectors", connector);
     }
 
     static Stream<Arguments> mistakes() {
@@ -176,7 +176,8 @@ class KafkaConnectTest {
     @Test
     void aMirrorNeverCopiesTheLedgerOrTheWorkersState() {
         String excluded = settings(
-                        CONNECT.mirrors(OLD).connectorConfig("mirror-old", "topics.exclude", "logs"), "mirror-old")
+                        shop(CONNECT.mirrors(OLD).connectorConfig("mirror-old", "topics.exclude", "logs")),
+                        "mirror-old")
                 .get("topics.exclude");
         assertThat(List.of("_statefulstack", "connect.connect-offsets", "logs", "orders.status", "_schemas"))
                 .filteredOn(topic -> !topic.matches(excluded.replace(',', '|')))

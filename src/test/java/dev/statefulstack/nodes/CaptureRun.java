@@ -83,6 +83,9 @@ final class CaptureRun {
                         "kafka_connect_source_records_total{",
                         "kafka_connect_rebalances_total",
                         "kafka_connect_record_errors_total{",
+                        "kafka_connect_record_failures_total{",
+                        "kafka_connect_record_retries_total{",
+                        "kafka_connect_capture_errors_total{",
                         "kafka_connect_record_skipped_total{");
         assertThat(metrics(scenario, "deployment/db-metrics", 9187))
                 .contains(

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -129,6 +130,10 @@ class KafkaProgramTest {
                 .hasMessageContaining("GroupAuthorization");
         assertThatThrownBy(() -> orders.ask("all", kafka.scram, "archive")).hasMessageContaining("TopicAuthorization");
 
+        try (Admin local = LocalConnect.admin(kafka)) {
+            NewGroups.read(kafka, local, "mail-in", root.resolve("streams"));
+        }
+
         for (String client : List.of(OLDEST, NEWEST)) {
             URI metrics = URI.create("http://" + LocalKafka.freeAddress() + "/metrics");
             ProcessBuilder exporter = new ProcessBuilder("sh", root + "/lag/run.sh", kafka.module(client) + "/lib");
@@ -141,6 +146,13 @@ class KafkaProgramTest {
                             "kafka_consumergroup_lag{consumergroup=\"legacy\",partition=\"0\",topic=\"mail-in\"} 3\n",
                             "kafka_consumergroup_members{consumergroup=\"legacy\"} 0\n",
                             "kafka_topic_partition_oldest_offset{partition=\"0\",topic=\"mail-in\"} 0\n");
+            if (client.equals(NEWEST)) {
+                assertThat(scrape(metrics))
+                        .contains(
+                                "kafka_consumergroup_lag{consumergroup=\"streams\",partition=\"0\",topic=\"mail-in\"}",
+                                "kafka_consumergroup_lag{consumergroup=\"share\",partition=\"0\",topic=\"mail-in\"}",
+                                "kafka_consumergroup_members{consumergroup=\"share\"} 0\n");
+            }
             process.destroy();
         }
     }

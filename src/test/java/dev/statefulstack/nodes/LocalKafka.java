@@ -19,10 +19,12 @@ final class LocalKafka implements AutoCloseable {
     private final List<Process> processes = new ArrayList<>();
     private final Path folder;
 
-    LocalKafka(Path folder) throws IOException, InterruptedException {
-        this.folder = folder;
+    /** @param settings further lines of server.properties */
+    LocalKafka(Path folder, String... settings) throws IOException, InterruptedException {
+        this.folder = Files.createDirectories(folder);
         String config = Files.writeString(
-                        folder.resolve("server.properties"), """
+                        folder.resolve("server.properties"),
+                        """
                 process.roles=broker,controller
                 node.id=0
                 listeners=PLAINTEXT://%s,SASL_PLAINTEXT://%s,CONTROLLER://%s
@@ -37,8 +39,15 @@ final class LocalKafka implements AutoCloseable {
                 auto.create.topics.enable=false
                 offsets.topic.replication.factor=1
                 offsets.topic.num.partitions=1
+                transaction.state.log.replication.factor=1
+                transaction.state.log.min.isr=1
+                transaction.state.log.num.partitions=1
+                share.coordinator.state.topic.replication.factor=1
+                share.coordinator.state.topic.min.isr=1
+                share.coordinator.state.topic.num.partitions=1
+                group.initial.rebalance.delay.ms=0
                 broker.session.timeout.ms=120000
-                """.formatted(plaintext, scram, freeAddress(), folder))
+                """.formatted(plaintext, scram, freeAddress(), folder) + String.join("\n", settings))
                 .toString();
         assertThat(await(logged(
                         "format",
@@ -74,7 +83,7 @@ final class LocalKafka implements AutoCloseable {
         return built;
     }
 
-    private ProcessBuilder java(String module, String... arguments) throws IOException, InterruptedException {
+    ProcessBuilder java(String module, String... arguments) throws IOException, InterruptedException {
         Path built = module(module);
         ProcessBuilder java = new ProcessBuilder(
                 "java",
@@ -102,6 +111,14 @@ final class LocalKafka implements AutoCloseable {
                 .start();
         processes.add(process);
         return process;
+    }
+
+    /** Returns the output of a program that must succeed. */
+    String run(String... command) throws IOException, InterruptedException {
+        assertThat(await(logged("command", new ProcessBuilder(command))))
+                .as(log("command"))
+                .isZero();
+        return log("command");
     }
 
     String log(String name) throws IOException {

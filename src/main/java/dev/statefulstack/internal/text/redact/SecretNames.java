@@ -67,6 +67,9 @@ final class SecretNames {
     /** etcd derives its cluster ID from this token, which grants no access. */
     private static final List<String> CLUSTER_TOKEN = List.of("initial", "cluster", "token");
 
+    /** The clients of schema registries take {@code user:password}. */
+    private static final List<String> USER_INFO = List.of("auth", "user", "info");
+
     /** A marker for {@code sed} or for the reader. {@code CHANGEME} is none, because it often stays the password. */
     private static final String MARKER = "(INSERT|REPLACE)[_-][A-Z_-]+|([A-Z_-]+[_-])?PLACEHOLDER";
 
@@ -89,6 +92,9 @@ final class SecretNames {
         }
         int last = words.size() - 1;
         if (last >= 2 && words.subList(last - 2, last + 1).equals(CLUSTER_TOKEN)) {
+            return Level.POSSIBLE;
+        }
+        if (last >= 2 && words.subList(last - 2, last + 1).equals(USER_INFO)) {
             return Level.POSSIBLE;
         }
         for (int i = last; i >= 0; i--) {
