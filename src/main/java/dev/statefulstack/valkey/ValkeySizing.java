@@ -64,7 +64,11 @@ record ValkeySizing(Settings settings) implements Sizing {
 
     @Override
     public List<MemoryUse> fullVolume() {
-        return settings.options().find(ValkeyStack.WITHOUT_DISK) == null ? List.of(resident()) : List.of();
+        return settings.options().find(ValkeyStack.WITHOUT_DISK) == null
+                ? List.of(
+                        resident(),
+                        new MemoryUse("its copy during a rewrite", resident().bytes()))
+                : List.of();
     }
 
     /** It does not follow the servers' memory, so that a change of that restarts no Sentinel. */
