@@ -975,7 +975,7 @@ data:
         FOR added IN SELECT * FROM %1$I.tables() WHERE state = 'unpublished' LOOP
           -- The rows of a transaction that is open now would be neither in the snapshot nor in the stream.
           EXECUTE 'LOCK TABLE ' || added.id || ' IN SHARE MODE';
-          INSERT INTO %1$I.published VALUES (added.name) ON CONFLICT (name) DO UPDATE SET has_gap = true, gap = NULL, files = NULL;
+          INSERT INTO %1$I.published VALUES (added.name) ON CONFLICT (name) DO UPDATE SET has_gap = true, gap = 'replaced', files = NULL;
           PERFORM %1$I.snapshot(added.name);
         END LOOP;
         EXECUTE concat('ALTER PUBLICATION %1$I SET TABLE %1$I.heartbeat, %1$I.signals',
@@ -1987,7 +1987,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: db-reconcile-815f28da
+  name: db-reconcile-22c410ba
   namespace: shop
   labels:
     app.kubernetes.io/instance: db
@@ -2034,7 +2034,7 @@ spec:
         - name: PGSSLROOTCERT
           value: /etc/statefulstack/ca/ca.crt
         - name: DESIRED_STATE_CHECKSUM
-          value: c94ef4aff608e62d1fb61efa55b98872324b664a80d9d675aa92b193c506b9b8
+          value: b0d1408dc3204c99bac282d3a5b0050feffd4d7afda908ddecad6622f945f812
         resources:
           limits:
             memory: 128Mi

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: connect-config-28b3a87c4e
+  name: connect-config-11435fffe8
   namespace: shop
   labels:
     app.kubernetes.io/instance: connect
@@ -59,6 +59,13 @@ data:
         Logger:
           # It logs every probe.
           - name: org.apache.kafka.connect.runtime.rest.RestServer
+            level: WARN
+          # These log all settings whenever the Job reads a connector's offsets.
+          - name: org.apache.kafka.connect.runtime.SourceConnectorConfig
+            level: WARN
+          - name: org.apache.kafka.connect.runtime.SourceConnectorConfig$EnrichedSourceConnectorConfig
+            level: WARN
+          - name: org.apache.kafka.connect.runtime.ConnectorConfig$EnrichedConnectorConfig
             level: WARN
   start.sh: |
     # shellcheck shell=bash
@@ -231,6 +238,9 @@ data:
     record Capture(Connector connector, Database database, Records kafka) {
         private static final String NEW_SNAPSHOT = "take a new snapshot, as the page about Kafka Connect describes";
 
+        /** The end of the WAL, and the bytes that the slot has decoded. */
+        private record Mark(long position, long decoded) {}
+
         static void run(Connector connector) throws Exception {
             try (Database database = Database.open(connector); Records kafka = connector.kafka()) {
                 new Capture(connector, database, kafka).run();
@@ -259,7 +269,7 @@ data:
             connector.run();
             connector.requireTask();
             // An earlier notification must not confirm the request that follows.
-            snapshots.awaited();
+            snapshots.read();
             if (!database.tables("unpublished").isEmpty()) {
                 tables.checkKinds("unpublished");
                 awaitTableList();
@@ -296,24 +306,50 @@ data:
 
         /** Connect stores an offset when Kafka has all records before it. The heartbeats move it also in a quiet database. */
         private void confirm(Snapshots snapshots) throws Exception {
+            Snapshots.State state = snapshots.read();
             Progress progress = connector.progress();
-            long mark = progress.mark(() -> Long.valueOf(database.column("SELECT pg_current_wal_lsn() - '0/0'").get(0)));
+            Mark mark = progress.mark(() -> new Mark(Long.parseLong(database.column("SELECT pg_current_wal_lsn() - '0/0'").get(0)), decoded()));
             JsonNode offset = connector.offsets().path(0).path("offset");
-            List<String> awaited = snapshots.awaited();
-            if (offset.isMissingNode() || offset.has("incremental_snapshot_collections")
-                    || (offset.has("snapshot") && !offset.path("snapshot_completed").asBoolean() && !offset.path("last_snapshot_record").asBoolean())) {
-                if (!offset.isMissingNode() || hasHeartbeats()) {
-                    progress.require(written(), "its snapshot is not complete");
-                    connector.add(Difference.warning("its snapshot is still running", "wait; the CronJob confirms its end", 0));
-                }
-            } else if (offset.path("lsn").asLong() < mark && hasHeartbeats()) {
-                progress.require(awaited.isEmpty() ? offset : written(), "it has changes to send");
-            } else {
-                for (String table : awaited) {
-                    connector.add(Difference.error("Debezium has not confirmed the snapshot of " + table + ", so its existing rows may be missing",
-                            "find the cause in the workers' logs, and request it again: " + database.command("SELECT {schema}.snapshot('" + table + "')"), 90));
-                }
+            if (state.isRunning() || offset.has("incremental_snapshot_collections")) {
+                progress.require(written(), "its snapshot is not complete");
+                connector.add(Difference.warning("its snapshot is still running", "wait; the CronJob confirms its end", 0));
+                return;
             }
+            if (!hasHeartbeats()) {
+                // A task that cannot connect counts as running.
+                if (!database.hasSlot("active")) {
+                    throw Difference.error("it does not stream changes", "read the workers' logs", 180);
+                }
+            } else if (offset.path("lsn").asLong() < mark.position() || isOfFirstSnapshot(offset)) {
+                requireProgress(offset, mark);
+                if (!state.awaited().isEmpty()) {
+                    connector.add(Difference.warning("the snapshot of " + state.awaited() + " waits behind other changes", "wait; the CronJob confirms its end", 0));
+                }
+                return;
+            }
+            for (String table : state.awaited()) {
+                connector.add(Difference.error("Debezium has not confirmed the snapshot of " + table + ", so its existing rows may be missing",
+                        "find the cause in the workers' logs, and request it again: " + database.command("SELECT {schema}.snapshot('" + table + "')"), 90));
+            }
+        }
+
+        private static boolean isOfFirstSnapshot(JsonNode offset) {
+            return offset.path("snapshot").asText().equals("INITIAL") && !offset.path("snapshot_completed").asBoolean();
+        }
+
+        /** PostgreSQL sends nothing while it decodes a large transaction, even one of other tables. A blocked task would stop it sooner. */
+        private void requireProgress(JsonNode offset, Mark mark) throws Exception {
+            try {
+                connector.progress().require(offset, "it has changes to send");
+            } catch (Difference e) {
+                throw e.patienceSeconds == 0 && decoded() - mark.decoded() > 100_000_000
+                        ? Difference.warning("it waits while PostgreSQL decodes large transactions", "wait; the CronJob checks it again", 0)
+                        : e;
+            }
+        }
+
+        private long decoded() throws SQLException {
+            return Long.parseLong(database.column("SELECT coalesce(sum(total_bytes + spill_bytes), 0) FROM pg_stat_replication_slots WHERE slot_name = ?", database.name()).get(0));
         }
 
         private boolean hasHeartbeats() {
@@ -716,13 +752,15 @@ data:
     }
   Copies.java: |
     import java.util.*;
-    import java.util.function.BiPredicate;
+    import java.util.function.*;
     import org.apache.kafka.common.TopicPartition;
 
     /** Looks for records of a mirror's source on its target. Its methods take and return the source's partitions. */
     final class Copies {
         /** How far a record may lie behind newer ones at the start of a partition. It keeps the search for a deleted record short. */
         private static final long DISORDER = 100_000;
+
+        private static final int EARLY = 1000;
 
         private final Mirror mirror;
         private final Map<String, TopicSettings> sources;
@@ -752,7 +790,25 @@ data:
                     places.put(mirror.copyOf(partition), new Records.Range(head.offset(), Math.min(range(partition).to(), head.offset() + DISORDER)));
                 }
             });
-            return lack(others(wanted, first), places, Map.of());
+            Map<TopicPartition, Digest> others = others(wanted, first);
+            others.keySet().removeIf(this::hasCompactedStart);
+            return lack(others, places, Map.of());
+        }
+
+        /** Following one key through a large compacted partition could take hours. If nothing was deleted, both sides share another early record. */
+        private boolean hasCompactedStart(TopicPartition partition) {
+            if (!isCompacted(partition) || range(partition).from() > 0 || range(partition).to() < DISORDER) {
+                return false;
+            }
+            List<Digest> early = new ArrayList<>();
+            mirror.source().scan(mirror.source().ranges(Set.of(partition)), (key, record) -> early.add(Digest.of(record)) && early.size() >= EARLY);
+            List<Digest> copied = new ArrayList<>();
+            mirror.target().scan(onTarget(Set.of(partition), Map.of()), (key, record) -> copied.add(Digest.of(record)) && copied.size() >= EARLY);
+            return early.stream().anyMatch(record -> copied.stream().anyMatch(copy -> record.isSame(copy, keepsTimestamps(partition))));
+        }
+
+        private boolean isCompacted(TopicPartition partition) {
+            return sources.get(partition.topic()).compacts() && copies.get(partition.topic()).compacts();
         }
 
         Set<TopicPartition> lackNewest(Map<TopicPartition, Digest> wanted) {
@@ -784,22 +840,23 @@ data:
             removeFound(wanted, wanted.keySet(), mirror.target().since(places, timestamps), (partition, found) -> wanted.get(partition).isSame(found, keepsTimestamps(partition)));
 
             // The clusters compact at different times. A record may go once its key has a later one, and a key once it has a tombstone.
-            Set<TopicPartition> compacted = new HashSet<>(wanted.keySet());
-            compacted.removeIf(each -> !sources.get(each.topic()).compacts() || !copies.get(each.topic()).compacts());
-            Map<TopicPartition, Records.Range> later = mirror.source().ranges(compacted);
-            later.replaceAll((partition, range) -> new Records.Range(wanted.get(partition).offset(), range.to()));
-            Map<TopicPartition, Digest> latest = new HashMap<>();
-            mirror.source().scan(later, (partition, record) -> {
-                Digest digest = Digest.of(record);
-                boolean hasKey = digest.key().equals(wanted.get(partition).key());
-                if (hasKey && (digest.isTombstone() || digest.offset() > wanted.get(partition).offset())) {
-                    latest.put(partition, digest);
-                }
-                return hasKey && digest.isTombstone();
-            });
-            latest.forEach((partition, record) -> wanted.compute(partition, (key, former) -> record.isTombstone() ? null : former));
-            removeFound(wanted, latest.keySet(), onTarget(latest.keySet(), positions), (partition, found) -> wanted.get(partition).key().equals(found.key()));
+            Set<TopicPartition> superseded = followedBy(wanted, record -> true);
+            removeFound(wanted, superseded, onTarget(superseded, positions), (partition, found) -> wanted.get(partition).key().equals(found.key()));
+            wanted.entrySet().removeIf(each -> isCompacted(each.getKey()) && each.getValue().isTombstone());
+            wanted.keySet().removeAll(followedBy(wanted, Digest::isTombstone));
             return wanted.keySet();
+        }
+
+        /** Returns the compacted partitions in which the source has a later record of this kind for the same key. */
+        private Set<TopicPartition> followedBy(Map<TopicPartition, Digest> records, Predicate<Digest> kind) {
+            Set<TopicPartition> compacted = new HashSet<>(records.keySet());
+            compacted.removeIf(each -> !isCompacted(each));
+            Map<TopicPartition, Records.Range> later = mirror.source().ranges(compacted);
+            later.replaceAll((partition, range) -> new Records.Range(records.get(partition).offset() + 1, range.to()));
+            return mirror.source().scan(later, (partition, record) -> {
+                Digest digest = Digest.of(record);
+                return digest.key().equals(records.get(partition).key()) && kind.test(digest);
+            });
         }
 
         private void removeFound(Map<TopicPartition, Digest> wanted, Set<TopicPartition> searched, Map<TopicPartition, Records.Range> places,
@@ -845,7 +902,7 @@ data:
      */
     final class Cutover {
         /** The topics whose differences the user accepts. */
-        private static final String PARTIAL = "statefulstack.partial.topics";
+        static final String PARTIAL = "statefulstack.partial.topics";
 
         private static final String ACCEPT = ". If that is intended, add it to the mirror's " + PARTIAL;
 
@@ -916,14 +973,20 @@ data:
             Map<TopicPartition, Digest> newest = source.last(ranges, Digest::of);
             Predicate<Map.Entry<TopicPartition, Digest>> isUncopied = each -> each.getValue().offset() > copied.getOrDefault(each.getKey(), -1L);
             Progress progress = connector.progress();
-            for (var mark : progress.mark(() -> newest).entrySet()) {
-                if (isUncopied.test(mark) && !isPartial(mark.getKey().topic()) && newest.containsKey(mark.getKey())) {
-                    progress.require(copied, mark.getKey() + " has records to copy");
-                    break;
-                }
+            // Only these count, because a busy partition would hide one whose task hangs.
+            Map<TopicPartition, Long> unfinished = new HashMap<>();
+            progress.mark(() -> newest).entrySet().stream()
+                    .filter(mark -> isUncopied.test(mark) && !isPartial(mark.getKey().topic()) && newest.containsKey(mark.getKey()))
+                    .forEach(mark -> unfinished.put(mark.getKey(), copied.getOrDefault(mark.getKey(), -1L)));
+            if (!unfinished.isEmpty()) {
+                progress.require(unfinished, unfinished.keySet().iterator().next() + " has records to copy");
+            }
+            String behind = newest.entrySet().stream().filter(isUncopied).map(each -> each.getKey() + " has records to copy").findAny().orElse("");
+            if (behind.isEmpty()) {
+                behind = openTransaction(ranges);
             }
             if (!connector.setting("transforms").isBlank()) {
-                connector.note(connector.name() + " is not compared with its source, because its transforms change the records");
+                connector.note(connector.name() + (behind.isEmpty() ? " has caught up, but its transforms prevent a comparison" : " is behind: " + behind));
                 return;
             }
             Copies target = new Copies(mirror, sources, copies, onTarget);
@@ -939,10 +1002,6 @@ data:
             reportMissing("oldest", lost);
             arrived.keySet().removeAll(lost);
             reportMissing("newest", target.lackNewest(arrived));
-            String behind = newest.entrySet().stream().filter(isUncopied).map(each -> each.getKey() + " has records to copy").findAny().orElse("");
-            if (behind.isEmpty()) {
-                behind = openTransaction(ranges);
-            }
             if (behind.isEmpty()) {
                 behind = compareGroups(target, ranges);
             }
@@ -1297,7 +1356,7 @@ data:
                 new Mirror(connector, source, target).run();
             } catch (ExecutionException | KafkaException e) {
                 throw Difference.error(
-                        "its clusters cannot be compared: " + Clients.reason(e), "check the source's address, credentials and ACLs", 120);
+                        "its clusters cannot be compared: " + Clients.reason(e), "check the source's address, credentials and ACLs. If one topic takes too long, add it to the mirror's " + Cutover.PARTIAL, 120);
             }
         }
 
@@ -1372,7 +1431,7 @@ data:
      * (MirrorSourceConnector.targetConfig), so this class creates the topics before the connector starts.
      *
      * <p>A running MirrorMaker creates later topics itself, and the next run completes their settings. To tell those from topics that it must
-     * not change, each run stores the target's list of topics.
+     * not change, each run stores the target's list of topics, and reads the first records of new ones.
      */
     record MirrorTopics(Mirror mirror, Map<String, TopicSettings> sources) {
         /** MirrorMaker's own list, and a limit that would refuse records because they are copied late. */
@@ -1412,7 +1471,9 @@ data:
             Map<String, Integer> counts = new TreeMap<>();
             partitions.forEach(each -> counts.merge(each.topic(), 1, Integer::sum));
             if (!stored.isEmpty() && mirror.connector().isAsDeclared()) {
-                complete(counts.keySet().stream().filter(topic -> existing.contains(mirror.copyOf(topic)) && !known.contains(mirror.copyOf(topic))).toList(), supported);
+                Set<TopicPartition> added = new HashSet<>(partitions);
+                added.removeIf(each -> !existing.contains(mirror.copyOf(each.topic())) || known.contains(mirror.copyOf(each.topic())));
+                complete(withOnlyCopies(added), supported);
             }
             counts.keySet().removeIf(topic -> existing.contains(mirror.copyOf(topic)));
             create(counts, supported);
@@ -1445,6 +1506,22 @@ data:
                     }
                 }
             }
+        }
+
+        /** Somebody may have created the same topic on the target. Then it begins with other records, which the source's settings could delete. */
+        private List<String> withOnlyCopies(Set<TopicPartition> partitions) throws Exception {
+            Map<String, String> origins = new HashMap<>();
+            partitions.forEach(each -> origins.put(mirror.copyOf(each.topic()), each.topic()));
+            Map<TopicPartition, Digest> first = mirror.source().first(mirror.source().ranges(partitions), Digest::of);
+            Set<String> topics = new TreeSet<>(origins.values());
+            Records target = mirror.target();
+            target.first(target.ranges(target.partitions(origins.keySet())), Digest::of).forEach((copy, record) -> {
+                Digest original = first.get(new TopicPartition(origins.get(copy.topic()), copy.partition()));
+                if (original == null || !original.isSame(record, false)) {
+                    topics.remove(origins.get(copy.topic()));
+                }
+            });
+            return List.copyOf(topics);
         }
 
         private void complete(List<String> topics, TopicSettings supported) throws Exception {
@@ -1605,7 +1682,7 @@ data:
             Properties own = new Properties();
             own.putAll(config);
             own.putAll(Map.of("isolation.level", "read_committed", "auto.offset.reset", "earliest", "allow.auto.create.topics", "false",
-                    "fetch.max.bytes", "2000000", "max.partition.fetch.bytes", "200000", "fetch.max.wait.ms", "20", "max.poll.records", "20"));
+                    "fetch.max.bytes", "2000000", "max.partition.fetch.bytes", "200000", "fetch.max.wait.ms", "20", "max.poll.records", "50"));
             consumer = new KafkaConsumer<>(own, new ByteArrayDeserializer(), new ByteArrayDeserializer());
             admin = Admin.create(config);
         }
@@ -1648,7 +1725,6 @@ data:
             Set<TopicPartition> open = new HashSet<>(ranges.keySet());
             open.removeIf(each -> ranges.get(each).from() >= ranges.get(each).to());
             consumer.assign(open);
-            consumer.resume(open);
             open.forEach(each -> consumer.seek(each, ranges.get(each).from()));
             Set<TopicPartition> found = new HashSet<>();
             Instant deadline = Instant.now().plus(LONGEST_SCAN);
@@ -1667,7 +1743,10 @@ data:
                         .filter(each -> found.contains(each) || consumer.position(each) >= ranges.get(each).to())
                         .toList();
                 done.forEach(open::remove);
-                consumer.pause(done);
+                // A paused partition would keep its fetched records in memory.
+                if (!done.isEmpty()) {
+                    consumer.assign(open);
+                }
             }
             return found;
         }
@@ -1712,17 +1791,23 @@ data:
         }
     }
   Snapshots.java: |
+    import java.sql.SQLException;
     import java.util.*;
     import java.util.concurrent.ExecutionException;
-    import java.util.regex.*;
+    import java.util.regex.Pattern;
     import org.apache.kafka.clients.admin.NewTopic;
     import org.apache.kafka.common.TopicPartition;
 
     /**
-     * Confirms the snapshots that capture.sql has requested. Debezium only logs a request that it cannot serve. It reports each finished table
-     * in the topic of its notifications, after that table's rows.
+     * Confirms snapshots by Debezium's notifications, which follow the rows through the same queue. Debezium only logs a request that it cannot
+     * serve. After a restart, it does not continue a blocking snapshot, or a first one that had not reached a table.
      */
     record Snapshots(Database database, Records kafka) {
+        /** @param awaited the tables whose requested snapshot has not finished */
+        record State(List<String> awaited, boolean isRunning) {}
+
+        private record Notification(long time, String text) {}
+
         private String topic() {
             return database.connector().setting("notification.sink.topic.name");
         }
@@ -1738,45 +1823,79 @@ data:
             }
         }
 
-        /** Reads the new notifications, and returns the tables whose snapshot has not finished. */
-        List<String> awaited() throws Exception {
-            Map<TopicPartition, Records.Range> unread = kafka.ranges(kafka.partitions(List.of(topic())));
-            long[] ends = new long[unread.size()];
-            unread.forEach((partition, range) -> ends[partition.partition()] = range.to());
+        /** Reads the new notifications, and requests again what a restart has cut short. */
+        State read() throws Exception {
+            Map<TopicPartition, Records.Range> ranges = kafka.ranges(kafka.partitions(List.of(topic())));
             Set<String> awaited = new TreeSet<>(database.column("SELECT name FROM {schema}.published WHERE awaits_snapshot"));
-            if (!awaited.isEmpty()) {
-                for (String stored : database.column("SELECT notified FROM {schema}.published WHERE notified IS NOT NULL LIMIT 1")) {
-                    List<Long> read = Pattern.compile("\\d+").matcher(stored).results().map(each -> Long.valueOf(each.group())).toList();
-                    // An offset beyond the end belongs to a former topic.
-                    unread.replaceAll((partition, range) -> partition.partition() < read.size() && read.get(partition.partition()) <= range.to()
-                            ? new Records.Range(Math.max(range.from(), read.get(partition.partition())), range.to())
-                            : range);
-                }
-                List<String> finished = new ArrayList<>();
-                kafka.scan(unread, (partition, record) -> {
-                    String text = Records.text(record);
-                    if (text.contains("TABLE_SCAN_COMPLETED") && (text.contains("SUCCEEDED") || text.contains("EMPTY"))) {
-                        awaited.stream().filter(table -> names(text, table)).forEach(finished::add);
+            boolean isRunning = false;
+            boolean isUnfinished = false;
+            boolean isAbandoned = false;
+            for (String text : unread(ranges)) {
+                if (text.contains("TABLE_SCAN_COMPLETED")) {
+                    for (String table : List.copyOf(awaited)) {
+                        if (names(text, table) && (text.contains("SUCCEEDED") || text.contains("EMPTY"))) {
+                            database.rows("UPDATE {schema}.published SET awaits_snapshot = false WHERE name = ?", table);
+                            Connectors.log("copied the rows of " + table);
+                            awaited.remove(table);
+                        }
                     }
-                    return false;
-                });
-                for (String table : finished) {
-                    database.rows("UPDATE {schema}.published SET awaits_snapshot = false WHERE name = ?", table);
-                    Connectors.log("copied the rows of " + table);
-                    awaited.remove(table);
+                } else {
+                    isAbandoned |= isUnfinished && text.contains("SKIPPED");
+                    isRunning = text.contains("STARTED");
+                    isUnfinished = isRunning || text.contains("ABORTED");
                 }
             }
-            database.rows("UPDATE {schema}.published SET notified = ? WHERE notified IS DISTINCT FROM ?", Arrays.toString(ends), Arrays.toString(ends));
-            return List.copyOf(awaited);
+            if (isAbandoned && !isUnfinished) {
+                // With an awaited table, it was that table's blocking snapshot.
+                boolean isFirst = awaited.isEmpty() && !database.connector().setting("snapshot.mode").equals("no_data");
+                awaited.addAll(isFirst ? database.tables("published") : List.of());
+                database.rows("SELECT {schema}.snapshot(name) FROM unnest(string_to_array(?, ',')) name", String.join(",", awaited));
+                Connectors.log("a restart has cut a snapshot short, so these tables are copied again: " + awaited);
+                database.connector().forgetProgress();
+            }
+            // The next run must see the start of an unfinished snapshot too.
+            if (!isUnfinished) {
+                long[] ends = new long[ranges.size()];
+                ranges.forEach((partition, range) -> ends[partition.partition()] = range.to());
+                database.rows("UPDATE {schema}.published SET notified = ? WHERE notified IS DISTINCT FROM ?", Arrays.toString(ends), Arrays.toString(ends));
+            }
+            return new State(List.copyOf(awaited), isRunning);
         }
 
-        /** The record has the format of the user's converter. JSON quotes a string, and Avro and Protobuf put its length before it. */
+        /** Returns the ends of tables, and the starts and ends of first and blocking snapshots, which Debezium both calls initial. */
+        private List<String> unread(Map<TopicPartition, Records.Range> ranges) throws SQLException {
+            Map<TopicPartition, Records.Range> unread = new HashMap<>(ranges);
+            for (String stored : database.column("SELECT notified FROM {schema}.published WHERE notified IS NOT NULL LIMIT 1")) {
+                List<Long> read = Pattern.compile("\\d+").matcher(stored).results().map(each -> Long.valueOf(each.group())).toList();
+                // An offset beyond the end belongs to a former topic.
+                unread.replaceAll((partition, range) -> partition.partition() < read.size() && read.get(partition.partition()) <= range.to()
+                        ? new Records.Range(Math.max(range.from(), read.get(partition.partition())), range.to())
+                        : range);
+            }
+            List<Notification> found = new ArrayList<>();
+            kafka.scan(unread, (partition, record) -> {
+                String text = Records.text(record);
+                if (text.contains("TABLE_SCAN_COMPLETED") || (text.contains("Initial Snapshot") && !text.contains("IN_PROGRESS") && !text.contains("TABLE_CHUNK"))) {
+                    // Each has the list of all tables, which would make the memory grow with its square.
+                    found.add(new Notification(record.timestamp(), text.replaceAll("data_collections\\W{1,4}(?:[\\w-]+[.][\\w-]+,)++", "")));
+                }
+                return false;
+            });
+            found.sort(Comparator.comparingLong(each -> ranges.size() > 1 ? each.time() : 0));
+            return found.stream().map(Notification::text).toList();
+        }
+
+        /** The record has the format of the user's converter: JSON, a struct as text, or Avro and Protobuf, which put a string's length first. */
         private static boolean names(String text, String table) {
             int start = text.indexOf("scanned_collection") + "scanned_collection".length();
             int at = text.indexOf(table, start);
-            return at >= 0 && at <= start + 3 && (text.charAt(at - 1) == '"'
-                    ? text.startsWith("\"", at + table.length())
-                    : List.of(table.length(), 2 * table.length()).contains((int) text.charAt(at - 1)) || table.length() > 63);
+            if (at < 0 || at > start + 3) {
+                return false;
+            }
+            char before = text.charAt(at - 1);
+            String after = text.substring(at + table.length());
+            return before == '"' && after.startsWith("\"") || before == '=' && (after.startsWith(",") || after.startsWith("}"))
+                    || before == table.length() || before == 2 * table.length() || (table.length() > 63 && before == 1);
         }
     }
   Tables.java: |
@@ -1850,41 +1969,55 @@ data:
         void watch() throws SQLException {
             // Rows that are older than this were in the files that are read next.
             String horizon = database.column("SELECT pg_snapshot_xmin(pg_current_snapshot())").get(0);
+            // A major upgrade writes the catalog again, and changes this ID.
+            String cluster = database.column("SELECT system_identifier FROM pg_control_system()").get(0) + ":";
             for (List<String> row : database.rows("""
-                    SELECT * FROM (SELECT p.name, p.files, p.horizon, (
-                      SELECT coalesce(string_agg(part.oid || '=' || pg_relation_filenode(part.oid), ' ' ORDER BY part.oid), '')
+                    SELECT * FROM (SELECT p.name, p.files, p.horizon, ? || (
+                      SELECT coalesce(string_agg(concat_ws('=', ' ' || part.oid, pg_relation_filenode(part.oid),
+                        (SELECT max(xmin::text) FROM pg_inherits WHERE inhrelid = part.oid AND inhrelid <> t.id)), '' ORDER BY part.oid), '')
                       FROM %s parts (id) JOIN pg_class part ON part.oid = parts.id WHERE part.relkind = 'r') present, t.id::oid
                     FROM {schema}.published p JOIN {schema}.tables() t USING (name) WHERE t.state = 'published') tables
-                    WHERE files IS DISTINCT FROM present""".formatted(PARTS))) {
-                String gap = row.get(1) == null ? "" : gap(row.get(4), files(row.get(1)), files(row.get(3)), row.get(2));
-                database.rows("UPDATE {schema}.published SET files = ?, horizon = ?::xid8, has_gap = has_gap OR ? <> '', gap = coalesce(nullif(?, ''), gap) WHERE name = ?",
-                        row.get(3), horizon, gap, gap, row.get(0));
+                    WHERE files IS DISTINCT FROM present""".formatted(PARTS), cluster)) {
+                boolean isComparable = row.get(1) != null && row.get(1).startsWith(cluster);
+                String gaps = isComparable ? String.join(" ", gaps(row.get(4), files(row.get(1)), files(row.get(3)), row.get(2))) : "";
+                database.rows("""
+                        UPDATE {schema}.published SET files = ?, horizon = ?::xid8, has_gap = has_gap OR ? <> '',
+                          gap = concat_ws(' ', CASE WHEN has_gap THEN coalesce(gap, 'replaced') END, ?) WHERE name = ?""",
+                        row.get(3), horizon, gaps, gaps, row.get(0));
             }
             database.rows("UPDATE {schema}.published SET horizon = ?::xid8", horizon);
         }
 
-        private static Map<String, String> files(String list) {
-            Map<String, String> files = new HashMap<>();
-            list.lines().flatMap(line -> Arrays.stream(line.split(" "))).forEach(each -> files.put(each.split("=")[0], each));
-            return files;
+        /** The file of a table or partition, and the transaction that has attached it. */
+        private record Part(String file, String attached) {}
+
+        private static Map<String, Part> files(String list) {
+            Map<String, Part> parts = new HashMap<>();
+            Arrays.stream(list.split(" ")).skip(1).map(each -> (each + "=").split("=", -1)).forEach(each -> parts.put(each[0], new Part(each[1], each[2])));
+            return parts;
         }
 
-        /** Returns the kind of gap; empty for none. */
-        private String gap(String table, Map<String, String> before, Map<String, String> now, String horizon) throws SQLException {
-            // With an explicit value, the user has chosen to publish or to ignore TRUNCATE.
-            boolean reportsRemoval = database.connector().setting("skipped.operations").isBlank();
-            String gap = reportsRemoval && !now.keySet().containsAll(before.keySet()) ? "detached" : "";
+        private Set<String> gaps(String table, Map<String, Part> before, Map<String, Part> now, String horizon) throws SQLException {
+            Set<String> gaps = new TreeSet<>();
+            if (!now.keySet().containsAll(before.keySet())) {
+                gaps.add("detached");
+            }
             for (String part : now.keySet()) {
-                if (!before.containsKey(part) && hadRows(part, table)) {
-                    return "attached";
+                Part former = before.get(part);
+                if ((former == null || !former.attached().equals(now.get(part).attached())) && hadRows(part, table)) {
+                    gaps.add("attached");
                 }
                 // VACUUM FULL and CLUSTER write a new file too, but their rows keep their transaction IDs.
-                if (reportsRemoval && before.containsKey(part) && !before.get(part).equals(now.get(part))
+                if (former != null && !former.file().equals(now.get(part).file())
                         && database.column("SELECT 1 FROM " + sample(part) + " WHERE age(r.xmin) > age(?::xid8::xid) LIMIT 1", horizon).isEmpty()) {
-                    gap = "truncated";
+                    gaps.add("truncated");
                 }
             }
-            return gap;
+            // With an explicit value, the user has chosen to publish or to ignore TRUNCATE.
+            if (!database.connector().setting("skipped.operations").isBlank()) {
+                gaps.retainAll(Set.of("attached"));
+            }
+            return gaps;
         }
 
         /** Whether a new partition has rows from before it was attached. No other transaction sees a table before its own has committed. */
@@ -1903,18 +2036,20 @@ data:
 
         /** Adds a difference for each gap that nobody has confirmed. */
         void reportGaps() throws SQLException {
-            for (List<String> row : database.rows("SELECT name, coalesce(gap, '') FROM {schema}.published WHERE has_gap ORDER BY 1")) {
+            for (List<String> row : database.rows("SELECT name, coalesce(gap, 'replaced') FROM {schema}.published WHERE has_gap ORDER BY 1")) {
+                Set<String> gaps = new TreeSet<>(List.of(row.get(1).strip().split(" +")));
                 String confirm = "UPDATE {schema}.published SET has_gap = false WHERE name = '" + row.get(0) + "'";
-                String check = "check its consumers, and confirm with: " + database.command(confirm);
-                String routine = "if that is routine, set the connector's skipped.operations to t. Then " + check;
-                String table = "the table " + row.get(0);
-                database.connector().add(switch (row.get(1)) {
-                    case "truncated" -> Difference.error(table + " was truncated or rewritten, and its topic has no event for that", routine, 0);
-                    case "detached" -> Difference.error(table + " has lost a partition, and its topic has no event for those rows", routine, 0);
-                    case "attached" -> Difference.error(table + " has got a partition with rows, which are missing in its topic",
-                            "copy its rows again: " + database.command("SELECT {schema}.snapshot('" + row.get(0) + "'); " + confirm), 0);
-                    default -> Difference.error(table + " was replaced. Its rows are copied again, but the changes in between are missing", check, 0);
-                });
+                String fix = gaps.contains("attached")
+                        ? "check its consumers, and copy its rows again: " + database.command("SELECT {schema}.snapshot('" + row.get(0) + "'); " + confirm)
+                        : "check its consumers, and confirm with: " + database.command(confirm);
+                for (String gap : gaps) {
+                    database.connector().add(Difference.error("the table " + row.get(0) + switch (gap) {
+                        case "truncated" -> " was truncated or rewritten, and its topic has no event for that";
+                        case "detached" -> " has lost a partition, and its topic has no event for those rows";
+                        case "attached" -> " has got a partition with rows, which are missing in its topic";
+                        default -> " was replaced. Its rows are copied again, but the changes in between are missing";
+                    }, gap.matches("truncated|detached") ? "if that is routine, set the connector's skipped.operations to t. Then " + fix : fix, 0));
+                }
             }
         }
     }
@@ -2117,7 +2252,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: kafka-connect
       annotations:
-        statefulstack.dev/config-checksum: "28b3a87c4e812bde29c5518b2ff07511f92107118095c7ff0679cd7f942307da"
+        statefulstack.dev/config-checksum: "11435fffe8240a8db2744a1134e6c13763f1660af6d5d992e11fc900c87a5141"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -2203,7 +2338,7 @@ spec:
           sizeLimit: 1Mi
       - name: config
         configMap:
-          name: connect-config-28b3a87c4e
+          name: connect-config-11435fffe8
       securityContext:
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
@@ -2241,7 +2376,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: connect-reconcile-3f0f8423
+  name: connect-reconcile-244fb077
   namespace: shop
   labels:
     app.kubernetes.io/instance: connect
@@ -2309,7 +2444,7 @@ spec:
         - name: KAFKA_GROUP_ID
           value: connect
         - name: DESIRED_STATE_CHECKSUM
-          value: "550ae9735cee620077b3eb145c299012ddc2ea6aa9a546875501ae84215ae386"
+          value: f86ecae60b4ce3299ba9339868e7e48c866334e77774638bf94c27b4c56bb78e
         resources:
           limits:
             memory: 384Mi

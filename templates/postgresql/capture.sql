@@ -70,7 +70,7 @@ $$, :'name'), format($$
     FOR added IN SELECT * FROM %1$I.tables() WHERE state = 'unpublished' LOOP
       -- The rows of a transaction that is open now would be neither in the snapshot nor in the stream.
       EXECUTE 'LOCK TABLE ' || added.id || ' IN SHARE MODE';
-      INSERT INTO %1$I.published VALUES (added.name) ON CONFLICT (name) DO UPDATE SET has_gap = true, gap = NULL, files = NULL;
+      INSERT INTO %1$I.published VALUES (added.name) ON CONFLICT (name) DO UPDATE SET has_gap = true, gap = 'replaced', files = NULL;
       PERFORM %1$I.snapshot(added.name);
     END LOOP;
     EXECUTE concat('ALTER PUBLICATION %1$I SET TABLE %1$I.heartbeat, %1$I.signals',

@@ -6,6 +6,9 @@ import java.util.*;
 record Capture(Connector connector, Database database, Records kafka) {
     private static final String NEW_SNAPSHOT = "take a new snapshot, as the page about Kafka Connect describes";
 
+    /** The end of the WAL, and the bytes that the slot has decoded. */
+    private record Mark(long position, long decoded) {}
+
     static void run(Connector connector) throws Exception {
         try (Database database = Database.open(connector); Records kafka = connector.kafka()) {
             new Capture(connector, database, kafka).run();
@@ -34,7 +37,7 @@ record Capture(Connector connector, Database database, Records kafka) {
         connector.run();
         connector.requireTask();
         // An earlier notification must not confirm the request that follows.
-        snapshots.awaited();
+        snapshots.read();
         if (!database.tables("unpublished").isEmpty()) {
             tables.checkKinds("unpublished");
             awaitTableList();
@@ -71,24 +74,50 @@ record Capture(Connector connector, Database database, Records kafka) {
 
     /** Connect stores an offset when Kafka has all records before it. The heartbeats move it also in a quiet database. */
     private void confirm(Snapshots snapshots) throws Exception {
+        Snapshots.State state = snapshots.read();
         Progress progress = connector.progress();
-        long mark = progress.mark(() -> Long.valueOf(database.column("SELECT pg_current_wal_lsn() - '0/0'").get(0)));
+        Mark mark = progress.mark(() -> new Mark(Long.parseLong(database.column("SELECT pg_current_wal_lsn() - '0/0'").get(0)), decoded()));
         JsonNode offset = connector.offsets().path(0).path("offset");
-        List<String> awaited = snapshots.awaited();
-        if (offset.isMissingNode() || offset.has("incremental_snapshot_collections")
-                || (offset.has("snapshot") && !offset.path("snapshot_completed").asBoolean() && !offset.path("last_snapshot_record").asBoolean())) {
-            if (!offset.isMissingNode() || hasHeartbeats()) {
-                progress.require(written(), "its snapshot is not complete");
-                connector.add(Difference.warning("its snapshot is still running", "wait; the CronJob confirms its end", 0));
-            }
-        } else if (offset.path("lsn").asLong() < mark && hasHeartbeats()) {
-            progress.require(awaited.isEmpty() ? offset : written(), "it has changes to send");
-        } else {
-            for (String table : awaited) {
-                connector.add(Difference.error("Debezium has not confirmed the snapshot of " + table + ", so its existing rows may be missing",
-                        "find the cause in the workers' logs, and request it again: " + database.command("SELECT {schema}.snapshot('" + table + "')"), 90));
-            }
+        if (state.isRunning() || offset.has("incremental_snapshot_collections")) {
+            progress.require(written(), "its snapshot is not complete");
+            connector.add(Difference.warning("its snapshot is still running", "wait; the CronJob confirms its end", 0));
+            return;
         }
+        if (!hasHeartbeats()) {
+            // A task that cannot connect counts as running.
+            if (!database.hasSlot("active")) {
+                throw Difference.error("it does not stream changes", "read the workers' logs", 180);
+            }
+        } else if (offset.path("lsn").asLong() < mark.position() || isOfFirstSnapshot(offset)) {
+            requireProgress(offset, mark);
+            if (!state.awaited().isEmpty()) {
+                connector.add(Difference.warning("the snapshot of " + state.awaited() + " waits behind other changes", "wait; the CronJob confirms its end", 0));
+            }
+            return;
+        }
+        for (String table : state.awaited()) {
+            connector.add(Difference.error("Debezium has not confirmed the snapshot of " + table + ", so its existing rows may be missing",
+                    "find the cause in the workers' logs, and request it again: " + database.command("SELECT {schema}.snapshot('" + table + "')"), 90));
+        }
+    }
+
+    private static boolean isOfFirstSnapshot(JsonNode offset) {
+        return offset.path("snapshot").asText().equals("INITIAL") && !offset.path("snapshot_completed").asBoolean();
+    }
+
+    /** PostgreSQL sends nothing while it decodes a large transaction, even one of other tables. A blocked task would stop it sooner. */
+    private void requireProgress(JsonNode offset, Mark mark) throws Exception {
+        try {
+            connector.progress().require(offset, "it has changes to send");
+        } catch (Difference e) {
+            throw e.patienceSeconds == 0 && decoded() - mark.decoded() > 100_000_000
+                    ? Difference.warning("it waits while PostgreSQL decodes large transactions", "wait; the CronJob checks it again", 0)
+                    : e;
+        }
+    }
+
+    private long decoded() throws SQLException {
+        return Long.parseLong(database.column("SELECT coalesce(sum(total_bytes + spill_bytes), 0) FROM pg_stat_replication_slots WHERE slot_name = ?", database.name()).get(0));
     }
 
     private boolean hasHeartbeats() {

@@ -1,11 +1,13 @@
 import java.util.*;
-import java.util.function.BiPredicate;
+import java.util.function.*;
 import org.apache.kafka.common.TopicPartition;
 
 /** Looks for records of a mirror's source on its target. Its methods take and return the source's partitions. */
 final class Copies {
     /** How far a record may lie behind newer ones at the start of a partition. It keeps the search for a deleted record short. */
     private static final long DISORDER = 100_000;
+
+    private static final int EARLY = 1000;
 
     private final Mirror mirror;
     private final Map<String, TopicSettings> sources;
@@ -35,7 +37,25 @@ final class Copies {
                 places.put(mirror.copyOf(partition), new Records.Range(head.offset(), Math.min(range(partition).to(), head.offset() + DISORDER)));
             }
         });
-        return lack(others(wanted, first), places, Map.of());
+        Map<TopicPartition, Digest> others = others(wanted, first);
+        others.keySet().removeIf(this::hasCompactedStart);
+        return lack(others, places, Map.of());
+    }
+
+    /** Following one key through a large compacted partition could take hours. If nothing was deleted, both sides share another early record. */
+    private boolean hasCompactedStart(TopicPartition partition) {
+        if (!isCompacted(partition) || range(partition).from() > 0 || range(partition).to() < DISORDER) {
+            return false;
+        }
+        List<Digest> early = new ArrayList<>();
+        mirror.source().scan(mirror.source().ranges(Set.of(partition)), (key, record) -> early.add(Digest.of(record)) && early.size() >= EARLY);
+        List<Digest> copied = new ArrayList<>();
+        mirror.target().scan(onTarget(Set.of(partition), Map.of()), (key, record) -> copied.add(Digest.of(record)) && copied.size() >= EARLY);
+        return early.stream().anyMatch(record -> copied.stream().anyMatch(copy -> record.isSame(copy, keepsTimestamps(partition))));
+    }
+
+    private boolean isCompacted(TopicPartition partition) {
+        return sources.get(partition.topic()).compacts() && copies.get(partition.topic()).compacts();
     }
 
     Set<TopicPartition> lackNewest(Map<TopicPartition, Digest> wanted) {
@@ -67,22 +87,23 @@ final class Copies {
         removeFound(wanted, wanted.keySet(), mirror.target().since(places, timestamps), (partition, found) -> wanted.get(partition).isSame(found, keepsTimestamps(partition)));
 
         // The clusters compact at different times. A record may go once its key has a later one, and a key once it has a tombstone.
-        Set<TopicPartition> compacted = new HashSet<>(wanted.keySet());
-        compacted.removeIf(each -> !sources.get(each.topic()).compacts() || !copies.get(each.topic()).compacts());
-        Map<TopicPartition, Records.Range> later = mirror.source().ranges(compacted);
-        later.replaceAll((partition, range) -> new Records.Range(wanted.get(partition).offset(), range.to()));
-        Map<TopicPartition, Digest> latest = new HashMap<>();
-        mirror.source().scan(later, (partition, record) -> {
-            Digest digest = Digest.of(record);
-            boolean hasKey = digest.key().equals(wanted.get(partition).key());
-            if (hasKey && (digest.isTombstone() || digest.offset() > wanted.get(partition).offset())) {
-                latest.put(partition, digest);
-            }
-            return hasKey && digest.isTombstone();
-        });
-        latest.forEach((partition, record) -> wanted.compute(partition, (key, former) -> record.isTombstone() ? null : former));
-        removeFound(wanted, latest.keySet(), onTarget(latest.keySet(), positions), (partition, found) -> wanted.get(partition).key().equals(found.key()));
+        Set<TopicPartition> superseded = followedBy(wanted, record -> true);
+        removeFound(wanted, superseded, onTarget(superseded, positions), (partition, found) -> wanted.get(partition).key().equals(found.key()));
+        wanted.entrySet().removeIf(each -> isCompacted(each.getKey()) && each.getValue().isTombstone());
+        wanted.keySet().removeAll(followedBy(wanted, Digest::isTombstone));
         return wanted.keySet();
+    }
+
+    /** Returns the compacted partitions in which the source has a later record of this kind for the same key. */
+    private Set<TopicPartition> followedBy(Map<TopicPartition, Digest> records, Predicate<Digest> kind) {
+        Set<TopicPartition> compacted = new HashSet<>(records.keySet());
+        compacted.removeIf(each -> !isCompacted(each));
+        Map<TopicPartition, Records.Range> later = mirror.source().ranges(compacted);
+        later.replaceAll((partition, range) -> new Records.Range(records.get(partition).offset() + 1, range.to()));
+        return mirror.source().scan(later, (partition, record) -> {
+            Digest digest = Digest.of(record);
+            return digest.key().equals(records.get(partition).key()) && kind.test(digest);
+        });
     }
 
     private void removeFound(Map<TopicPartition, Digest> wanted, Set<TopicPartition> searched, Map<TopicPartition, Records.Range> places,

@@ -14,7 +14,7 @@ import org.apache.kafka.common.TopicPartition;
  */
 final class Cutover {
     /** The topics whose differences the user accepts. */
-    private static final String PARTIAL = "statefulstack.partial.topics";
+    static final String PARTIAL = "statefulstack.partial.topics";
 
     private static final String ACCEPT = ". If that is intended, add it to the mirror's " + PARTIAL;
 
@@ -85,14 +85,20 @@ final class Cutover {
         Map<TopicPartition, Digest> newest = source.last(ranges, Digest::of);
         Predicate<Map.Entry<TopicPartition, Digest>> isUncopied = each -> each.getValue().offset() > copied.getOrDefault(each.getKey(), -1L);
         Progress progress = connector.progress();
-        for (var mark : progress.mark(() -> newest).entrySet()) {
-            if (isUncopied.test(mark) && !isPartial(mark.getKey().topic()) && newest.containsKey(mark.getKey())) {
-                progress.require(copied, mark.getKey() + " has records to copy");
-                break;
-            }
+        // Only these count, because a busy partition would hide one whose task hangs.
+        Map<TopicPartition, Long> unfinished = new HashMap<>();
+        progress.mark(() -> newest).entrySet().stream()
+                .filter(mark -> isUncopied.test(mark) && !isPartial(mark.getKey().topic()) && newest.containsKey(mark.getKey()))
+                .forEach(mark -> unfinished.put(mark.getKey(), copied.getOrDefault(mark.getKey(), -1L)));
+        if (!unfinished.isEmpty()) {
+            progress.require(unfinished, unfinished.keySet().iterator().next() + " has records to copy");
+        }
+        String behind = newest.entrySet().stream().filter(isUncopied).map(each -> each.getKey() + " has records to copy").findAny().orElse("");
+        if (behind.isEmpty()) {
+            behind = openTransaction(ranges);
         }
         if (!connector.setting("transforms").isBlank()) {
-            connector.note(connector.name() + " is not compared with its source, because its transforms change the records");
+            connector.note(connector.name() + (behind.isEmpty() ? " has caught up, but its transforms prevent a comparison" : " is behind: " + behind));
             return;
         }
         Copies target = new Copies(mirror, sources, copies, onTarget);
@@ -108,10 +114,6 @@ final class Cutover {
         reportMissing("oldest", lost);
         arrived.keySet().removeAll(lost);
         reportMissing("newest", target.lackNewest(arrived));
-        String behind = newest.entrySet().stream().filter(isUncopied).map(each -> each.getKey() + " has records to copy").findAny().orElse("");
-        if (behind.isEmpty()) {
-            behind = openTransaction(ranges);
-        }
         if (behind.isEmpty()) {
             behind = compareGroups(target, ranges);
         }

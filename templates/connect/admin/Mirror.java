@@ -17,7 +17,7 @@ record Mirror(Connector connector, Records source, Records target) {
             new Mirror(connector, source, target).run();
         } catch (ExecutionException | KafkaException e) {
             throw Difference.error(
-                    "its clusters cannot be compared: " + Clients.reason(e), "check the source's address, credentials and ACLs", 120);
+                    "its clusters cannot be compared: " + Clients.reason(e), "check the source's address, credentials and ACLs. If one topic takes too long, add it to the mirror's " + Cutover.PARTIAL, 120);
         }
     }
 

@@ -12,7 +12,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
  * (MirrorSourceConnector.targetConfig), so this class creates the topics before the connector starts.
  *
  * <p>A running MirrorMaker creates later topics itself, and the next run completes their settings. To tell those from topics that it must
- * not change, each run stores the target's list of topics.
+ * not change, each run stores the target's list of topics, and reads the first records of new ones.
  */
 record MirrorTopics(Mirror mirror, Map<String, TopicSettings> sources) {
     /** MirrorMaker's own list, and a limit that would refuse records because they are copied late. */
@@ -52,7 +52,9 @@ record MirrorTopics(Mirror mirror, Map<String, TopicSettings> sources) {
         Map<String, Integer> counts = new TreeMap<>();
         partitions.forEach(each -> counts.merge(each.topic(), 1, Integer::sum));
         if (!stored.isEmpty() && mirror.connector().isAsDeclared()) {
-            complete(counts.keySet().stream().filter(topic -> existing.contains(mirror.copyOf(topic)) && !known.contains(mirror.copyOf(topic))).toList(), supported);
+            Set<TopicPartition> added = new HashSet<>(partitions);
+            added.removeIf(each -> !existing.contains(mirror.copyOf(each.topic())) || known.contains(mirror.copyOf(each.topic())));
+            complete(withOnlyCopies(added), supported);
         }
         counts.keySet().removeIf(topic -> existing.contains(mirror.copyOf(topic)));
         create(counts, supported);
@@ -85,6 +87,22 @@ record MirrorTopics(Mirror mirror, Map<String, TopicSettings> sources) {
                 }
             }
         }
+    }
+
+    /** Somebody may have created the same topic on the target. Then it begins with other records, which the source's settings could delete. */
+    private List<String> withOnlyCopies(Set<TopicPartition> partitions) throws Exception {
+        Map<String, String> origins = new HashMap<>();
+        partitions.forEach(each -> origins.put(mirror.copyOf(each.topic()), each.topic()));
+        Map<TopicPartition, Digest> first = mirror.source().first(mirror.source().ranges(partitions), Digest::of);
+        Set<String> topics = new TreeSet<>(origins.values());
+        Records target = mirror.target();
+        target.first(target.ranges(target.partitions(origins.keySet())), Digest::of).forEach((copy, record) -> {
+            Digest original = first.get(new TopicPartition(origins.get(copy.topic()), copy.partition()));
+            if (original == null || !original.isSame(record, false)) {
+                topics.remove(origins.get(copy.topic()));
+            }
+        });
+        return List.copyOf(topics);
     }
 
     private void complete(List<String> topics, TopicSettings supported) throws Exception {

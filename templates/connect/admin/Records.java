@@ -25,7 +25,7 @@ final class Records implements AutoCloseable {
         Properties own = new Properties();
         own.putAll(config);
         own.putAll(Map.of("isolation.level", "read_committed", "auto.offset.reset", "earliest", "allow.auto.create.topics", "false",
-                "fetch.max.bytes", "2000000", "max.partition.fetch.bytes", "200000", "fetch.max.wait.ms", "20", "max.poll.records", "20"));
+                "fetch.max.bytes", "2000000", "max.partition.fetch.bytes", "200000", "fetch.max.wait.ms", "20", "max.poll.records", "50"));
         consumer = new KafkaConsumer<>(own, new ByteArrayDeserializer(), new ByteArrayDeserializer());
         admin = Admin.create(config);
     }
@@ -68,7 +68,6 @@ final class Records implements AutoCloseable {
         Set<TopicPartition> open = new HashSet<>(ranges.keySet());
         open.removeIf(each -> ranges.get(each).from() >= ranges.get(each).to());
         consumer.assign(open);
-        consumer.resume(open);
         open.forEach(each -> consumer.seek(each, ranges.get(each).from()));
         Set<TopicPartition> found = new HashSet<>();
         Instant deadline = Instant.now().plus(LONGEST_SCAN);
@@ -87,7 +86,10 @@ final class Records implements AutoCloseable {
                     .filter(each -> found.contains(each) || consumer.position(each) >= ranges.get(each).to())
                     .toList();
             done.forEach(open::remove);
-            consumer.pause(done);
+            // A paused partition would keep its fetched records in memory.
+            if (!done.isEmpty()) {
+                consumer.assign(open);
+            }
         }
         return found;
     }

@@ -68,41 +68,55 @@ record Tables(Database database) {
     void watch() throws SQLException {
         // Rows that are older than this were in the files that are read next.
         String horizon = database.column("SELECT pg_snapshot_xmin(pg_current_snapshot())").get(0);
+        // A major upgrade writes the catalog again, and changes this ID.
+        String cluster = database.column("SELECT system_identifier FROM pg_control_system()").get(0) + ":";
         for (List<String> row : database.rows("""
-                SELECT * FROM (SELECT p.name, p.files, p.horizon, (
-                  SELECT coalesce(string_agg(part.oid || '=' || pg_relation_filenode(part.oid), ' ' ORDER BY part.oid), '')
+                SELECT * FROM (SELECT p.name, p.files, p.horizon, ? || (
+                  SELECT coalesce(string_agg(concat_ws('=', ' ' || part.oid, pg_relation_filenode(part.oid),
+                    (SELECT max(xmin::text) FROM pg_inherits WHERE inhrelid = part.oid AND inhrelid <> t.id)), '' ORDER BY part.oid), '')
                   FROM %s parts (id) JOIN pg_class part ON part.oid = parts.id WHERE part.relkind = 'r') present, t.id::oid
                 FROM {schema}.published p JOIN {schema}.tables() t USING (name) WHERE t.state = 'published') tables
-                WHERE files IS DISTINCT FROM present""".formatted(PARTS))) {
-            String gap = row.get(1) == null ? "" : gap(row.get(4), files(row.get(1)), files(row.get(3)), row.get(2));
-            database.rows("UPDATE {schema}.published SET files = ?, horizon = ?::xid8, has_gap = has_gap OR ? <> '', gap = coalesce(nullif(?, ''), gap) WHERE name = ?",
-                    row.get(3), horizon, gap, gap, row.get(0));
+                WHERE files IS DISTINCT FROM present""".formatted(PARTS), cluster)) {
+            boolean isComparable = row.get(1) != null && row.get(1).startsWith(cluster);
+            String gaps = isComparable ? String.join(" ", gaps(row.get(4), files(row.get(1)), files(row.get(3)), row.get(2))) : "";
+            database.rows("""
+                    UPDATE {schema}.published SET files = ?, horizon = ?::xid8, has_gap = has_gap OR ? <> '',
+                      gap = concat_ws(' ', CASE WHEN has_gap THEN coalesce(gap, 'replaced') END, ?) WHERE name = ?""",
+                    row.get(3), horizon, gaps, gaps, row.get(0));
         }
         database.rows("UPDATE {schema}.published SET horizon = ?::xid8", horizon);
     }
 
-    private static Map<String, String> files(String list) {
-        Map<String, String> files = new HashMap<>();
-        list.lines().flatMap(line -> Arrays.stream(line.split(" "))).forEach(each -> files.put(each.split("=")[0], each));
-        return files;
+    /** The file of a table or partition, and the transaction that has attached it. */
+    private record Part(String file, String attached) {}
+
+    private static Map<String, Part> files(String list) {
+        Map<String, Part> parts = new HashMap<>();
+        Arrays.stream(list.split(" ")).skip(1).map(each -> (each + "=").split("=", -1)).forEach(each -> parts.put(each[0], new Part(each[1], each[2])));
+        return parts;
     }
 
-    /** Returns the kind of gap; empty for none. */
-    private String gap(String table, Map<String, String> before, Map<String, String> now, String horizon) throws SQLException {
-        // With an explicit value, the user has chosen to publish or to ignore TRUNCATE.
-        boolean reportsRemoval = database.connector().setting("skipped.operations").isBlank();
-        String gap = reportsRemoval && !now.keySet().containsAll(before.keySet()) ? "detached" : "";
+    private Set<String> gaps(String table, Map<String, Part> before, Map<String, Part> now, String horizon) throws SQLException {
+        Set<String> gaps = new TreeSet<>();
+        if (!now.keySet().containsAll(before.keySet())) {
+            gaps.add("detached");
+        }
         for (String part : now.keySet()) {
-            if (!before.containsKey(part) && hadRows(part, table)) {
-                return "attached";
+            Part former = before.get(part);
+            if ((former == null || !former.attached().equals(now.get(part).attached())) && hadRows(part, table)) {
+                gaps.add("attached");
             }
             // VACUUM FULL and CLUSTER write a new file too, but their rows keep their transaction IDs.
-            if (reportsRemoval && before.containsKey(part) && !before.get(part).equals(now.get(part))
+            if (former != null && !former.file().equals(now.get(part).file())
                     && database.column("SELECT 1 FROM " + sample(part) + " WHERE age(r.xmin) > age(?::xid8::xid) LIMIT 1", horizon).isEmpty()) {
-                gap = "truncated";
+                gaps.add("truncated");
             }
         }
-        return gap;
+        // With an explicit value, the user has chosen to publish or to ignore TRUNCATE.
+        if (!database.connector().setting("skipped.operations").isBlank()) {
+            gaps.retainAll(Set.of("attached"));
+        }
+        return gaps;
     }
 
     /** Whether a new partition has rows from before it was attached. No other transaction sees a table before its own has committed. */
@@ -121,18 +135,20 @@ record Tables(Database database) {
 
     /** Adds a difference for each gap that nobody has confirmed. */
     void reportGaps() throws SQLException {
-        for (List<String> row : database.rows("SELECT name, coalesce(gap, '') FROM {schema}.published WHERE has_gap ORDER BY 1")) {
+        for (List<String> row : database.rows("SELECT name, coalesce(gap, 'replaced') FROM {schema}.published WHERE has_gap ORDER BY 1")) {
+            Set<String> gaps = new TreeSet<>(List.of(row.get(1).strip().split(" +")));
             String confirm = "UPDATE {schema}.published SET has_gap = false WHERE name = '" + row.get(0) + "'";
-            String check = "check its consumers, and confirm with: " + database.command(confirm);
-            String routine = "if that is routine, set the connector's skipped.operations to t. Then " + check;
-            String table = "the table " + row.get(0);
-            database.connector().add(switch (row.get(1)) {
-                case "truncated" -> Difference.error(table + " was truncated or rewritten, and its topic has no event for that", routine, 0);
-                case "detached" -> Difference.error(table + " has lost a partition, and its topic has no event for those rows", routine, 0);
-                case "attached" -> Difference.error(table + " has got a partition with rows, which are missing in its topic",
-                        "copy its rows again: " + database.command("SELECT {schema}.snapshot('" + row.get(0) + "'); " + confirm), 0);
-                default -> Difference.error(table + " was replaced. Its rows are copied again, but the changes in between are missing", check, 0);
-            });
+            String fix = gaps.contains("attached")
+                    ? "check its consumers, and copy its rows again: " + database.command("SELECT {schema}.snapshot('" + row.get(0) + "'); " + confirm)
+                    : "check its consumers, and confirm with: " + database.command(confirm);
+            for (String gap : gaps) {
+                database.connector().add(Difference.error("the table " + row.get(0) + switch (gap) {
+                    case "truncated" -> " was truncated or rewritten, and its topic has no event for that";
+                    case "detached" -> " has lost a partition, and its topic has no event for those rows";
+                    case "attached" -> " has got a partition with rows, which are missing in its topic";
+                    default -> " was replaced. Its rows are copied again, but the changes in between are missing";
+                }, gap.matches("truncated|detached") ? "if that is routine, set the connector's skipped.operations to t. Then " + fix : fix, 0));
+            }
         }
     }
 }

@@ -31,7 +31,7 @@ final class ConnectValidator extends ChecksBase {
             "connect-mirror-loop",
             "mirrored topics keep their names, so each record would be copied forever",
             "statefulstack");
-    private static final Rule IMPAIRED = Rule.warning(
+    static final Rule IMPAIRED = Rule.warning(
             "connect-setting-impairs-workers", "the workers or their Job depend on this setting", "statefulstack");
 
     private static final Version OLDEST = Version.of(4, 0, 0);

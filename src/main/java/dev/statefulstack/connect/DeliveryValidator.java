@@ -45,10 +45,8 @@ final class DeliveryValidator extends ChecksBase {
             "connector-topic-not-granted",
             "the workers' login owns only the topics that begin with its name, so the task would fail",
             "statefulstack");
-    private static final Rule NOT_CAPTURED = Rule.warning(
-            "connect-table-not-captured",
-            "nothing writes to that topic, so its consumer waits forever",
-            "statefulstack");
+    private static final Rule NOT_CAPTURED =
+            Rule.warning("connect-table-not-captured", "nothing writes to that topic", "statefulstack");
 
     /** A star after a letter or a dash repeats only that character. */
     private static final Pattern GLOB = Pattern.compile("[\\w.-]*[\\w-]\\*[\\w.-]*");
@@ -109,6 +107,14 @@ final class DeliveryValidator extends ChecksBase {
                 "all",
                 "remove the call. For large rows, raise message.max.bytes on " + kafka.name());
         reportSkipping(capture, "event.processing.failure.handling.mode", "warn|skip|ignore", "remove the call");
+        String heartbeat = "heartbeat.interval.ms";
+        if (!capture.setting(heartbeat).strip().matches("[1-9]\\d{0,4}")) {
+            add(
+                    ConnectValidator.IMPAIRED,
+                    call(capture, heartbeat),
+                    "without frequent heartbeats, the Job cannot confirm that the changes reach Kafka",
+                    "remove the call");
+        }
         List<String> tables =
                 Connector.items(capture.setting("table.include.list").replace("[.]", "."));
         tables.forEach(table -> captured.add(capture.setting("topic.prefix") + "." + table));
@@ -120,7 +126,8 @@ final class DeliveryValidator extends ChecksBase {
                             FILTER,
                             call(capture, key),
                             "'" + pattern + "' in " + key + " matches no column of a captured table",
-                            "write schema.table.column, such as " + tables.get(0) + ".name");
+                            "write schema.table.column, such as " + tables.get(0) + "."
+                                    + pattern.pattern().replaceAll(".*\\W", ""));
                 }
             }
             List<String> empty = tables.stream()
@@ -166,7 +173,8 @@ final class DeliveryValidator extends ChecksBase {
                                     + (isGlob ? " is a glob" : " matches no declared topic of the source"),
                             isGlob
                                     ? "write " + pattern.pattern().replace("*", ".*")
-                                    : "correct it, or declare the topic on the source");
+                                    : "write a whole name, or " + pattern
+                                            + ".* for a prefix. Or declare the topic on the source");
                 }
             }
         }
@@ -241,6 +249,17 @@ final class DeliveryValidator extends ChecksBase {
                         && each.setting("transforms").isBlank())
                 .map(each -> each.setting("topic.prefix") + ".")
                 .toList();
+        for (String topic : target.names()) {
+            if (!captured.contains(topic)
+                    && prefixes.stream().anyMatch(topic::startsWith)
+                    && !topic.matches(".*[.](signals|transaction|message)")) {
+                add(
+                        NOT_CAPTURED,
+                        null,
+                        kafka.name() + " declares the topic " + topic + ", whose table is not captured",
+                        correction(topic));
+            }
+        }
         for (Setting<Login> call : kafka.loginSettings()) {
             for (Grant grant : call.get().grants()) {
                 String topic = grant.name();
@@ -250,15 +269,21 @@ final class DeliveryValidator extends ChecksBase {
                         && prefixes.stream()
                                 .anyMatch(prefix ->
                                         topic.startsWith(prefix) && topic.indexOf('.', prefix.length()) > 0)) {
-                    String meant = Nearest.to(topic, new TreeSet<>(captured));
                     add(
                             NOT_CAPTURED,
                             call,
                             call.get().name() + " is granted " + topic + ", whose table is not captured",
-                            meant.isEmpty() ? "add the table to .captures(...)" : "did you mean " + meant + "?");
+                            correction(topic));
                 }
             }
         }
+    }
+
+    private String correction(String topic) {
+        String meant = Nearest.to(topic, new TreeSet<>(captured));
+        return meant.isEmpty()
+                ? "take the name from topicOf(...), and add the table to .captures(...)"
+                : "did you mean " + meant + "?";
     }
 
     /** Returns the expressions that the user has given, and reports those that are invalid. */

@@ -3,6 +3,7 @@ package dev.statefulstack.kafka;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.Settings;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +52,11 @@ public final class DeclaredTopics {
         if (original == null && !declared.config(topic).isEmpty()) {
             return List.of();
         }
-        List<String> losses = retention(topic).lossesSince(source.retention(topic));
+        Retention own = retention(topic);
+        Retention before = source.retention(topic);
+        List<String> losses = own.policy().equals(before.policy())
+                ? own.lossesSince(before)
+                : new ArrayList<>(List.of(TopicKeys.CLEANUP + " " + before.policy() + " -> " + own.policy()));
         if (recordBytes(topic) < source.recordBytes(topic)) {
             losses.add(RECORD_BYTES + " " + source.recordBytes(topic) + " -> " + recordBytes(topic));
         }

@@ -14,6 +14,7 @@ import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.text.yaml.YamlDocument;
 import dev.statefulstack.internal.text.yaml.YamlReader;
+import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import java.util.ArrayList;
@@ -39,12 +40,13 @@ record FirstDeclarations(Spot spot, Server was, Server broker, Versions versions
     /**
      * Returns what the topics of captures and mirrors would lose, and lets {@code apply} ask the brokers about the others.
      *
-     * @param added the settings of each newly declared topic
+     * @param topics the newly declared ones
      */
-    List<String> losses(Map<String, Map<String, String>> added) {
-        Map<String, Map<String, String>> limited = new TreeMap<>(added);
+    List<String> losses(List<KafkaOptions.Topic> topics, Declarations declared) {
+        Map<String, Map<String, String>> limited = new TreeMap<>();
+        topics.forEach(topic -> limited.put(topic.name(), declared.config(topic.name())));
         limited.values().removeIf(config -> !Retention.isLimitedBy(config));
-        Predicate<String> exists = limited.isEmpty() ? topic -> false : createdByConnectors();
+        Predicate<String> exists = limited.isEmpty() ? topic -> false : createdBy("capture|mirror");
         List<String> shorter = new ArrayList<>();
         Map<String, Map<String, String>> unknown = new TreeMap<>();
         limited.forEach((topic, config) -> {
@@ -68,6 +70,18 @@ record FirstDeclarations(Spot spot, Server was, Server broker, Versions versions
         return shorter;
     }
 
+    /** Returns the topics of captures that get more partitions than the brokers' default, with which Connect has created them. */
+    List<String> morePartitions(List<KafkaOptions.Topic> added) {
+        long standard = ConfigContract.number(was.setting(ConfigKey.of("num.partitions")), 1);
+        List<KafkaOptions.Topic> larger =
+                added.stream().filter(topic -> topic.partitions() > standard).toList();
+        Predicate<String> exists = larger.isEmpty() ? topic -> false : createdBy("capture");
+        return larger.stream()
+                .filter(topic -> exists.test(topic.name()))
+                .map(topic -> topic.name() + " " + standard + " -> " + topic.partitions())
+                .toList();
+    }
+
     private String loss(String topic, Map<String, String> present, Map<String, String> declared) {
         Map<String, String> next = new HashMap<>(present);
         next.putAll(declared);
@@ -76,14 +90,17 @@ record FirstDeclarations(Spot spot, Server was, Server broker, Versions versions
     }
 
     /** Kafka's manifests do not name the connectors, so this reads the input of Connect's Job. */
-    private Predicate<String> createdByConnectors() {
+    private Predicate<String> createdBy(String kinds) {
         List<Predicate<String>> creators = new ArrayList<>();
         for (Document document : versions.before().all()) {
             String json = document.isGenerated() ? Nodes.text(document.root(), "data", "connectors.json") : "";
             for (YamlDocument file : YamlReader.read("connectors.json", json).documents()) {
                 if (Nodes.text(file.root(), "kafka").equals(was.set().document().stackId())
                         && Nodes.find(file.root(), "connectors") instanceof MapNode connectors) {
-                    connectors.entries().forEach(each -> creators.add(topic -> creates(each.value(), topic)));
+                    connectors.entries().stream()
+                            .filter(each -> Nodes.text(each.value(), "statefulstack.kind")
+                                    .matches(kinds))
+                            .forEach(each -> creators.add(topic -> creates(each.value(), topic)));
                 }
             }
         }

@@ -49,6 +49,10 @@ record Retention(long millis, long bytes, boolean deletes, boolean compacts) {
                 : amount.min(BigDecimal.valueOf(UNLIMITED)).longValue();
     }
 
+    String policy() {
+        return compacts ? deletes ? "compact,delete" : "compact" : "delete";
+    }
+
     /** Describes what the topic would no longer keep; empty if it keeps at least as much. */
     List<String> lossesSince(Retention old) {
         List<String> losses = new ArrayList<>();

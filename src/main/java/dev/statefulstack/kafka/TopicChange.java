@@ -136,11 +136,12 @@ final class TopicChange {
                 shorter.add(name + " (" + String.join(", ", losses) + ")");
             }
         });
-        Map<String, Map<String, String>> added = new HashMap<>();
-        after.topics().keySet().stream()
-                .filter(name -> !before.topics().containsKey(name))
-                .forEach(name -> added.put(name, after.config(name)));
-        shorter.addAll(new FirstDeclarations(spot, was, broker, versions, verdicts).losses(added));
+        List<KafkaOptions.Topic> added = after.topics().values().stream()
+                .filter(topic -> !before.topics().containsKey(topic.name()))
+                .toList();
+        FirstDeclarations first = new FirstDeclarations(spot, was, broker, versions, verdicts);
+        shorter.addAll(first.losses(added, after));
+        more.addAll(first.morePartitions(added));
         report(
                 Effect.IGNORED,
                 FEWER,

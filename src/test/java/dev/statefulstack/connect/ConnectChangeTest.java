@@ -139,6 +139,13 @@ class ConnectChangeTest {
                 .doesNotContain("Deletes data");
     }
 
+    @Test
+    void theFirstDeclarationOfACapturedTopicCanAddPartitions() {
+        Environment declared = Environment.only(KAFKA.topic("connect.db.orders.public.outbox", 3), OLD, DB, CAPTURE);
+        assertThat(between(shop(CAPTURE), declared.secure()).text())
+                .contains("more partitions: connect.db.orders.public.outbox 1 -> 3");
+    }
+
     /** The resync retries for as long as a connector fails. */
     @Test
     void aStopDoesNotWaitForTheResync() {

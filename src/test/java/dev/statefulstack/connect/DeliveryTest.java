@@ -59,9 +59,9 @@ class DeliveryTest {
                 arguments(
                         Environment.only(compacted, KAFKA, MIRROR.connectorConfig(OF_OLD, "topics", "costumers")),
                         FILTER,
-                        "correct it"),
+                        "whole name"),
                 arguments(mirror("topics", "*"), "connector-illegal", "write .*"),
-                arguments(capture("column.exclude.list", "outbox.ssn"), FILTER, "public.outbox.name"),
+                arguments(capture("column.exclude.list", "outbox.ssn"), FILTER, "public.outbox.ssn"),
                 arguments(
                         shop(CAPTURE.captures(DB, "orders", "public.later")
                                 .connectorConfig(OF_DB, "column.include.list", "public.outbox.id")),
@@ -73,6 +73,14 @@ class DeliveryTest {
                 arguments(mirror("errors.tolerance", "all"), "connector-skips-records", "max.message.bytes"),
                 arguments(plugin("errors.tolerance", "all"), "connector-skips-records", "deadletterqueue"),
                 arguments(between(compacted, KAFKA.topic("customers", 6)), DIFFERS, "remove the declaration"),
+                arguments(
+                        between(compacted, KAFKA.topic("customers", 6).topicConfig("customers", "retention.ms", "-1")),
+                        DIFFERS,
+                        "source's settings"),
+                arguments(
+                        Environment.only(KAFKA.topic("connect.db.orders.outbox", 1), DB, CAPTURE),
+                        "connect-table-not-captured",
+                        "topicOf"),
                 arguments(between(OLD.topic("a", 6), KAFKA.topic("a", 3)), DIFFERS, "source's settings"),
                 arguments(
                         between(OLD.config("log.retention.hours", "2160"), KAFKA.topic("a", 3)),
@@ -107,6 +115,7 @@ class DeliveryTest {
                         shop(CONNECT.config("topic.creation.enable", "false")),
                         "connect-setting-impairs-workers",
                         "remove"),
+                arguments(capture("heartbeat.interval.ms", "0"), "connect-setting-impairs-workers", "remove"),
                 arguments(plugin("user", "${PW}"), UNRESOLVED, "write ${env:PW}"),
                 arguments(plugin("user", "$(PW)"), UNRESOLVED, "write ${env:PW}"),
                 arguments(plugin("user", "${file:/a:b}"), UNRESOLVED, "config.providers"),

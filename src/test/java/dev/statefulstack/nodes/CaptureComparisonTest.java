@@ -24,7 +24,10 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -71,7 +74,13 @@ class CaptureComparisonTest {
 
     @Test
     void kafkaHasEveryRowOrTheJobNamesTheTable() throws Throwable {
-        run(this::shapes, this::refusedKinds, this::silentChanges, this::lostRequest, this::largeRow);
+        run(
+                this::shapes,
+                this::refusedKinds,
+                this::silentChanges,
+                this::lostRequest,
+                this::interruptedSnapshot,
+                this::largeRow);
     }
 
     @Test
@@ -181,6 +190,27 @@ class CaptureComparisonTest {
         assertThat(run.errors()).singleElement().asString().contains("not confirmed the snapshot of public.keyless");
         follow(run);
         assertThat(compare().log()).contains(AS_DECLARED);
+    }
+
+    /** The test writes the notification of a start. Debezium then skips the snapshot, as it does if it stops before the first table. */
+    private void interruptedSnapshot() throws Exception {
+        settings.put("value.converter", "org.apache.kafka.connect.storage.StringConverter");
+        try (var producer = new KafkaProducer<>(
+                Map.<String, Object>of("bootstrap.servers", kafka.plaintext),
+                new StringSerializer(),
+                new StringSerializer())) {
+            producer.send(new ProducerRecord<>(
+                    "connect.heartbeat.connect.db.orders.notifications", "Initial Snapshot STARTED"));
+        }
+        declare();
+        assertThat(connect.job().log())
+                .contains(AS_DECLARED)
+                .contains(tables.stream()
+                        .map(table -> "copied the rows of " + table)
+                        .toList());
+        settings.clear();
+        declare();
+        connect.job();
     }
 
     /** The task runs for some seconds after each restart. */
