@@ -11,6 +11,7 @@ import dev.statefulstack.internal.model.action.Selection;
 import dev.statefulstack.internal.model.action.Wait;
 import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.apply.Resolution.Kind;
 import dev.statefulstack.internal.ops.cluster.ProgressLog;
@@ -188,6 +189,7 @@ final class Execution {
                 .filter(each -> each.kind().equals("StatefulSet") || !isOutdated(each))
                 .filter(each -> awaitsAll
                         || changed.contains(each.toString())
+                        || initializesFrom(each, schedule.applied())
                         || (changed.isEmpty() && schedule.stacks().isEmpty())
                         || (owners.isIn(each, schedule.stacks())
                                 && (changed.isEmpty()
@@ -195,6 +197,20 @@ final class Execution {
                                                 .filter(earlier -> earlier.kind() == Kind.ABANDON)
                                                 .isPresent())))
                 .toList();
+    }
+
+    /** A new ConfigMap can fix an init container that keeps failing, such as a restore, without a new pod template. */
+    private static boolean initializesFrom(Document object, List<Document> applied) {
+        Workload set = new Workload(object);
+        return set.isStatefulSet()
+                && set.initContainers().stream()
+                        .flatMap(container -> Nodes.maps(container, "volumeMounts").stream())
+                        .map(mount ->
+                                Nodes.text(Nodes.named(set.volumes(), Nodes.text(mount, "name")), "configMap", "name"))
+                        .anyMatch(name -> applied.stream()
+                                .anyMatch(each -> each.kind().equals("ConfigMap")
+                                        && each.name().equals(name)
+                                        && each.namespace().equals(set.namespace())));
     }
 
     /** Returns the StatefulSets and Deployments of the stacks that the run waits for. */

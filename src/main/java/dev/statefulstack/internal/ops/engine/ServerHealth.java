@@ -135,7 +135,7 @@ public final class ServerHealth {
                 crowded);
     }
 
-    /** Asks the members of a StatefulSet for {@linkplain Administration#failedWork failed work}, until one answers. */
+    /** Asks the members of a StatefulSet for declared work that has failed, until one answers. */
     public List<Mismatch> failedWork(Workload set) {
         for (Diagnostics system : systems) {
             HealthCheck check = system.failedWork().apply(set);
