@@ -1,13 +1,12 @@
 package dev.statefulstack.connect;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.change.EmbeddedJson;
 import dev.statefulstack.change.Relocation;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.systems.system.SystemSpec;
-import dev.statefulstack.internal.text.yaml.YamlDocument;
-import dev.statefulstack.internal.text.yaml.YamlReader;
 import dev.statefulstack.kafka.Kafka;
 import dev.statefulstack.tree.MapNode;
 import java.util.List;
@@ -39,7 +38,6 @@ public final class KafkaConnect {
 
     /** Returns null unless the text is a JSON object. */
     static @Nullable MapNode json(String text) {
-        List<YamlDocument> read = YamlReader.read(ConnectState.FILE, text).documents();
-        return read.isEmpty() ? null : read.get(0).root();
+        return EmbeddedJson.object(ConnectState.FILE, text);
     }
 }

@@ -21,9 +21,12 @@ final class ConsumerGroups {
             Pattern.compile("(?m)^(\\S.*?) +([\\w.-]+) +\\d+ +\\d+ +(?:\\d+|-) +(-?\\d{1,18}|-) +(\\S+)");
 
     /** The same columns of the other tools, which name no consumer. */
-    private static final Map<String, Pattern> OTHER_ROWS = new TreeMap<>(Map.of(
-            "Share", Pattern.compile("(?m)^(\\S.*?) +([\\w.-]+) +\\d+ +(?:\\d+|-) +(-?\\d{1,18}|-) *$"),
-            "Streams", Pattern.compile("(?m)^(\\S.*?) +([\\w.-]+) +\\d+ +(-?\\d{1,18}|-) *$")));
+    private static final Map<String, Pattern> OTHER_ROWS = new TreeMap<>();
+
+    static {
+        OTHER_ROWS.put("Share", Pattern.compile("(?m)^(\\S.*?) +([\\w.-]+) +\\d+ +(?:\\d+|-) +(-?\\d{1,18}|-) *$"));
+        OTHER_ROWS.put("Streams", Pattern.compile("(?m)^(\\S.*?) +([\\w.-]+) +\\d+ +(-?\\d{1,18}|-) *$"));
+    }
 
     private static final Pattern LISTED = Pattern.compile("(?m)^(\\S.*?) +(Share|Streams) +(?:share|streams) *$");
     private static final Version ALL_TYPES = Version.of(4, 2, 0);

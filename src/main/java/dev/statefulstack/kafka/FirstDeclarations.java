@@ -1,6 +1,7 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.change.Effect;
+import dev.statefulstack.change.EmbeddedJson;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.Spot;
 import dev.statefulstack.change.Verdicts;
@@ -12,8 +13,6 @@ import dev.statefulstack.internal.model.action.Preconditions;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.text.yaml.YamlDocument;
-import dev.statefulstack.internal.text.yaml.YamlReader;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
@@ -94,14 +93,13 @@ record FirstDeclarations(Spot spot, Server was, Server broker, Versions versions
         List<Predicate<String>> creators = new ArrayList<>();
         for (Document document : versions.before().all()) {
             String json = document.isGenerated() ? Nodes.text(document.root(), "data", "connectors.json") : "";
-            for (YamlDocument file : YamlReader.read("connectors.json", json).documents()) {
-                if (Nodes.text(file.root(), "kafka").equals(was.set().document().stackId())
-                        && Nodes.find(file.root(), "connectors") instanceof MapNode connectors) {
-                    connectors.entries().stream()
-                            .filter(each -> Nodes.text(each.value(), "statefulstack.kind")
-                                    .matches(kinds))
-                            .forEach(each -> creators.add(topic -> creates(each.value(), topic)));
-                }
+            MapNode file = json.isEmpty() ? null : EmbeddedJson.object("connectors.json", json);
+            if (Nodes.text(file, "kafka").equals(was.set().document().stackId())
+                    && Nodes.find(file, "connectors") instanceof MapNode connectors) {
+                connectors.entries().stream()
+                        .filter(each ->
+                                Nodes.text(each.value(), "statefulstack.kind").matches(kinds))
+                        .forEach(each -> creators.add(topic -> creates(each.value(), topic)));
             }
         }
         return topic -> creators.stream().anyMatch(creator -> creator.test(topic));

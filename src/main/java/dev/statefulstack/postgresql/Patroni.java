@@ -1,6 +1,7 @@
 package dev.statefulstack.postgresql;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.change.EmbeddedJson;
 import dev.statefulstack.change.Relocation;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.health.FatalMessage;
@@ -11,8 +12,6 @@ import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.systems.system.SystemSpec;
-import dev.statefulstack.internal.text.yaml.YamlDocument;
-import dev.statefulstack.internal.text.yaml.YamlReader;
 import dev.statefulstack.plan.Advisory;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.ImageReference;
@@ -176,8 +175,7 @@ public final class Patroni {
     }
 
     static @Nullable MapNode json(String text) {
-        List<YamlDocument> read = YamlReader.read(PostgreSqlConfig.FILE, text).documents();
-        return read.isEmpty() ? null : read.get(0).root();
+        return EmbeddedJson.object(PostgreSqlConfig.FILE, text);
     }
 
     /** The Secret key in the password volume with this number; empty strings if there is none. */

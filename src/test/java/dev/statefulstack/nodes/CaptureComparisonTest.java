@@ -200,7 +200,8 @@ class CaptureComparisonTest {
                 new StringSerializer(),
                 new StringSerializer())) {
             producer.send(new ProducerRecord<>(
-                    "connect.heartbeat.connect.db.orders.notifications", "Initial Snapshot STARTED"));
+                            "connect.heartbeat.connect.db.orders.notifications", "Initial Snapshot STARTED"))
+                    .get();
         }
         declare();
         assertThat(connect.job().log())

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Mirrors seeded topics between real brokers. Either the target has all of a topic, or the Job names it. {@code -Dseed} changes the data. */
 @Tag("release")
+@SuppressWarnings("FutureReturnValueIgnored") // the test reads the source back
 class MirrorComparisonTest {
     private static final String[] QUICK_CLEANUP = {
         "log.retention.check.interval.ms=1000",
@@ -190,7 +191,7 @@ class MirrorComparisonTest {
 
     private void groups() throws Exception {
         TopicPartition clicks = new TopicPartition("clicks", 0);
-        long position = 4900 + random.nextInt(90);
+        long position = 4900L + random.nextInt(90);
         sourceAdmin
                 .alterConsumerGroupOffsets("billing", Map.of(clicks, new OffsetAndMetadata(position)))
                 .all()
