@@ -37,7 +37,8 @@ checked() {
 }
 
 # despite_checksums COMMAND: prints the option that it needs from 2.60 on. Source: pgBackRest's release notes.
-despite_checksums() { ! pgbackrest help "$1" checksum-page-error >/dev/null 2>&1 || echo --no-checksum-page-error; }
+# Even the help fails without the configuration file that the image names.
+despite_checksums() { ! PGBACKREST_CONFIG=/dev/null pgbackrest help "$1" checksum-page-error >/dev/null 2>&1 || echo --no-checksum-page-error; }
 
 # damaged_files REF: prints the files in which that backup has found invalid page checksums.
 damaged_files() { backrest info --set="$1" | sed -n 's/^ *error list: //p' | cut -c1-200; }
