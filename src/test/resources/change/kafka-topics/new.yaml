@@ -28,6 +28,7 @@ metadata:
 data:
   declared: |
     topic audit_log 3
+    config audit_log retention.ms 3600000
     topic invoices 3 2
     topic orders 6
     topic prices 6
