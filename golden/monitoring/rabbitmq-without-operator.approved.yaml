@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: queue-config-f5c5c4d0dc
+  name: queue-config-d4187a030c
   namespace: production
   labels:
     app.kubernetes.io/instance: queue
@@ -21,7 +21,7 @@ data:
     cluster_formation.target_cluster_size_hint = 1
     default_queue_type = quorum
     total_memory_available_override_value = 1638MiB
-    connection_max = 6201
+    connection_max = 5472
     disk_free_limit.absolute = 2048MiB
     auth_mechanisms.1 = PLAIN
     auth_mechanisms.2 = AMQPLAIN
@@ -435,7 +435,7 @@ data:
           summary: "production/queue: {{ $labels.pod }} cannot reach {{ $value }} of its cluster peers."
           description: "A quorum queue is unavailable when half of its replicas are down. To diagnose: statefulstack doctor -n production --ask-servers"
       - alert: RabbitMQConnectionsNearlyUsed
-        expr: sum by (pod) (rabbitmq_connections{namespace="production",service=~"queue-headless|queue-tls-probe"}) > 0.8 * 6201
+        expr: sum by (pod) (rabbitmq_connections{namespace="production",service=~"queue-headless|queue-tls-probe"}) > 0.8 * 5472
         for: 5m
         labels:
           namespace: production
@@ -611,7 +611,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: f5c5c4d0dc87f8395e44998b3acb12cfdd597ae45a6aa9913fab83720b1da1f7
+        statefulstack.dev/config-checksum: d4187a030c8605cc3baf7aefefd30f8fb78c4e0293b559956d2eef75ebc32f3d
     spec:
       terminationGracePeriodSeconds: 180
       automountServiceAccountToken: false
@@ -742,7 +742,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: queue-config-f5c5c4d0dc
+          name: queue-config-d4187a030c
       - name: secret-files
         emptyDir:
           medium: Memory

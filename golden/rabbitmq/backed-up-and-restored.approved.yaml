@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-88d529b1b3
+  name: rabbitmq-config-7471de1df7
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -96,7 +96,7 @@ data:
     cluster_formation.target_cluster_size_hint = 3
     default_queue_type = quorum
     total_memory_available_override_value = 1638MiB
-    connection_max = 12402
+    connection_max = 10944
     disk_free_limit.absolute = 2048MiB
     auth_mechanisms.1 = PLAIN
     auth_mechanisms.2 = AMQPLAIN
@@ -1392,7 +1392,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: "88d529b1b358f23046fccd445cab952a946a2fe41ac20170d9bea5b53c7ac47b"
+        statefulstack.dev/config-checksum: "7471de1df7abcd5994621a30bfac7ef09e8228cff311c25bf4c6622164a731e0"
     spec:
       terminationGracePeriodSeconds: 180
       automountServiceAccountToken: false
@@ -1540,7 +1540,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: rabbitmq-config-88d529b1b3
+          name: rabbitmq-config-7471de1df7
       - name: secret-files
         emptyDir:
           medium: Memory
@@ -1604,7 +1604,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rabbitmq-restore-48104f01
+  name: rabbitmq-restore-a795091d
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -1814,7 +1814,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rabbitmq-first-backup-d0c7f449
+  name: rabbitmq-first-backup-b5864550
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq

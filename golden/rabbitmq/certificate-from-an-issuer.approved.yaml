@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-286ba15f3e
+  name: rabbitmq-config-fefed5af4e
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -96,7 +96,7 @@ data:
     cluster_formation.target_cluster_size_hint = 3
     default_queue_type = quorum
     total_memory_available_override_value = 1638MiB
-    connection_max = 6201
+    connection_max = 5472
     disk_free_limit.absolute = 2048MiB
     auth_mechanisms.1 = PLAIN
     auth_mechanisms.2 = AMQPLAIN
@@ -505,7 +505,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: "286ba15f3e8866624ad03a9a755b0f2581ba9550ad4e280df891bb8db405ac00"
+        statefulstack.dev/config-checksum: fefed5af4e2a71aef3c7e0c551508df21a3cfa6a4979953f67b52f0c3ab196bb
     spec:
       terminationGracePeriodSeconds: 180
       automountServiceAccountToken: false
@@ -656,7 +656,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: rabbitmq-config-286ba15f3e
+          name: rabbitmq-config-fefed5af4e
       - name: secret-files
         emptyDir:
           medium: Memory

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: broker-config-4a729d6f6d
+  name: broker-config-2b13d62d0d
   namespace: platform
   labels:
     app.kubernetes.io/instance: broker
@@ -97,7 +97,7 @@ data:
     cluster_partition_handling = pause_minority
     default_queue_type = quorum
     total_memory_available_override_value = 6553MiB
-    connection_max = 26648
+    connection_max = 24346
     disk_free_limit.absolute = 2048MiB
     auth_mechanisms.1 = PLAIN
     auth_mechanisms.2 = AMQPLAIN
@@ -810,7 +810,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: "4a729d6f6db86c85ade5ce9f532c4af1312dc47337ca07b729c2e00b7b596c9f"
+        statefulstack.dev/config-checksum: "2b13d62d0d69a4479185bbc82eda940e15a96788bfccbbdb7a62b5df2c035613"
     spec:
       terminationGracePeriodSeconds: 180
       automountServiceAccountToken: false
@@ -965,7 +965,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: broker-config-4a729d6f6d
+          name: broker-config-2b13d62d0d
       - name: secret-files
         emptyDir:
           medium: Memory
@@ -1038,7 +1038,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: broker-reconcile-28283a28
+  name: broker-reconcile-0a4ecbb8
   namespace: platform
   labels:
     app.kubernetes.io/instance: broker
@@ -1134,7 +1134,7 @@ spec:
           sizeLimit: 1Mi
       - name: config
         configMap:
-          name: broker-config-4a729d6f6d
+          name: broker-config-2b13d62d0d
       - name: desired-state
         configMap:
           name: broker-reconcile
@@ -1252,7 +1252,7 @@ spec:
               sizeLimit: 1Mi
           - name: config
             configMap:
-              name: broker-config-4a729d6f6d
+              name: broker-config-2b13d62d0d
           - name: desired-state
             configMap:
               name: broker-reconcile

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-740a7e83e5
+  name: rabbitmq-config-095f046b5d
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -97,7 +97,7 @@ data:
     cluster_partition_handling = pause_minority
     default_queue_type = quorum
     total_memory_available_override_value = 1638MiB
-    connection_max = 12402
+    connection_max = 10944
     disk_free_limit.absolute = 2048MiB
     auth_mechanisms.1 = PLAIN
     auth_mechanisms.2 = AMQPLAIN
@@ -470,7 +470,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: "740a7e83e5fdf476d463d9861a20ca37e02ac20a7e9d921671ca503cf1afcaec"
+        statefulstack.dev/config-checksum: "095f046b5dba995ac139f69f6b27cb5cec6a0feb5a2f4287d5eabf3d9cab449d"
     spec:
       terminationGracePeriodSeconds: 180
       automountServiceAccountToken: false
@@ -618,7 +618,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: rabbitmq-config-740a7e83e5
+          name: rabbitmq-config-095f046b5d
       - name: secret-files
         emptyDir:
           medium: Memory

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-c313adafad
+  name: rabbitmq-config-f7e1ec61a0
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -21,7 +21,7 @@ data:
     cluster_formation.target_cluster_size_hint = 1
     default_queue_type = quorum
     total_memory_available_override_value = 1638MiB
-    connection_max = 12402
+    connection_max = 10944
     disk_free_limit.absolute = 2048MiB
     auth_mechanisms.1 = PLAIN
     auth_mechanisms.2 = AMQPLAIN
@@ -392,7 +392,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: c313adafad6ea71c7dc1f48224dcddd8e7b1f2ff16bd3e17bb7cc6f9c8295b38
+        statefulstack.dev/config-checksum: f7e1ec61a0c1ac78423211e7b429cad81b1451245ddc6e6567d7b5811a654400
     spec:
       terminationGracePeriodSeconds: 180
       automountServiceAccountToken: false
@@ -520,7 +520,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: rabbitmq-config-c313adafad
+          name: rabbitmq-config-f7e1ec61a0
       - name: secret-files
         emptyDir:
           medium: Memory

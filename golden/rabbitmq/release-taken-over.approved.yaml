@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-a3cbdc7f11
+  name: rabbitmq-config-263e2a0c62
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -95,7 +95,7 @@ data:
     cluster_formation.discovery_retry_limit = unlimited
     cluster_formation.target_cluster_size_hint = 3
     total_memory_available_override_value = 1638MiB
-    connection_max = 12402
+    connection_max = 10944
     disk_free_limit.absolute = 2048MiB
     auth_mechanisms.1 = PLAIN
     auth_mechanisms.2 = AMQPLAIN
@@ -469,7 +469,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: a3cbdc7f11072c693f7ee3833d0216406531807926c5bc53de96a55a57251941
+        statefulstack.dev/config-checksum: "263e2a0c622aadcacfa11f9f53cb7b3f41122407b6b1d4b04260cc599fc5be87"
     spec:
       terminationGracePeriodSeconds: 180
       automountServiceAccountToken: false
@@ -619,7 +619,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: rabbitmq-config-a3cbdc7f11
+          name: rabbitmq-config-263e2a0c62
       - name: secret-files
         emptyDir:
           medium: Memory

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-25bf52c0cc
+  name: rabbitmq-config-3af9346a90
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -97,7 +97,7 @@ data:
     cluster_formation.target_cluster_size_hint = 3
     default_queue_type = quorum
     total_memory_available_override_value = 1638MiB
-    connection_max = 6201
+    connection_max = 5472
     disk_free_limit.absolute = 2048MiB
     auth_mechanisms.1 = PLAIN
     auth_mechanisms.2 = AMQPLAIN
@@ -915,7 +915,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: "25bf52c0cc6e52fe55a0c30bd1e3af3c2f28b2ba4e1fe874979eb5bcdeddd6ec"
+        statefulstack.dev/config-checksum: "3af9346a904e5335f03b354a3da4ca9e097ad436febcc50b05bd89cae3b2cc40"
     spec:
       terminationGracePeriodSeconds: 180
       automountServiceAccountToken: false
@@ -1077,7 +1077,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: rabbitmq-config-25bf52c0cc
+          name: rabbitmq-config-3af9346a90
       - name: secret-files
         emptyDir:
           medium: Memory
@@ -1147,7 +1147,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rabbitmq-reconcile-a7e9bee8
+  name: rabbitmq-reconcile-dceac1e3
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -1815,5 +1815,5 @@ spec:
         description: "At the limit, new clients cannot connect. Look for a client that leaks connections, or raise .memory(...). To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/rabbitmq: {{ $labels.pod }} uses more than 80% of connection_max."
       alert: RabbitMQConnectionsNearlyUsed
-      expr: sum by (pod) (rabbitmq_connections{namespace="production",service=~"rabbitmq-headless|rabbitmq-tls-probe"}) > 0.8 * 6201
+      expr: sum by (pod) (rabbitmq_connections{namespace="production",service=~"rabbitmq-headless|rabbitmq-tls-probe"}) > 0.8 * 5472
       for: 5m

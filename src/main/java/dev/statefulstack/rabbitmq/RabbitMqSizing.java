@@ -27,6 +27,9 @@ record RabbitMqSizing(Settings settings) implements Sizing {
 
     private static final long PLAIN_CONNECTION_BYTES = 80 << 10;
 
+    /** Idle connections alone must not raise the alarm of a node that starts with this. */
+    private static final long EMPTY_NODE_BYTES = 128 * MIB;
+
     /** The Erlang VM of a probe, a hook or a health check. */
     private static final MemoryUse TOOLS = new MemoryUse("the CLI tools", 96 * MIB);
 
@@ -86,7 +89,9 @@ record RabbitMqSizing(Settings settings) implements Sizing {
     }
 
     private long defaultConnections() {
-        return Math.max(memory() / 8, memory() - resident().bytes() - TOOLS.bytes()) / connectionBytes();
+        long aboveAlarm = memory() - resident().bytes() - TOOLS.bytes();
+        long belowAlarm = resident().bytes() - EMPTY_NODE_BYTES;
+        return Math.max(memory() / 8, Math.min(aboveAlarm, belowAlarm)) / connectionBytes();
     }
 
     private long connectionBytes() {

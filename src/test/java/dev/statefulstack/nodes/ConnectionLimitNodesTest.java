@@ -63,7 +63,7 @@ class ConnectionLimitNodesTest {
     void rabbitmq() throws IOException {
         check(
                 LoadProfile.RABBITMQ.on(StatefulStack.rabbitmq("db").replicas(1).memory("1Gi")),
-                Flood.ofTwice("rabbitmq", 2793, "nearly full: connections .* of 2793"));
+                Flood.ofTwice("rabbitmq", 2326, "nearly full: connections .* of 2326"));
     }
 
     @Test
