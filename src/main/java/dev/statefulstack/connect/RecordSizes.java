@@ -27,7 +27,10 @@ final class RecordSizes {
     RecordSizes(Settings settings) {
         this.settings = settings;
         worker = settings.options().sorted(ConnectOptions.CONFIG);
-        record = new DeclaredTopics(ConnectOptions.kafka(settings).get(0).server()).largestRecord();
+        record = ConnectOptions.kafka(settings).stream()
+                .findFirst()
+                .map(kafka -> new DeclaredTopics(kafka.server()).largestRecord())
+                .orElse(DeclaredTopics.DEFAULT_RECORD_BYTES);
         memory = Objects.requireNonNullElse(
                 Quantities.parseBytes(settings.resources().memory()), 0L);
     }
