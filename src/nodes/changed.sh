@@ -10,7 +10,7 @@ cd "${1:-$(dirname "$0")/../..}"
 
 # A system, as its files are called, and its tests.
 declare -A tests=(
-  [kafka]='Kafka*,TakeOver*' [cassandra]='Cassandra*' [search]='Elasticsearch*,OpenSearch*'
+  [kafka]='Kafka*,TakeOver*,Capture*' [cassandra]='Cassandra*' [search]='Elasticsearch*,OpenSearch*'
   [zookeeper]='ZooKeeper*' [etcd]='Etcd*' [rabbitmq]='RabbitMq*' [valkey]='Valkey*' [postgresql]='PostgreSql*' [monitoring]='Monitoring*'
 )
 systems=(kafka cassandra search zookeeper etcd rabbitmq valkey postgresql monitoring)
