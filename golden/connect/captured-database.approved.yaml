@@ -93,7 +93,7 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: db-config-3658d92e12
+  name: db-config-dcac4b0bf1
   namespace: shop
   labels:
     app.kubernetes.io/instance: db
@@ -853,6 +853,7 @@ data:
             "effective_cache_size": "1536MB",
             "hot_standby_feedback": "on",
             "huge_pages": "off",
+            "log_line_prefix": "%m [%p] %q%u@%d ",
             "maintenance_work_mem": "128MB",
             "max_slot_wal_keep_size": "2560MB",
             "max_wal_size": "1024MB",
@@ -1765,7 +1766,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: db-patroni
       annotations:
-        statefulstack.dev/config-checksum: "3658d92e1274aec9af7badd561616954aaf733ed21c914f47e2569a4287a5a23"
+        statefulstack.dev/config-checksum: dcac4b0bf15493d94b7b1f7dc6c06795d9a29fb96710280ed257f9476d426214
     spec:
       terminationGracePeriodSeconds: 300
       serviceAccountName: db
@@ -1915,7 +1916,7 @@ spec:
           sizeLimit: 2Gi
       - name: config
         configMap:
-          name: db-config-3658d92e12
+          name: db-config-dcac4b0bf1
       - name: secret-etc-patroni-tls
         secret:
           secretName: db-tls
@@ -1987,7 +1988,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: db-reconcile-22c410ba
+  name: db-reconcile-e643939c
   namespace: shop
   labels:
     app.kubernetes.io/instance: db

@@ -465,7 +465,7 @@ data:
       done
     }
 
-    # call METHOD PATH [BODY]: a request of the administrator. Only what it reads may be missing.
+    # call METHOD PATH [BODY]: a request of the administrator. Only what it reads may be missing, and only a role may be rejected.
     call() {
       for _ in {1..20}; do
         request "$administrator" "$@"
@@ -476,7 +476,7 @@ data:
       if [[ $status == 401 ]]; then
         echo "Elasticsearch rejects the password of elastic. Set the one in its Secret: elasticsearch-reset-password --interactive --username elastic" >&2
         exit 1
-      elif [[ $status != 2?? && "$1 $status" != 'GET 404' ]]; then
+      elif [[ $status != 2?? && "$1 $status" != 'GET 404' && "$1 $status $2" != 'PUT 40'[03]' role/'* ]]; then
         echo "$1 /_security/$2 failed with status $status: $answer" >&2
         exit 1
       fi
@@ -565,6 +565,10 @@ data:
       login=${secret##*/}
       role=statefulstack.$login
       call PUT "role/$role" "$privileges"
+      if [[ $status != 2?? ]]; then
+        reason=${answer#*'"reason":"'}
+        conflict "Elasticsearch rejects the role of $login, so it is unchanged: ${reason:0:200}" "correct its Grant.permission"
+      fi
       while read -r user file; do
         password=''
         # Byte for byte, as a client gets it in a variable.
@@ -2081,7 +2085,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: search-reconcile-978cc8ed
+  name: search-reconcile-41ec612b
   namespace: production
   labels:
     app.kubernetes.io/instance: search
@@ -2114,7 +2118,7 @@ spec:
         - /etc/statefulstack/desired-state/users.sh
         env:
         - name: DESIRED_STATE_CHECKSUM
-          value: "0b3df22c9531d5f0ec95cf9b31c22cb789dc70d070c259c3157c53ae76ac3f59"
+          value: ae1fc556836a9648f0ac50aa3878f7deb6fc6ad9a45910e93b8e601e50108498
         - name: RESTORE_FROM
           value: production/old time=2026-12-26T07:44:13Z first-ordinal=0
         resources:

@@ -470,7 +470,7 @@ data:
       done
     }
 
-    # call METHOD PATH [BODY]: a request of the administrator. Only what it reads may be missing.
+    # call METHOD PATH [BODY]: a request of the administrator. Only what it reads may be missing, and only a role may be rejected.
     call() {
       for _ in {1..20}; do
         request "$administrator" "$@"
@@ -481,7 +481,7 @@ data:
       if [[ $status == 401 ]]; then
         echo "Elasticsearch rejects the password of elastic. Set the one in its Secret: elasticsearch-reset-password --interactive --username elastic" >&2
         exit 1
-      elif [[ $status != 2?? && "$1 $status" != 'GET 404' ]]; then
+      elif [[ $status != 2?? && "$1 $status" != 'GET 404' && "$1 $status $2" != 'PUT 40'[03]' role/'* ]]; then
         echo "$1 /_security/$2 failed with status $status: $answer" >&2
         exit 1
       fi
@@ -570,6 +570,10 @@ data:
       login=${secret##*/}
       role=statefulstack.$login
       call PUT "role/$role" "$privileges"
+      if [[ $status != 2?? ]]; then
+        reason=${answer#*'"reason":"'}
+        conflict "Elasticsearch rejects the role of $login, so it is unchanged: ${reason:0:200}" "correct its Grant.permission"
+      fi
       while read -r user file; do
         password=''
         # Byte for byte, as a client gets it in a variable.
@@ -1005,7 +1009,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: elasticsearch-reconcile-b82d669a
+  name: elasticsearch-reconcile-db95648d
   namespace: production
   labels:
     app.kubernetes.io/instance: elasticsearch
@@ -1038,7 +1042,7 @@ spec:
         - /etc/statefulstack/desired-state/users.sh
         env:
         - name: DESIRED_STATE_CHECKSUM
-          value: "2f709ad51b5b3ad432dce9e9a4df299e8c092e101d97f0722e342934115f5645"
+          value: decd43690f5c0d135acbebebd7f478912d428782b6ba8823ca0498115ee2ff7a
         resources:
           limits:
             memory: 128Mi

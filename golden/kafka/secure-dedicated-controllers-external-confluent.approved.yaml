@@ -696,7 +696,7 @@ data:
             String last = exists ? lastRecord() : "";
             if (last.startsWith("managed ")) {
                 items.addAll(Arrays.asList(last.split(" ")));
-                items.removeIf(java.util.regex.Pattern.compile("[a-z]+(\\|[\\w.*][\\w.-]*)+").asMatchPredicate().negate());
+                items.removeIf(java.util.regex.Pattern.compile("[a-z]+(\\|[!-{}~]+)+").asMatchPredicate().negate());
             }
         }
 
@@ -2087,7 +2087,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: kafka-reconcile-72184a18
+  name: kafka-reconcile-2bc889ea
   namespace: production
   labels:
     app.kubernetes.io/instance: kafka
@@ -2162,7 +2162,7 @@ spec:
         - name: BOOTSTRAP_SERVERS
           value: kafka-broker-100.kafka-broker-headless.production.svc.cluster.local:9097,kafka-broker-101.kafka-broker-headless.production.svc.cluster.local:9097,kafka-broker-102.kafka-broker-headless.production.svc.cluster.local:9097
         - name: DESIRED_STATE_CHECKSUM
-          value: "56c9b25e2b4bf95f48991ea01502056e34920a8be43cd1fc8acdee823d5338a5"
+          value: "886c1cd448c9f8a9b46c3c274f664657a203feefea4b3dadae05d66e71ac35db"
         resources:
           limits:
             memory: 512Mi

@@ -895,7 +895,7 @@ data:
             String last = exists ? lastRecord() : "";
             if (last.startsWith("managed ")) {
                 items.addAll(Arrays.asList(last.split(" ")));
-                items.removeIf(java.util.regex.Pattern.compile("[a-z]+(\\|[\\w.*][\\w.-]*)+").asMatchPredicate().negate());
+                items.removeIf(java.util.regex.Pattern.compile("[a-z]+(\\|[!-{}~]+)+").asMatchPredicate().negate());
             }
         }
 
@@ -1368,6 +1368,7 @@ data:
     config orders retention.ms 86400000
     quota users mailer consumer_byte_rate 10485760
     grant mailer READ orders
+    acl mailer LITERAL DESCRIBE_CONFIGS TOPIC orders
   logins: |
     mailer
     orders
@@ -1959,7 +1960,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: kafka-reconcile-45de13ca
+  name: kafka-reconcile-c531de92
   namespace: production
   labels:
     app.kubernetes.io/instance: kafka
@@ -2034,7 +2035,7 @@ spec:
         - name: BOOTSTRAP_SERVERS
           value: kafka-0.kafka-headless.production.svc.cluster.local:9097,kafka-1.kafka-headless.production.svc.cluster.local:9097,kafka-2.kafka-headless.production.svc.cluster.local:9097
         - name: DESIRED_STATE_CHECKSUM
-          value: ebd673469ba6771eaac2a69c2468610be090491830a2b6f85134ce764b6b8d4f
+          value: "8765c83edf640ec0f4cd982de37953cc3c2ccdda52914e263a5818401b076515"
         resources:
           limits:
             memory: 512Mi

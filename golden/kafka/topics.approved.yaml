@@ -704,7 +704,7 @@ data:
             String last = exists ? lastRecord() : "";
             if (last.startsWith("managed ")) {
                 items.addAll(Arrays.asList(last.split(" ")));
-                items.removeIf(java.util.regex.Pattern.compile("[a-z]+(\\|[\\w.*][\\w.-]*)+").asMatchPredicate().negate());
+                items.removeIf(java.util.regex.Pattern.compile("[a-z]+(\\|[!-{}~]+)+").asMatchPredicate().negate());
             }
         }
 
@@ -1484,7 +1484,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: kafka-reconcile-16b2cf4d
+  name: kafka-reconcile-be14f7be
   namespace: production
   labels:
     app.kubernetes.io/instance: kafka
@@ -1549,7 +1549,7 @@ spec:
         - name: BOOTSTRAP_SERVERS
           value: kafka-0.kafka-headless.production.svc.cluster.local:9091,kafka-1.kafka-headless.production.svc.cluster.local:9091,kafka-2.kafka-headless.production.svc.cluster.local:9091
         - name: DESIRED_STATE_CHECKSUM
-          value: "156dba5636d4b0f0ee62b199e15d3dae664a68de5c4778f2cefd26169b5ee901"
+          value: "5d089e6dc8457010f4934e37f93bddd8fddb6860ffe65033f86ad51f4bd7257a"
         resources:
           limits:
             memory: 512Mi

@@ -90,7 +90,7 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: postgresql-config-b941ab459f
+  name: postgresql-config-f0f89953ad
   namespace: production
   labels:
     app.kubernetes.io/instance: postgresql
@@ -674,6 +674,7 @@ data:
           "parameters": {
             "effective_cache_size": "1536MB",
             "huge_pages": "off",
+            "log_line_prefix": "%m [%p] %q%u@%d ",
             "maintenance_work_mem": "128MB",
             "max_slot_wal_keep_size": "2560MB",
             "max_wal_size": "1024MB",
@@ -887,7 +888,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: postgresql-patroni
       annotations:
-        statefulstack.dev/config-checksum: b941ab459fdf1243441f3b17bc1c97fcc5444a346d7c317a5c9d4e6e82f695bc
+        statefulstack.dev/config-checksum: f0f89953add3d2200fc12490a9fb72bd2b7d12a019166a196df615dbe3bb2913
     spec:
       terminationGracePeriodSeconds: 300
       serviceAccountName: postgresql
@@ -1023,7 +1024,7 @@ spec:
           sizeLimit: 2Gi
       - name: config
         configMap:
-          name: postgresql-config-b941ab459f
+          name: postgresql-config-f0f89953ad
       - name: secret-etc-patroni-tls
         secret:
           secretName: postgresql-tls

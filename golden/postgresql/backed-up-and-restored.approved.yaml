@@ -90,7 +90,7 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-config-2e1c184cd9
+  name: shop-config-8099aa9175
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -674,6 +674,7 @@ data:
             "archive_timeout": "60",
             "effective_cache_size": "1536MB",
             "huge_pages": "off",
+            "log_line_prefix": "%m [%p] %q%u@%d ",
             "maintenance_work_mem": "128MB",
             "max_slot_wal_keep_size": "2560MB",
             "max_wal_size": "1024MB",
@@ -2068,7 +2069,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: shop-patroni
       annotations:
-        statefulstack.dev/config-checksum: "2e1c184cd9c0a68d072a6007796c1330a7341a50e065fc9b8aef3b9c696542b9"
+        statefulstack.dev/config-checksum: "8099aa9175dfe4f6a98239ca759e7cbd5fc18ba0b1788fcf44014cb955c2f703"
     spec:
       terminationGracePeriodSeconds: 300
       serviceAccountName: shop
@@ -2524,7 +2525,7 @@ spec:
           sizeLimit: 64Mi
       - name: config
         configMap:
-          name: shop-config-2e1c184cd9
+          name: shop-config-8099aa9175
       - name: password-0
         secret:
           items:
@@ -2641,7 +2642,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-first-backup-15bd6074
+  name: shop-first-backup-d04e6f66
   namespace: production
   labels:
     app.kubernetes.io/instance: shop

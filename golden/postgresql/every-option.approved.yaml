@@ -90,7 +90,7 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-config-9088e17903
+  name: shop-config-d9b7b3ba6a
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -680,6 +680,7 @@ data:
           "parameters": {
             "effective_cache_size": "6144MB",
             "huge_pages": "off",
+            "log_line_prefix": "%m [%p] %q%u@%d ",
             "log_min_duration_statement": "500ms",
             "maintenance_work_mem": "512MB",
             "max_slot_wal_keep_size": "25600MB",
@@ -858,7 +859,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: shop-patroni
       annotations:
-        statefulstack.dev/config-checksum: "9088e1790357c91552658398b0b571494dabab224694ae1b38d037af5a0efc7e"
+        statefulstack.dev/config-checksum: d9b7b3ba6aec65fd5d380889a390aacbff02f3df9c02c3ea04c699fd3ffe47c3
     spec:
       terminationGracePeriodSeconds: 300
       serviceAccountName: shop
@@ -997,7 +998,7 @@ spec:
           sizeLimit: 8Gi
       - name: config
         configMap:
-          name: shop-config-9088e17903
+          name: shop-config-d9b7b3ba6a
       - name: secret-etc-patroni-tls
         secret:
           secretName: shop-tls

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-config-3537de0d6b
+  name: shop-config-f641a97777
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -577,6 +577,7 @@ data:
           "parameters": {
             "effective_cache_size": "1536MB",
             "huge_pages": "off",
+            "log_line_prefix": "%m [%p] %q%u@%d ",
             "maintenance_work_mem": "128MB",
             "max_slot_wal_keep_size": "2560MB",
             "max_wal_size": "1024MB",
@@ -690,7 +691,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: shop-patroni
       annotations:
-        statefulstack.dev/config-checksum: "3537de0d6b9a88ed326a30bf4f0604411f80281356bfeadd0ed791d16a30a579"
+        statefulstack.dev/config-checksum: f641a977779c8cba01198a302f19990742c6e3184a30b6a552fbc774cb42efc2
     spec:
       terminationGracePeriodSeconds: 300
       serviceAccountName: default
@@ -825,7 +826,7 @@ spec:
           sizeLimit: 2Gi
       - name: config
         configMap:
-          name: shop-config-3537de0d6b
+          name: shop-config-f641a97777
       - name: password-0
         secret:
           items:

@@ -93,7 +93,7 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-config-752f2c591f
+  name: shop-config-ae610188d5
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -730,6 +730,7 @@ data:
             "cron.use_background_workers": "on",
             "effective_cache_size": "1536MB",
             "huge_pages": "off",
+            "log_line_prefix": "%m [%p] %q%u@%d ",
             "maintenance_work_mem": "128MB",
             "max_slot_wal_keep_size": "2560MB",
             "max_wal_size": "1024MB",
@@ -1799,7 +1800,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: shop-patroni
       annotations:
-        statefulstack.dev/config-checksum: "752f2c591faa21b2dc287730d46cc747ba60ab3296bf744a8a0fc0d0681a3a5d"
+        statefulstack.dev/config-checksum: ae610188d56bc5bb389610debd84dab01a52d3f9c6299676ad7a1563b699ff6b
     spec:
       terminationGracePeriodSeconds: 300
       serviceAccountName: shop
@@ -1945,7 +1946,7 @@ spec:
           sizeLimit: 2Gi
       - name: config
         configMap:
-          name: shop-config-752f2c591f
+          name: shop-config-ae610188d5
       - name: secret-etc-patroni-tls
         secret:
           secretName: shop-tls
@@ -2176,7 +2177,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-reconcile-8dd2ae77
+  name: shop-reconcile-99941ebf
   namespace: production
   labels:
     app.kubernetes.io/instance: shop

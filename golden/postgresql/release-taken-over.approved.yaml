@@ -90,7 +90,7 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-postgresql-config-3a2cb50d55
+  name: shop-postgresql-config-315c3d943d
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -671,6 +671,7 @@ data:
           "parameters": {
             "effective_cache_size": "1536MB",
             "huge_pages": "off",
+            "log_line_prefix": "%m [%p] %q%u@%d ",
             "maintenance_work_mem": "128MB",
             "max_slot_wal_keep_size": "2560MB",
             "max_wal_size": "1024MB",
@@ -824,7 +825,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: shop-postgresql-patroni
       annotations:
-        statefulstack.dev/config-checksum: "3a2cb50d558d1a02a4ba6f7b9e238b209a2e77468ee177f889bfe06fa06b039d"
+        statefulstack.dev/config-checksum: "315c3d943dce50b5f24978295b362a782302165aa90423db3586270376cc13b7"
     spec:
       terminationGracePeriodSeconds: 300
       serviceAccountName: shop-postgresql
@@ -957,7 +958,7 @@ spec:
           sizeLimit: 2Gi
       - name: config
         configMap:
-          name: shop-postgresql-config-3a2cb50d55
+          name: shop-postgresql-config-315c3d943d
       - name: password-0
         secret:
           items:

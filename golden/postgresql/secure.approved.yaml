@@ -93,7 +93,7 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-config-9174058727
+  name: shop-config-b383d004d9
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -728,6 +728,7 @@ data:
           "parameters": {
             "effective_cache_size": "1536MB",
             "huge_pages": "off",
+            "log_line_prefix": "%m [%p] %q%u@%d ",
             "maintenance_work_mem": "128MB",
             "max_slot_wal_keep_size": "2560MB",
             "max_wal_size": "1024MB",
@@ -1513,7 +1514,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: shop-patroni
       annotations:
-        statefulstack.dev/config-checksum: "9174058727ac1c5bdae88a00cdcf48638f38daabc0f4f14d770dd2ca4b556d21"
+        statefulstack.dev/config-checksum: b383d004d93fc0638880ca059c56cfceedb98c348f14629e7e7f10f719a7800b
     spec:
       terminationGracePeriodSeconds: 300
       serviceAccountName: shop
@@ -1659,7 +1660,7 @@ spec:
           sizeLimit: 2Gi
       - name: config
         configMap:
-          name: shop-config-9174058727
+          name: shop-config-b383d004d9
       - name: secret-etc-patroni-tls
         secret:
           secretName: shop-tls
@@ -1731,7 +1732,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-reconcile-d6334740
+  name: shop-reconcile-5c62f1ab
   namespace: production
   labels:
     app.kubernetes.io/instance: shop

@@ -90,7 +90,7 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-config-e0a675b8a9
+  name: shop-config-89a803e9f8
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -671,6 +671,7 @@ data:
           "parameters": {
             "effective_cache_size": "1536MB",
             "huge_pages": "off",
+            "log_line_prefix": "%m [%p] %q%u@%d ",
             "maintenance_work_mem": "128MB",
             "max_slot_wal_keep_size": "2560MB",
             "max_wal_size": "1024MB",
@@ -814,7 +815,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: shop-patroni
       annotations:
-        statefulstack.dev/config-checksum: e0a675b8a94a3420198efe40a26fa99b68573505644f4eaa002e8922537deec2
+        statefulstack.dev/config-checksum: "89a803e9f816d68b760fbec287a52da0fd6ae987b49f01ab4a2356565048c85c"
     spec:
       terminationGracePeriodSeconds: 300
       serviceAccountName: shop
@@ -947,7 +948,7 @@ spec:
           sizeLimit: 2Gi
       - name: config
         configMap:
-          name: shop-config-e0a675b8a9
+          name: shop-config-89a803e9f8
       - name: password-0
         secret:
           items:

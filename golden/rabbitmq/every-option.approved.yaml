@@ -447,6 +447,8 @@ data:
     -define(TAG, statefulstack).
     %% A comment in the pattern for "configure", which marks each permission that this program set.
     -define(MARK, "(?#statefulstack)").
+    %% Each tag that this program added has a second one with this prefix.
+    -define(ADDED, "statefulstack-").
     -define(ACTOR, <<"statefulstack">>).
     -define(USERS, rabbit_auth_backend_internal).
     %% After this time the container restarts, and reads the cookie again.
@@ -592,8 +594,16 @@ data:
             {true, _} ->
                 has_password(stored_password(Node, User), Password) orelse set_password(Node, User, Tags, Password),
                 set_permissions(Node, User, [{list_to_binary(VHost), patterns(Login, Kind)} || {VHost, Kind} <- Access]),
+                set_tags(Node, User, Tags, [Tag || {tags, Of, Added} <- logins(), Of =:= Login, Tag <- Added]),
                 []
         end.
+
+    %% Keeps the tags that somebody else added.
+    set_tags(Node, User, Current, Declared) ->
+        WithMarks = fun(Tags) -> Tags ++ [list_to_atom(?ADDED ++ atom_to_list(Tag)) || Tag <- Tags] end,
+        Added = [list_to_atom(Name) || ?ADDED ++ Name <- lists:map(fun atom_to_list/1, Current)],
+        Wanted = lists:usort((Current -- WithMarks(Added)) ++ WithMarks(Declared)),
+        Wanted =:= lists:usort(Current) orelse change(Node, ?USERS, set_tags, [User, Wanted, ?ACTOR], "set the tags of ~ts", [User]).
 
     %% A user without a password cannot authenticate.
     disable(Node, User) ->
@@ -603,10 +613,13 @@ data:
         close_connections(Node, User).
 
     %% The patterns for configure, write and read. A consumer needs its own queue to subscribe to an exchange.
+    patterns(Login, {Kind, Alternatives}) ->
+        [list_to_binary([Pattern, Alternative]) || {Pattern, Alternative} <- lists:zip(patterns(Login, Kind), Alternatives)];
     patterns(Login, Kind) ->
         Own = "^" ++ Login ++ "(\\.|$)",
         {Configure, Write, Read} =
             case Kind of
+                none -> {"^$", "^$", "^$"};
                 own -> {".*", ".*", ".*"};
                 read -> {Own, Own, ".*"};
                 write -> {"^$", ".*", "^$"};
@@ -1038,7 +1051,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: broker-reconcile-0a4ecbb8
+  name: broker-reconcile-3ef7448e
   namespace: platform
   labels:
     app.kubernetes.io/instance: broker
@@ -1101,7 +1114,7 @@ spec:
         - rabbit@broker-2.broker-headless.platform.svc.cluster.local
         env:
         - name: DESIRED_STATE_CHECKSUM
-          value: "23ad90824703aa6d4840c0cbe88d8a46e6aaa7e859c1bfce4dc7f3afc0e0dead"
+          value: dc742c1d99517f2d2e9e04d5bdbbdbdc49eabbc9510e8453768fad69fd7dc3db
         resources:
           limits:
             memory: 256Mi

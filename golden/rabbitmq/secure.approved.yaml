@@ -482,6 +482,8 @@ data:
     -define(TAG, statefulstack).
     %% A comment in the pattern for "configure", which marks each permission that this program set.
     -define(MARK, "(?#statefulstack)").
+    %% Each tag that this program added has a second one with this prefix.
+    -define(ADDED, "statefulstack-").
     -define(ACTOR, <<"statefulstack">>).
     -define(USERS, rabbit_auth_backend_internal).
     %% After this time the container restarts, and reads the cookie again.
@@ -627,8 +629,16 @@ data:
             {true, _} ->
                 has_password(stored_password(Node, User), Password) orelse set_password(Node, User, Tags, Password),
                 set_permissions(Node, User, [{list_to_binary(VHost), patterns(Login, Kind)} || {VHost, Kind} <- Access]),
+                set_tags(Node, User, Tags, [Tag || {tags, Of, Added} <- logins(), Of =:= Login, Tag <- Added]),
                 []
         end.
+
+    %% Keeps the tags that somebody else added.
+    set_tags(Node, User, Current, Declared) ->
+        WithMarks = fun(Tags) -> Tags ++ [list_to_atom(?ADDED ++ atom_to_list(Tag)) || Tag <- Tags] end,
+        Added = [list_to_atom(Name) || ?ADDED ++ Name <- lists:map(fun atom_to_list/1, Current)],
+        Wanted = lists:usort((Current -- WithMarks(Added)) ++ WithMarks(Declared)),
+        Wanted =:= lists:usort(Current) orelse change(Node, ?USERS, set_tags, [User, Wanted, ?ACTOR], "set the tags of ~ts", [User]).
 
     %% A user without a password cannot authenticate.
     disable(Node, User) ->
@@ -638,10 +648,13 @@ data:
         close_connections(Node, User).
 
     %% The patterns for configure, write and read. A consumer needs its own queue to subscribe to an exchange.
+    patterns(Login, {Kind, Alternatives}) ->
+        [list_to_binary([Pattern, Alternative]) || {Pattern, Alternative} <- lists:zip(patterns(Login, Kind), Alternatives)];
     patterns(Login, Kind) ->
         Own = "^" ++ Login ++ "(\\.|$)",
         {Configure, Write, Read} =
             case Kind of
+                none -> {"^$", "^$", "^$"};
                 own -> {".*", ".*", ".*"};
                 read -> {Own, Own, ".*"};
                 write -> {"^$", ".*", "^$"};
@@ -1147,7 +1160,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rabbitmq-reconcile-dceac1e3
+  name: rabbitmq-reconcile-a25953ef
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -1213,7 +1226,7 @@ spec:
         - name: ERL_AFLAGS
           value: -proto_dist inet_tls -ssl_dist_optfile /etc/statefulstack/desired-state/inter-node-tls.config
         - name: DESIRED_STATE_CHECKSUM
-          value: "3f07249baeeb16acc2f552714d350493044b625a879f837b027c787d305e8b54"
+          value: "5ef17ca72c44b1947f6ffdc867d4c8f9a65cf3035746e529154603370f4c4dd4"
         resources:
           limits:
             memory: 256Mi

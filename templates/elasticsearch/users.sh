@@ -24,7 +24,7 @@ request() {
   done
 }
 
-# call METHOD PATH [BODY]: a request of the administrator. Only what it reads may be missing.
+# call METHOD PATH [BODY]: a request of the administrator. Only what it reads may be missing, and only a role may be rejected.
 call() {
   for _ in {1..20}; do
     request "$administrator" "$@"
@@ -35,7 +35,7 @@ call() {
   if [[ $status == 401 ]]; then
     echo "Elasticsearch rejects the password of elastic. Set the one in its Secret: elasticsearch-reset-password --interactive --username elastic" >&2
     exit 1
-  elif [[ $status != 2?? && "$1 $status" != 'GET 404' ]]; then
+  elif [[ $status != 2?? && "$1 $status" != 'GET 404' && "$1 $status $2" != 'PUT 40'[03]' role/'* ]]; then
     echo "$1 /_security/$2 failed with status $status: $answer" >&2
     exit 1
   fi
@@ -124,6 +124,10 @@ while read -r secret privileges; do
   login=${secret##*/}
   role=statefulstack.$login
   call PUT "role/$role" "$privileges"
+  if [[ $status != 2?? ]]; then
+    reason=${answer#*'"reason":"'}
+    conflict "Elasticsearch rejects the role of $login, so it is unchanged: ${reason:0:200}" "correct its Grant.permission"
+  fi
   while read -r user file; do
     password=''
     # Byte for byte, as a client gets it in a variable.

@@ -12,6 +12,8 @@
 -define(TAG, statefulstack).
 %% A comment in the pattern for "configure", which marks each permission that this program set.
 -define(MARK, "(?#statefulstack)").
+%% Each tag that this program added has a second one with this prefix.
+-define(ADDED, "statefulstack-").
 -define(ACTOR, <<"statefulstack">>).
 -define(USERS, rabbit_auth_backend_internal).
 %% After this time the container restarts, and reads the cookie again.
@@ -157,8 +159,16 @@ enable(Node, User, Password, Tags, Login, Access) ->
         {true, _} ->
             has_password(stored_password(Node, User), Password) orelse set_password(Node, User, Tags, Password),
             set_permissions(Node, User, [{list_to_binary(VHost), patterns(Login, Kind)} || {VHost, Kind} <- Access]),
+            set_tags(Node, User, Tags, [Tag || {tags, Of, Added} <- logins(), Of =:= Login, Tag <- Added]),
             []
     end.
+
+%% Keeps the tags that somebody else added.
+set_tags(Node, User, Current, Declared) ->
+    WithMarks = fun(Tags) -> Tags ++ [list_to_atom(?ADDED ++ atom_to_list(Tag)) || Tag <- Tags] end,
+    Added = [list_to_atom(Name) || ?ADDED ++ Name <- lists:map(fun atom_to_list/1, Current)],
+    Wanted = lists:usort((Current -- WithMarks(Added)) ++ WithMarks(Declared)),
+    Wanted =:= lists:usort(Current) orelse change(Node, ?USERS, set_tags, [User, Wanted, ?ACTOR], "set the tags of ~ts", [User]).
 
 %% A user without a password cannot authenticate.
 disable(Node, User) ->
@@ -168,10 +178,13 @@ disable(Node, User) ->
     close_connections(Node, User).
 
 %% The patterns for configure, write and read. A consumer needs its own queue to subscribe to an exchange.
+patterns(Login, {Kind, Alternatives}) ->
+    [list_to_binary([Pattern, Alternative]) || {Pattern, Alternative} <- lists:zip(patterns(Login, Kind), Alternatives)];
 patterns(Login, Kind) ->
     Own = "^" ++ Login ++ "(\\.|$)",
     {Configure, Write, Read} =
         case Kind of
+            none -> {"^$", "^$", "^$"};
             own -> {".*", ".*", ".*"};
             read -> {Own, Own, ".*"};
             write -> {"^$", ".*", "^$"};

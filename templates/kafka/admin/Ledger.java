@@ -28,7 +28,7 @@ final class Ledger {
         String last = exists ? lastRecord() : "";
         if (last.startsWith("managed ")) {
             items.addAll(Arrays.asList(last.split(" ")));
-            items.removeIf(java.util.regex.Pattern.compile("[a-z]+(\\|[\\w.*][\\w.-]*)+").asMatchPredicate().negate());
+            items.removeIf(java.util.regex.Pattern.compile("[a-z]+(\\|[!-{}~]+)+").asMatchPredicate().negate());
         }
     }
 

@@ -41,7 +41,7 @@ final class CassandraSecurityValidator extends ChecksBase {
             config(setting, setting.get());
         }
         for (Setting<Login> setting : settings.loginSettings()) {
-            setting.get().grants().forEach(grant -> grant(setting, grant));
+            setting.get().namedGrants().forEach(grant -> grant(setting, grant));
         }
         remoteJmx();
         if (CassandraPlanner.hasCustomAuthenticator(settings)) {

@@ -4,6 +4,7 @@ import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.kafka.Acl;
 import dev.statefulstack.kafka.DeclaredTopics;
 import dev.statefulstack.kafka.MirrorAccess;
 import dev.statefulstack.plan.Grant;
@@ -219,19 +220,15 @@ final class DeliveryValidator extends ChecksBase {
                     "all",
                     "remove the setting, or give a sink errors.deadletterqueue.topic.name");
         }
-        List<Grant> grants = kafka.security().logins().stream()
+        List<Login> logins = kafka.security().logins().stream()
                 .filter(login -> login.name().equals(settings.name()))
-                .flatMap(login -> login.grants().stream())
-                .filter(grant -> !grant.isOfGroup() && !grant.isOfTransactions())
                 .toList();
         // A mirror's login can read all topics.
         boolean isLimited = target.hasAcls() && !Mirror.isIn(settings);
         for (String topic : isLimited ? Connector.items(connector.setting("topics")) : List.<String>of()) {
             boolean isGranted = topic.contains("${")
                     || (topic + ".").startsWith(settings.name() + ".")
-                    || grants.stream()
-                            .anyMatch(grant ->
-                                    grant.isPrefix() ? topic.startsWith(grant.name()) : topic.equals(grant.name()));
+                    || logins.stream().anyMatch(login -> Acl.mayRead(login, topic));
             if (!isGranted) {
                 add(
                         DENIED,

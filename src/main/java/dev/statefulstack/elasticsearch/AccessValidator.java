@@ -117,7 +117,7 @@ final class AccessValidator extends ChecksBase {
                         "the login '" + name + "' would own the indices of the login '" + other + "'",
                         "rename one of them, such as '" + name + "' to '" + name + "-app'");
             }
-            setting.get().grants().forEach(grant -> grant(setting, grant, names));
+            setting.get().namedGrants().forEach(grant -> grant(setting, grant, names));
         }
     }
 

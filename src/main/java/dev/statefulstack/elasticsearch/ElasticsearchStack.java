@@ -21,6 +21,7 @@ import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.plan.NodeConstraints;
 import dev.statefulstack.plan.NodePool;
+import dev.statefulstack.plan.PermissionBase;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Version;
@@ -414,12 +415,17 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
         return ElasticsearchUsers.desiredState(settings);
     }
 
-    /** The other built-in users have an underscore in their names. */
+    @Override
+    protected PermissionBase permission(String text) {
+        return new ElasticsearchPermission(text);
+    }
+
     @Override
     protected boolean grantsNameLogins() {
         return false;
     }
 
+    /** The other built-in users have an underscore in their names. */
     @Override
     protected Set<String> reservedLogins() {
         return new TreeSet<>(List.of(ElasticsearchUsers.ADMINISTRATOR, "kibana"));

@@ -93,10 +93,21 @@ final class ElasticsearchUsers {
     /** The validators allow no character in a name that JSON escapes. */
     private static String role(Login login) {
         StringJoiner indices = new StringJoiner(",").add(indices(login.name(), OF_OWNER));
-        for (Grant grant : login.grants()) {
+        for (Grant grant : login.namedGrants()) {
             indices.add(indices(grant.name(), grant.writes() ? OF_WRITER : OF_READER));
         }
-        return "{\"cluster\":[" + OF_CLUSTER + "],\"indices\":[" + indices + "]}";
+        Map<String, StringJoiner> lists = new TreeMap<>();
+        lists.put("cluster", new StringJoiner(",").add(OF_CLUSTER));
+        lists.put("indices", indices);
+        for (String text : login.permissions()) {
+            new ElasticsearchPermission(text)
+                    .lists()
+                    .forEach((key, items) ->
+                            items.forEach(lists.computeIfAbsent(key, first -> new StringJoiner(","))::add));
+        }
+        StringJoiner role = new StringJoiner(",", "{", "}");
+        lists.forEach((key, items) -> role.add("\"" + key + "\":[" + items + "]"));
+        return role.toString();
     }
 
     private static String indices(String name, String privileges) {

@@ -5,6 +5,7 @@ import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.ClientShell;
+import dev.statefulstack.internal.model.health.DenialCheck;
 import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.health.Handover;
 import dev.statefulstack.internal.model.health.LoginShell;
@@ -105,5 +106,10 @@ final class EtcdAdministration implements Administration {
                 account == null ? List.of("member", "list") : List.of("get", "--prefix", "/" + account.login() + "/"));
         String url = (ca.isEmpty() ? "http://" : "https://") + Forwarding.LOOPBACK + ":" + Forwarding.PORT;
         return Forwarding.of(ca, password, new Forwarding.Endpoint(CLIENT_PORT, url, client, ""));
+    }
+
+    @Override
+    public DenialCheck denials(Workload set) {
+        return EtcdDenials.CHECK;
     }
 }

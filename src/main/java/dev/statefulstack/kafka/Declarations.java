@@ -1,6 +1,5 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.Login;
 import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.plan.Security;
@@ -80,9 +79,7 @@ final class Declarations {
         }
         if (KafkaState.authenticates(settings) && KafkaState.hasAuthorizer(settings)) {
             for (Login login : settings.security().logins()) {
-                for (Grant grant : login.grants()) {
-                    all.grants.add(line(login, grant));
-                }
+                Acl.of(login).forEach(acl -> all.grants.add(acl.line(login.name())));
             }
             options.values(MirrorAccess.OPTION).stream()
                     .flatMap(each -> each.lines().stream())
@@ -91,22 +88,6 @@ final class Declarations {
                     .forEach(all.grants::add);
         }
         return all;
-    }
-
-    private static String line(Login login, Grant grant) {
-        String operation = grant.writes() ? "WRITE" : "READ";
-        String type = grant.isOfGroup() ? "GROUP" : grant.isOfTransactions() ? "TRANSACTIONAL_ID" : "TOPIC";
-        // The Job of an older version may still run, and would remove the ACL of a grant in another format.
-        return type.equals("TOPIC") && !grant.isPrefix()
-                ? String.join(" ", "grant", login.name(), operation, grant.name())
-                : String.join(
-                        " ",
-                        "acl",
-                        login.name(),
-                        grant.isPrefix() ? "PREFIXED" : "LITERAL",
-                        operation,
-                        type,
-                        grant.name());
     }
 
     /** Reads what {@code plan} compares, and skips lines that it does not understand. */

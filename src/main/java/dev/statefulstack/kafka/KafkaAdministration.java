@@ -7,6 +7,7 @@ import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.ClientShell;
 import dev.statefulstack.internal.model.health.ConsumerCheck;
 import dev.statefulstack.internal.model.health.ContainerUsage;
+import dev.statefulstack.internal.model.health.DenialCheck;
 import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.Rebuild;
@@ -138,5 +139,10 @@ final class KafkaAdministration implements Administration {
 
     static Server server(Workload set) {
         return Objects.requireNonNull(Server.nodeOf(set.document()));
+    }
+
+    @Override
+    public DenialCheck denials(Workload set) {
+        return KafkaDenials.CHECK;
     }
 }

@@ -14,9 +14,11 @@ import dev.statefulstack.plan.Connection;
 import dev.statefulstack.plan.DesiredState;
 import dev.statefulstack.plan.Encryption;
 import dev.statefulstack.plan.Env;
+import dev.statefulstack.plan.GrantKind;
 import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.plan.NodeConstraints;
 import dev.statefulstack.plan.NodePool;
+import dev.statefulstack.plan.PermissionBase;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.stack.BackupGap;
@@ -753,8 +755,13 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
     }
 
     @Override
-    protected boolean hasPatternGrants() {
-        return true;
+    protected PermissionBase permission(String text) {
+        return new KafkaPermission(text);
+    }
+
+    @Override
+    protected boolean hasGrant(GrantKind kind) {
+        return kind != GrantKind.ALL_KEYS;
     }
 
     @Override

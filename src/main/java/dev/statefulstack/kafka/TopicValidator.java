@@ -5,6 +5,7 @@ import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.Grant;
+import dev.statefulstack.plan.GrantKind;
 import dev.statefulstack.plan.Login;
 import dev.statefulstack.plan.Names;
 import dev.statefulstack.stack.ChecksBase;
@@ -41,6 +42,10 @@ final class TopicValidator extends ChecksBase {
     private static final Rule GRANT = Rule.warning(
             "kafka-grant-topic-unknown",
             "Kafka accepts an ACL for any name, so a misspelt one shows only when the application is denied access",
+            "Apache Kafka documentation: authorization and ACLs");
+    private static final Rule SHARED_PREFIX = Rule.warning(
+            "kafka-prefix-has-two-owners",
+            "an owner can delete the topics and consumer groups with its prefix",
             "Apache Kafka documentation: authorization and ACLs");
 
     /** Kafka also allows a leading dash, which its tools take for an option, and a leading dot. */
@@ -179,10 +184,21 @@ final class TopicValidator extends ChecksBase {
         }
     }
 
-    private void checkPrefix(Setting<?> setting, Grant grant, Set<String> logins) {
+    private void checkPrefix(Setting<Login> setting, Grant grant, Set<String> logins) {
         String prefix = grant.name();
         if (INTERNAL.stream().anyMatch(topic -> topic.startsWith(prefix))) {
             add(ILLEGAL, setting, grant + " covers a reserved topic", "use a longer prefix");
+        } else if (GrantKind.of(grant) == GrantKind.OWN_PREFIX) {
+            logins.stream()
+                    .filter(login -> !login.equals(setting.get().name())
+                            && (login.startsWith(prefix) || prefix.startsWith(login + ".")))
+                    .sorted()
+                    .findFirst()
+                    .ifPresent(other -> add(
+                            SHARED_PREFIX,
+                            setting,
+                            grant + " covers names of the login " + other,
+                            "use another prefix, or share topics with Grant.readPrefix and Grant.writePrefix"));
         } else if (!isMirrorTarget()
                 && declared.topics().keySet().stream().noneMatch(topic -> topic.startsWith(prefix))
                 && logins.stream().noneMatch(login -> login.startsWith(prefix) || prefix.startsWith(login + "."))) {

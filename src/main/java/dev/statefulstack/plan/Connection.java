@@ -190,7 +190,7 @@ public record Connection(
 
     /** Returns the names in the login's grants, without its own. */
     public List<String> sharedData() {
-        return login.grants().stream()
+        return login.namedGrants().stream()
                 .map(Grant::name)
                 .filter(name -> !name.equals(login.name()))
                 .distinct()

@@ -3,6 +3,7 @@ package dev.statefulstack.plan;
 import dev.statefulstack.annotation.Internal;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,19 @@ public record Login(
 
     public Login(String name, List<Grant> grants) {
         this(name, grants, null);
+    }
+
+    /** Returns the grants that name some data. */
+    public List<Grant> namedGrants() {
+        return grants.stream().filter(grant -> grant.kind.hasName()).toList();
+    }
+
+    /** Returns the arguments of {@link Grant#permission}. */
+    public List<String> permissions() {
+        return grants.stream()
+                .filter(grant -> grant.kind == GrantKind.PERMISSION)
+                .map(grant -> Objects.requireNonNullElse(grant.argument, ""))
+                .toList();
     }
 
     public boolean hasCertificate() {

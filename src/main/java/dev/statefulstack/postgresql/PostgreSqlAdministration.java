@@ -6,6 +6,7 @@ import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.ClientShell;
 import dev.statefulstack.internal.model.health.ContainerUsage;
+import dev.statefulstack.internal.model.health.DenialCheck;
 import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.health.Handover;
 import dev.statefulstack.internal.model.health.HealthCheck;
@@ -147,5 +148,10 @@ final class PostgreSqlAdministration implements Administration {
                                 ? account.key()
                                 : new Forwarding.SecretValue("password", password.secret(), password.key())),
                 new Forwarding.Endpoint(Patroni.SQL_PORT, url, List.of("psql", Forwarding.Endpoint.URL), "", jdbcUrl));
+    }
+
+    @Override
+    public DenialCheck denials(Workload set) {
+        return PostgreSqlDenials.CHECK;
     }
 }

@@ -209,6 +209,7 @@ final class PostgreSqlConfig {
         all.put("max_slot_wal_keep_size", size(disk / 4, 80));
         // A node may have huge pages that the pod must not use.
         all.put("huge_pages", "off");
+        all.put("log_line_prefix", PostgreSqlDenials.LOG_LINE_PREFIX);
         all.put("unix_socket_directories", RUN);
         if (mode.clientTls().acceptsTls()) {
             all.put("ssl", "on");

@@ -4,6 +4,7 @@ import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.ClientShell;
+import dev.statefulstack.internal.model.health.DenialCheck;
 import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.Rebuild;
@@ -88,5 +89,10 @@ final class RabbitMqAdministration implements Administration {
             }
         }
         return new Forwarding("", endpoints, ca, Forwarding.passwordIn(server, "RABBITMQ_DEFAULT_PASS", account));
+    }
+
+    @Override
+    public DenialCheck denials(Workload set) {
+        return RabbitMqDenials.CHECK;
     }
 }

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The Job that maintains the logins and their virtual hosts, and compares the definitions. Like {@code rabbitmqctl}, it connects with the Erlang cookie. */
 final class RabbitMqLogins {
@@ -76,16 +77,43 @@ final class RabbitMqLogins {
         return new DesiredState(new AdminClient(client.container(), storage, client.reaches()), files, command);
     }
 
-    /** Returns an Erlang term such as <code>{"mailer", [{"mailer", own}, {"orders", read}]}.</code> The names need no escaping. */
+    /**
+     * Returns an Erlang term such as <code>{"mailer", [{"mailer", own}, {"orders", read}]}.</code> A permission turns {@code read} into a
+     * pair with its three alternatives, and tags are a term of their own.
+     */
     private static String term(Login login) {
         Map<String, String> access = new TreeMap<>();
-        for (Grant grant : login.grants()) {
+        for (Grant grant : login.namedGrants()) {
             access.merge(virtualHost(grant.name()), grant.writes() ? "write" : "read", (one, other) -> "read_write");
         }
+        List<RabbitMqPermission> permissions =
+                login.permissions().stream().map(RabbitMqPermission::new).toList();
+        permissions.stream()
+                .filter(each -> !each.virtualHost().isEmpty())
+                .collect(Collectors.groupingBy(RabbitMqPermission::virtualHost))
+                .forEach((host, onHost) ->
+                        access.put(host, "{" + access.getOrDefault(host, "none") + ", " + alternatives(onHost) + "}"));
         access.put(virtualHost(login.name()), "own");
         StringJoiner term = new StringJoiner(", ", "{\"" + login.name() + "\", [", "]}.\n");
-        access.forEach((host, kind) -> term.add("{\"" + host + "\", " + kind + "}"));
-        return term.toString();
+        access.forEach((host, kind) -> term.add("{" + string(host) + ", " + kind + "}"));
+        List<String> tags = permissions.stream()
+                .flatMap(each -> each.tags().stream())
+                .distinct()
+                .sorted()
+                .toList();
+        return term + (tags.isEmpty() ? "" : "{tags, " + string(login.name()) + ", " + tags + "}.\n");
+    }
+
+    private static List<String> alternatives(List<RabbitMqPermission> permissions) {
+        return RabbitMqPermission.OPERATIONS.stream()
+                .map(operation -> string(permissions.stream()
+                        .map(each -> each.alternative(operation))
+                        .collect(Collectors.joining())))
+                .toList();
+    }
+
+    private static String string(String text) {
+        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 
     static AdminClient client(Settings settings, Group nodes, String tlsOptions) {

@@ -23,6 +23,7 @@ import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.plan.OpenFiles;
 import dev.statefulstack.plan.Peers;
+import dev.statefulstack.plan.PermissionBase;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Port;
@@ -306,6 +307,11 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     @Override
     protected Set<String> reservedLogins() {
         return Collections.singleton("guest");
+    }
+
+    @Override
+    protected PermissionBase permission(String text) {
+        return new RabbitMqPermission(text);
     }
 
     @Override

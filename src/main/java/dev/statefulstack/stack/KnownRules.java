@@ -31,6 +31,7 @@ public final class KnownRules {
                 ClientValidator.class,
                 IssuerValidator.class,
                 SecurityValidator.class,
+                GrantValidator.class,
                 LoadBalancerValidator.class,
                 LoadBalancerRules.class,
                 ConfigContractValidator.class,

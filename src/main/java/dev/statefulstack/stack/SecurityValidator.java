@@ -2,7 +2,6 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.Login;
 import dev.statefulstack.plan.Names;
 import dev.statefulstack.plan.Plan;
@@ -12,20 +11,14 @@ import dev.statefulstack.plan.SecureState;
 import dev.statefulstack.plan.Security;
 import dev.statefulstack.plan.ServicePlan;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 /** Validates {@code secure()}, {@code insecure()} and the logins. */
 final class SecurityValidator extends ChecksBase {
-    private static final Rule LOGIN = Rule.fatal(
+    static final Rule LOGIN = Rule.fatal(
             "login-illegal",
             "the server must be able to create the user and its permissions, and Kubernetes its Secret",
-            "statefulstack");
-    private static final Rule GRANT_CASE = Rule.warning(
-            "grant-case-differs",
-            "login names are lower-case, so the grant may not cover that login's data",
             "statefulstack");
     private static final Rule NO_POLICY = Rule.warning(
             "secure-without-network-policy",
@@ -50,9 +43,6 @@ final class SecurityValidator extends ChecksBase {
             "port-open-despite-clients",
             ".clientsFrom restricts only the client ports inside the Kubernetes cluster",
             "Kubernetes documentation: Network Policies");
-
-    /** What Kafka allows in a topic name, which is the most that any system does. It needs no quoting in a line of a file. */
-    private static final Pattern DATA = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._-]{0,248}");
 
     private final Options options;
 
@@ -79,9 +69,7 @@ final class SecurityValidator extends ChecksBase {
             for (Setting<Login> login : settings.options().given(CommonOptions.LOGIN)) {
                 validator.login(server, login);
             }
-            if (server.grantsNameLogins()) {
-                validator.grantsInOtherCase();
-            }
+            new GrantValidator(server, settings, report).run();
         }
     }
 
@@ -153,24 +141,6 @@ final class SecurityValidator extends ChecksBase {
         }
     }
 
-    private void grantsInOtherCase() {
-        Set<String> logins = new TreeSet<>();
-        options.given(CommonOptions.LOGIN)
-                .forEach(login -> logins.add(login.get().name()));
-        for (Setting<Login> login : options.given(CommonOptions.LOGIN)) {
-            for (Grant grant : login.get().grants()) {
-                String lower = grant.name().toLowerCase(Locale.ROOT);
-                if (!logins.contains(grant.name()) && logins.contains(lower)) {
-                    add(
-                            GRANT_CASE,
-                            login,
-                            grant + " differs from the login '" + lower + "' only in case",
-                            "write \"" + lower + "\"");
-                }
-            }
-        }
-    }
-
     private boolean isUnreachable() {
         return options.setting(CommonOptions.CLIENTS) == null
                 && !Port.withRole(options.values(ProcessOptions.PORT), Port.Role.CLIENT)
@@ -206,28 +176,6 @@ final class SecurityValidator extends ChecksBase {
                     setting,
                     "the login '" + name + "' is not created, because the stack has no authentication",
                     "call .secure() on the stack or its environment");
-        }
-        for (Grant grant : setting.get().grants()) {
-            boolean isOfClients = grant.isOfGroup() || grant.isOfTransactions();
-            if (!server.hasPatternGrants() && (isOfClients || grant.isPrefix())) {
-                add(
-                        LOGIN,
-                        setting,
-                        grant + " has a meaning only in Kafka",
-                        isOfClients
-                                ? "remove the grant"
-                                : "call Grant." + (grant.writes() ? "write" : "read")
-                                        + "(name) for each login whose data it needs, which covers all of that data");
-            } else if (!DATA.matcher(grant.name()).matches()) {
-                add(
-                        LOGIN,
-                        setting,
-                        grant + " does not name any data",
-                        "name one topic or login with letters, digits, dots, dashes and underscores, without wildcards"
-                                + (server.hasPatternGrants()
-                                        ? ". For many names, use a prefix, as in Grant.readPrefix(\"orders.\")"
-                                        : ""));
-            }
         }
     }
 }

@@ -11,8 +11,10 @@ import dev.statefulstack.plan.DesiredState;
 import dev.statefulstack.plan.Encryption;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Grant;
+import dev.statefulstack.plan.GrantKind;
 import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.plan.Login;
+import dev.statefulstack.plan.PermissionBase;
 import dev.statefulstack.plan.Phase;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
@@ -91,9 +93,14 @@ public abstract class ServerBase<S extends ServerBase<S>> extends BuiltInBase<S>
         return true;
     }
 
-    /** Returns whether the system has grants for prefixes, consumer groups and transactional IDs. */
-    protected boolean hasPatternGrants() {
+    /** Returns whether the system has this kind of grant. Every system has {@code read} and {@code write}; see also {@link #permission}. */
+    protected boolean hasGrant(GrantKind kind) {
         return false;
+    }
+
+    /** Parses the argument of {@link Grant#permission}; null if the system has no such grant. */
+    protected @Nullable PermissionBase permission(String text) {
+        return null;
     }
 
     /** Returns the names that no login can have, because the system uses them. */

@@ -3,6 +3,7 @@ package dev.statefulstack.valkey;
 import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.ClientShell;
+import dev.statefulstack.internal.model.health.DenialCheck;
 import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.health.Handover;
 import dev.statefulstack.internal.model.health.LoginShell;
@@ -110,5 +111,10 @@ final class ValkeyAdministration implements Administration {
         String url = (ca.isEmpty() ? "redis://" + user + Forwarding.LOOPBACK : "rediss://" + user + host) + ":"
                 + Forwarding.PORT;
         return Forwarding.of(ca, password, new Forwarding.Endpoint(PORT, url, client, host));
+    }
+
+    @Override
+    public @Nullable DenialCheck denials(Workload set) {
+        return servesClients(set) ? ValkeyDenials.check(Valkey.cli(Server.of(set))) : null;
     }
 }

@@ -31,9 +31,12 @@ final class ValkeyConnection {
                         .passCredentials(SPRING_BOOT, SPRING + "sentinel.")
                 : plain.pass(SPRING_BOOT, SPRING + "host", Connection.HOST)
                         .pass(SPRING_BOOT, SPRING + "port", Connection.PORT);
-        return located.passCredentials(SPRING_BOOT, SPRING)
+        Connection all = located.passCredentials(SPRING_BOOT, SPRING)
                 .withSslBundle(SPRING + "ssl.bundle", "redis")
                 .pass(SPRING_BOOT, "spring.cache.redis.key-prefix", KEY_PREFIX);
+        // Indexed sessions run CONFIG by default, which a login cannot. Their namespace stays unset: a variable would
+        // override a working one in application.properties, and end all sessions.
+        return all.with(SPRING_BOOT, "spring.session.data.redis.configure-action", "none");
     }
 
     /** Only the URL can have a user name. */

@@ -17,12 +17,14 @@ import dev.statefulstack.plan.Connection;
 import dev.statefulstack.plan.Dns;
 import dev.statefulstack.plan.Encryption;
 import dev.statefulstack.plan.Env;
+import dev.statefulstack.plan.GrantKind;
 import dev.statefulstack.plan.Group;
 import dev.statefulstack.plan.Identity;
 import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.plan.Lifecycle;
 import dev.statefulstack.plan.MembersFile;
 import dev.statefulstack.plan.Peers;
+import dev.statefulstack.plan.PermissionBase;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Port;
@@ -228,6 +230,16 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
     @Override
     protected Set<String> reservedLogins() {
         return Collections.singleton(ADMINISTRATOR);
+    }
+
+    @Override
+    protected PermissionBase permission(String text) {
+        return new ValkeyPermission(text);
+    }
+
+    @Override
+    protected boolean hasGrant(GrantKind kind) {
+        return kind == GrantKind.ALL_KEYS;
     }
 
     /** Includes Sentinels and proxies even if there are none, so that the certificate stays valid when they are added. */

@@ -6,7 +6,10 @@ import dev.statefulstack.plan.SecurePaths;
 import dev.statefulstack.plan.Security;
 import dev.statefulstack.plan.Storage.Files;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The ACL users of the servers or of the Sentinels. Neither replicates users, so each pod builds them from the Secrets when it starts.
@@ -99,19 +102,49 @@ record ValkeyUsers(String logins, String rules, List<Files> mounts) {
 
     private static String access(Login login) {
         String own = prefix(login.name()) + "*";
-        StringBuilder rules = new StringBuilder("resetchannels ~" + own + " &" + own);
-        StringBuilder channels = new StringBuilder("&" + own);
-        boolean onlyReadsSome = false;
-        for (Grant grant : login.grants()) {
+        List<String> rules = new ArrayList<>(List.of("~" + own, "&" + own));
+        List<String> subscribed = new ArrayList<>(List.of("&" + own));
+        for (Grant grant : login.namedGrants()) {
             String pattern = prefix(grant.name()) + "*";
-            rules.append(grant.writes() ? " ~" + pattern + " &" + pattern : " %R~" + pattern);
-            channels.append(" &").append(pattern);
-            onlyReadsSome |= !grant.writes();
+            rules.addAll(grant.writes() ? List.of("~" + pattern, "&" + pattern) : List.of("%R~" + pattern));
+            subscribed.add("&" + pattern);
         }
-        rules.append(' ').append(OF_LOGIN);
+        rules.add(OF_LOGIN);
+        List<List<String>> selectors = new ArrayList<>();
+        for (String text : login.permissions()) {
+            ValkeyPermission permission = new ValkeyPermission(text);
+            rules.addAll(permission.rules());
+            selectors.addAll(permission.selectors());
+        }
+        if (login.grants().contains(Grant.allKeys())) {
+            rules.addAll(List.of(ValkeyPermission.ALL_KEYS, ValkeyPermission.ALL_CHANNELS));
+        }
+        boolean hasAllChannels = rules.removeIf(ValkeyPermission.ALL_CHANNELS::equals);
+        if (hasAllChannels) {
+            rules.addAll(channelsOfClients());
+            subscribed.add(ValkeyPermission.ALL_CHANNELS);
+        }
         // A channel pattern also allows publishing, unless it is in a selector without that command.
-        return onlyReadsSome
-                ? rules + " (resetchannels " + channels + " +subscribe +psubscribe +ssubscribe)"
-                : rules.toString();
+        if (hasAllChannels || !login.namedGrants().stream().allMatch(Grant::writes)) {
+            subscribed.add("+subscribe +psubscribe +ssubscribe");
+            selectors.add(subscribed);
+        }
+        return joined(rules)
+                + selectors.stream().map(each -> " (" + joined(each) + ")").collect(Collectors.joining());
+    }
+
+    /** Returns patterns for the channels that do not begin like the Sentinels'. ACLs cannot exclude a channel. */
+    private static List<String> channelsOfClients() {
+        String reserved = ValkeyPermission.SENTINEL_CHANNEL;
+        return IntStream.range(0, reserved.indexOf(':'))
+                .mapToObj(at -> "&" + reserved.substring(0, at) + "[^" + reserved.charAt(at) + "]*")
+                .toList();
+    }
+
+    /** Puts allkeys and allchannels last, because a server rejects a pattern after them. */
+    private static String joined(List<String> rules) {
+        return rules.stream()
+                .sorted(Comparator.comparing(rule -> rule.startsWith("all")))
+                .collect(Collectors.joining(" ", "resetchannels ", ""));
     }
 }

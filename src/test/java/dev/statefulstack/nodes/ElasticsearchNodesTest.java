@@ -75,6 +75,35 @@ class ElasticsearchNodesTest {
     }
 
     @Test
+    @Tag("release")
+    void aPermissionIsGrantedAndRevoked() throws IOException {
+        ElasticsearchStack plain = SECURE.replicas(1).memory("2Gi");
+        String role =
+                "{\"cluster\": [\"monitor\"], \"indices\": [{\"names\": [\"$(shared)*\"], \"privileges\": [\"create_index\"]}]}";
+        try (Scenario scenario = new Scenario("elasticsearch")) {
+            scenario.cannotAnswer(NOT_IN_IMAGE);
+            scenario.start(plain.login("orders", Grant.permission(role)).yaml());
+            Client orders = login(scenario, "orders", 30);
+            assertThat(orders.ask("PUT", SERVICE + "/$(shared)1", "{\"settings\": {\"number_of_replicas\": 0}}"))
+                    .contains("acknowledged");
+            assertThat(orders.ask("GET", SERVICE + "/_cat/nodes")).contains("elasticsearch-0");
+
+            scenario.file(
+                    "misspelt.yaml",
+                    plain.login("orders", Grant.permission(role.replace("monitor", "monitr")))
+                            .yaml());
+            assertThat(scenario.run("statefulstack apply --yes --timeout 60s misspelt.yaml 2>&1")
+                            .out())
+                    .contains("rejects the role of orders", "monitr");
+
+            scenario.update("the permission is removed", plain.yaml());
+            assertThatThrownBy(() -> orders.ask("PUT", SERVICE + "/$(shared)2", "{}"))
+                    .hasMessageContaining("403");
+            assertThatThrownBy(() -> orders.ask("GET", SERVICE + "/_cat/nodes")).hasMessageContaining("403");
+        }
+    }
+
+    @Test
     @Tag("extended")
     void noAcknowledgedWriteIsLost() throws IOException {
         try (Scenario scenario = new Scenario("elasticsearch")) {

@@ -60,6 +60,8 @@ class EtcdNodesTest {
                     // The gateway takes keys in Base64, but the members would replicate them as they are.
                     .encrypts(marker -> writer.ask("put", "/orders/" + marker), 2379, 2382)
                     .check();
+            assertThat(scenario.doctor().out())
+                    .contains("etcd: mailer was not allowed to write the keys /orders/*", "Grant.write(\"orders\")");
             // The next stage checks that no write is lost.
             assertThat(scenario.type("statefulstack switchover etcd -n production --yes"))
                     .contains("switched over to etcd-");

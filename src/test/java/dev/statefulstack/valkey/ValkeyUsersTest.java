@@ -4,12 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.statefulstack.internal.model.health.Denial;
+import dev.statefulstack.internal.model.health.DenialCheck;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.Login;
 import dev.statefulstack.plan.SecurePaths;
 import dev.statefulstack.plan.SecureState;
 import dev.statefulstack.plan.Security;
 import dev.statefulstack.plan.Template;
+import dev.statefulstack.plan.Texts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,8 +20,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +41,15 @@ class ValkeyUsersTest {
             List.of(
                     new Login("mailer", List.of(Grant.read("orders"), Grant.write("mails"))),
                     new Login("orders", List.of()),
+                    new Login(
+                            "locks",
+                            List.of(
+                                    Grant.allKeys(),
+                                    Grant.read("orders"),
+                                    Grant.permission("~* ~x &* &y (&* &z ~* ~z +get)"))),
+                    new Login(
+                            "tasks",
+                            List.of(Grant.permission("~celery* %R~$HOME`id`;#\r\n +CLIENT|LIST ( ~sorted +sort )"))),
                     new Login("orders-api", List.of())));
 
     private static final Map<String, Process> SERVERS = new HashMap<>();
@@ -49,6 +63,8 @@ class ValkeyUsersTest {
         secret(SecurePaths.LOGINS + "/mailer", "mailer.2");
         secret(SecurePaths.LOGINS + "/orders", "orders");
         secret(SecurePaths.LOGINS + "/orders-api", "orders-api");
+        secret(SecurePaths.LOGINS + "/locks", "locks");
+        secret(SecurePaths.LOGINS + "/tasks", "tasks");
         secret(SecurePaths.MONITORING, "ignored");
         // Both are being rotated.
         Files.writeString(Path.of(folder + SecurePaths.LOGINS, "orders/spare-username"), "orders.2");
@@ -133,6 +149,19 @@ class ValkeyUsersTest {
         "server, mailer.2, publish orders:news x, NOPERM",
         "server, mailer.2, set mails:1 x, OK",
         "server, default, acl dryrun mailer.2 subscribe orders:news mailer:news, OK",
+        "server, locks, set any x, OK",
+        "server, locks, publish redisson_lock__channel:{a} x, 0",
+        "server, locks, publish __keyevent@0__:del x, 0",
+        "server, default, acl dryrun locks psubscribe orders:events.*, OK",
+        "server, locks, publish __sentinel__:hello x, NOPERM",
+        "server, locks, config get requirepass, NOPERM",
+        "server, locks, flushall, NOPERM",
+        "server, tasks, set celery-task-meta x, OK",
+        "server, tasks, client list, user=tasks",
+        "server, tasks, exists $HOME`id`;#, 0",
+        "server, tasks, del $HOME`id`;#, NOPERM",
+        "server, tasks, sort sorted store sorted, 0",
+        "server, tasks, sort celery, NOPERM",
         "server, monitoring, info replication, role:master",
         "server, monitoring, get orders:1, NOPERM",
         "server, monitoring, config get requirepass, NOPERM",
@@ -149,6 +178,43 @@ class ValkeyUsersTest {
     })
     void aUserHasOnlyItsPermissions(String server, String user, String command, String answer) throws IOException {
         assertThat(ask(server, user, command)).contains(answer);
+    }
+
+    @Test
+    void denialsShowNoSecretPartOfAKey() throws IOException {
+        for (String command : List.of(
+                "get spring:session:s3cr3t",
+                "get s3cr3t",
+                "get s3cr3t:x",
+                "get \"\ns3cr3t",
+                "flushdb",
+                "publish news:s3cr3t x")) {
+            assertThat(ask("server", "orders.2", command)).contains("NOPERM");
+        }
+        ask("server", "s3cr3t", "ping");
+        DenialCheck check = ValkeyDenials.check(List.of());
+
+        List<Denial> denials = check.read(ask("server", "default", String.join(" ", check.program())));
+
+        assertThat(denials)
+                .contains(
+                        Denial.needing("orders.2", "use the keys spring:*", Grant.write("spring"), Grant.allKeys()),
+                        Denial.needing("orders.2", "use the channels news:*", Grant.write("news"), Grant.allKeys()),
+                        Denial.needing("orders.2", "use a key outside its prefixes", Grant.allKeys()),
+                        Denial.needing("orders.2", "run FLUSHDB", Grant.permission("+flushdb")));
+        assertThat(denials.toString()).doesNotContain("s3cr3t");
+    }
+
+    @Test
+    void theServerAcceptsEveryListedCommand() throws IOException {
+        String rules = Texts.of("rules/valkey-commands.txt")
+                .lines()
+                .skip(1)
+                .map(line -> " +" + line.replace(" ", " +"))
+                .collect(Collectors.joining());
+
+        assertThat(new ValkeyPermission(rules).problem()).isEmpty();
+        assertThat(ask("server", "default", "acl setuser listed" + rules)).startsWith("OK");
     }
 
     private static String ask(String server, String user, String command) throws IOException {

@@ -6,6 +6,7 @@ import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Cluster;
+import dev.statefulstack.internal.ops.daily.Denials;
 import dev.statefulstack.internal.ops.daily.Operations;
 import dev.statefulstack.internal.ops.daily.Suspensions;
 import dev.statefulstack.internal.ops.doctor.ClusterReader;
@@ -72,7 +73,7 @@ final class DoctorCommand implements Callable<Integer> {
             names = "--ask-servers",
             description = {
                 "Also runs read-only commands in the pods with kubectl exec: hostname, getent, df, and the system's admin"
-                        + " tools, such as nodetool status."
+                        + " tools, such as nodetool status. Explains the requests that servers have denied."
             })
     private boolean asksServers;
 
@@ -160,6 +161,14 @@ final class DoctorCommand implements Callable<Integer> {
             // Logs are read after df: an error that was logged after df showed free space is still current.
             Doctor.Report report = doctor.report(file == null ? reader.logs(doctor) : List.of(), answers);
             commands.out.print(report.text() + deployments);
+            if (asksServers) {
+                Denials.diagnose(
+                                cluster.kube(),
+                                Duration.ofSeconds(timeout),
+                                LiveStacks.in(objects, Systems.administrations()),
+                                problems)
+                        .forEach(commands.out::println);
+            }
             Drift drift = Drift.in(objects, file == null ? cluster.kube() : null);
             commands.out.print(drift.text());
             List<String> suspended = file == null

@@ -69,6 +69,11 @@ public interface Administration {
         return null;
     }
 
+    /** Returns how to read the requests that a member has denied; null if it records none. */
+    default @Nullable DenialCheck denials(Workload set) {
+        return null;
+    }
+
     /** Returns how to move the leader; null if the system has no command for that. */
     default @Nullable Handover handover() {
         return null;
