@@ -99,6 +99,8 @@ spec:
           value: postgresql://db.shop.svc.cluster.local:5432/orders?target_session_attrs=read-write&connect_timeout=5&sslmode=verify-full&sslrootcert=/etc/statefulstack/servers/db/ca/ca.crt
         - name: DB_JDBC_URL
           value: jdbc:postgresql://db.shop.svc.cluster.local:5432/orders?targetServerType=primary&sslmode=verify-full&sslrootcert=/etc/statefulstack/servers/db/ca/ca.crt
+        - name: DB_URL_WITH_CREDENTIALS
+          value: postgresql://$(DB_USERNAME):$(DB_PASSWORD)@db.shop.svc.cluster.local:5432/orders?target_session_attrs=read-write&sslmode=verify-full&sslrootcert=/etc/statefulstack/servers/db/ca/ca.crt
         - name: QUARKUS_DATASOURCE_JDBC_URL
           value: jdbc:postgresql://db.shop.svc.cluster.local:5432/orders?targetServerType=primary&sslmode=verify-full&sslrootcert=/etc/statefulstack/servers/db/ca/ca.crt
         - name: QUARKUS_DATASOURCE_USERNAME

@@ -2643,10 +2643,14 @@ spec:
           value: postgresql://db.shop.svc.cluster.local:5432/connect?target_session_attrs=read-write&connect_timeout=5&sslmode=verify-full&sslrootcert=/etc/statefulstack/servers/db/ca/ca.crt
         - name: DB_JDBC_URL
           value: jdbc:postgresql://db.shop.svc.cluster.local:5432/connect?targetServerType=primary&sslmode=verify-full&sslrootcert=/etc/statefulstack/servers/db/ca/ca.crt
+        - name: DB_URL_WITH_CREDENTIALS
+          value: postgresql://$(DB_USERNAME):$(DB_PASSWORD)@db.shop.svc.cluster.local:5432/connect?target_session_attrs=read-write&sslmode=verify-full&sslrootcert=/etc/statefulstack/servers/db/ca/ca.crt
         - name: DB_GRANT_ORDERS_URL
           value: postgresql://db.shop.svc.cluster.local:5432/orders?target_session_attrs=read-write&connect_timeout=5&sslmode=verify-full&sslrootcert=/etc/statefulstack/servers/db/ca/ca.crt
         - name: DB_GRANT_ORDERS_JDBC_URL
           value: jdbc:postgresql://db.shop.svc.cluster.local:5432/orders?targetServerType=primary&sslmode=verify-full&sslrootcert=/etc/statefulstack/servers/db/ca/ca.crt
+        - name: DB_GRANT_ORDERS_URL_WITH_CREDENTIALS
+          value: postgresql://$(DB_USERNAME):$(DB_PASSWORD)@db.shop.svc.cluster.local:5432/orders?target_session_attrs=read-write&sslmode=verify-full&sslrootcert=/etc/statefulstack/servers/db/ca/ca.crt
         - name: KAFKA_ADDRESS
           value: kafka.shop.svc.cluster.local:9096
         - name: KAFKA_PROTOCOL
@@ -2851,7 +2855,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: connect-reconcile-d320c1c3
+  name: connect-reconcile-d87fca44
   namespace: shop
   labels:
     app.kubernetes.io/instance: connect
@@ -2963,10 +2967,14 @@ spec:
           value: postgresql://db.shop.svc.cluster.local:5432/connect?target_session_attrs=read-write&connect_timeout=5&sslmode=verify-full&sslrootcert=/etc/statefulstack/servers/db/ca/ca.crt
         - name: DB_JDBC_URL
           value: jdbc:postgresql://db.shop.svc.cluster.local:5432/connect?targetServerType=primary&sslmode=verify-full&sslrootcert=/etc/statefulstack/servers/db/ca/ca.crt
+        - name: DB_URL_WITH_CREDENTIALS
+          value: postgresql://$(DB_USERNAME):$(DB_PASSWORD)@db.shop.svc.cluster.local:5432/connect?target_session_attrs=read-write&sslmode=verify-full&sslrootcert=/etc/statefulstack/servers/db/ca/ca.crt
         - name: DB_GRANT_ORDERS_URL
           value: postgresql://db.shop.svc.cluster.local:5432/orders?target_session_attrs=read-write&connect_timeout=5&sslmode=verify-full&sslrootcert=/etc/statefulstack/servers/db/ca/ca.crt
         - name: DB_GRANT_ORDERS_JDBC_URL
           value: jdbc:postgresql://db.shop.svc.cluster.local:5432/orders?targetServerType=primary&sslmode=verify-full&sslrootcert=/etc/statefulstack/servers/db/ca/ca.crt
+        - name: DB_GRANT_ORDERS_URL_WITH_CREDENTIALS
+          value: postgresql://$(DB_USERNAME):$(DB_PASSWORD)@db.shop.svc.cluster.local:5432/orders?target_session_attrs=read-write&sslmode=verify-full&sslrootcert=/etc/statefulstack/servers/db/ca/ca.crt
         - name: KAFKA_ADDRESS
           value: kafka.shop.svc.cluster.local:9096
         - name: KAFKA_PROTOCOL
@@ -3221,10 +3229,14 @@ spec:
               value: postgresql://db.shop.svc.cluster.local:5432/connect?target_session_attrs=read-write&connect_timeout=5&sslmode=verify-full&sslrootcert=/etc/statefulstack/servers/db/ca/ca.crt
             - name: DB_JDBC_URL
               value: jdbc:postgresql://db.shop.svc.cluster.local:5432/connect?targetServerType=primary&sslmode=verify-full&sslrootcert=/etc/statefulstack/servers/db/ca/ca.crt
+            - name: DB_URL_WITH_CREDENTIALS
+              value: postgresql://$(DB_USERNAME):$(DB_PASSWORD)@db.shop.svc.cluster.local:5432/connect?target_session_attrs=read-write&sslmode=verify-full&sslrootcert=/etc/statefulstack/servers/db/ca/ca.crt
             - name: DB_GRANT_ORDERS_URL
               value: postgresql://db.shop.svc.cluster.local:5432/orders?target_session_attrs=read-write&connect_timeout=5&sslmode=verify-full&sslrootcert=/etc/statefulstack/servers/db/ca/ca.crt
             - name: DB_GRANT_ORDERS_JDBC_URL
               value: jdbc:postgresql://db.shop.svc.cluster.local:5432/orders?targetServerType=primary&sslmode=verify-full&sslrootcert=/etc/statefulstack/servers/db/ca/ca.crt
+            - name: DB_GRANT_ORDERS_URL_WITH_CREDENTIALS
+              value: postgresql://$(DB_USERNAME):$(DB_PASSWORD)@db.shop.svc.cluster.local:5432/orders?target_session_attrs=read-write&sslmode=verify-full&sslrootcert=/etc/statefulstack/servers/db/ca/ca.crt
             - name: KAFKA_ADDRESS
               value: kafka.shop.svc.cluster.local:9096
             - name: KAFKA_PROTOCOL

@@ -13,6 +13,10 @@ import java.util.function.UnaryOperator;
  * spring-boot-jdbc 4.2.1 and quarkus-agroal 3.33.2.
  */
 final class PostgreSqlConnection {
+    /** Without it, libpq waits for a dead node until the kernel gives up. asyncpg would send it to the server, which rejects it. */
+    static final String LIBPQ_TIMEOUT = "&connect_timeout=5";
+
+    private static final String URL_WITH_CREDENTIALS = "URL_WITH_CREDENTIALS";
     private static final String JDBC_URL = "JDBC_URL";
     private static final String DIRECT = "DIRECT_";
     private static final String SPRING_URL = "spring.datasource.url";
@@ -63,8 +67,15 @@ final class PostgreSqlConnection {
         String database = PostgreSqlLogins.database(name);
         String ca =
                 connection.has(Connection.CA_FILE) ? "&sslrootcert=" + connection.reference(Connection.CA_FILE) : "";
-        return connection
-                .with(prefix + Connection.URL, view.libpqUrl(database) + ca)
-                .with(prefix + JDBC_URL, view.jdbcUrl(database) + ca);
+        String url = view.libpqUrl(database) + ca;
+        Connection plain =
+                connection.with(prefix + Connection.URL, url).with(prefix + JDBC_URL, view.jdbcUrl(database) + ca);
+        if (!plain.has(Connection.PASSWORD)) {
+            return plain;
+        }
+        String credentials = plain.reference(Connection.USERNAME) + ":" + plain.reference(Connection.PASSWORD);
+        return plain.with(
+                prefix + URL_WITH_CREDENTIALS,
+                url.replace(LIBPQ_TIMEOUT, "").replace("://", "://" + credentials + "@"));
     }
 }

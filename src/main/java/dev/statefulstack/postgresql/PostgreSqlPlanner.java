@@ -166,13 +166,12 @@ final class PostgreSqlPlanner {
                         .toList();
     }
 
-    /** Without a timeout, libpq waits for a dead node until the kernel gives up. */
     private SqlAddresses addresses(String hosts, String jdbc, String libpq) {
         String verify = tls == null ? "" : "&sslmode=verify-full";
         return new SqlAddresses(
                 hosts,
                 "targetServerType=" + jdbc + verify,
-                "target_session_attrs=" + libpq + "&connect_timeout=5" + verify,
+                "target_session_attrs=" + libpq + PostgreSqlConnection.LIBPQ_TIMEOUT + verify,
                 null,
                 null);
     }

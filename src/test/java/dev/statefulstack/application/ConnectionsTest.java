@@ -64,6 +64,25 @@ class ConnectionsTest {
                 Servers.stack(Environment.only(all).secure(), "orders").yaml());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "DB_, db-pooler.shop.svc.cluster.local:6432/reports?target_session_attrs=any",
+        "DB_GRANT_ORDERS_, db-pooler.shop.svc.cluster.local:6432/orders?target_session_attrs=any",
+        "DB_DIRECT_, db.shop.svc.cluster.local:5432/reports?target_session_attrs=read-write"
+    })
+    void eachDatabaseHasAUrlThatRefersToTheCredentials(String prefix, String target) {
+        ServerBase<?> db = StatefulStack.postgresql("db").namespace("shop").pooler();
+        Environment shop =
+                Environment.only(db, ORDERS.uses(db), application("reports").uses(db, Grant.read("orders")));
+        String variable = prefix + "URL_WITH_CREDENTIALS";
+        String url = "postgresql://$(DB_USERNAME):$(DB_PASSWORD)@" + target;
+        assertThat(variables(shop, "reports")).containsEntry(variable, url);
+        assertThat(variables(shop.secure(), "reports"))
+                .containsEntry(
+                        variable, url + "&sslmode=verify-full&sslrootcert=/etc/statefulstack/servers/db/ca/ca.crt");
+        assertThat(findings(shop, "env-password-as-text")).isEmpty();
+    }
+
     @Test
     void anOpenServerGivesNoPropertiesForTlsOrCredentials() {
         ServerBase<?> kafka = Servers.named("kafka");
