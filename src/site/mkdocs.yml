@@ -68,6 +68,7 @@ nav:
       - Configure environments: environment.md
       - Placement, resources and pod rules: pods.md
       - Connect applications: applications.md
+      - External applications: external-applications.md
       - Secure a stack: security.md
       - Load balancers: load-balancers.md
       - Secure a running cluster: secure-running-cluster.md

@@ -112,6 +112,14 @@ public final class StatefulStack {
         return ApplicationStack.cronJob(name, schedule);
     }
 
+    /**
+     * Declares an application that another tool deploys, such as Helm. It gets logins, network access and a ConfigMap with its settings,
+     * but no workload. The command {@code patch} prints what its pods need.
+     */
+    public static ApplicationStack externalApplication(String name) {
+        return ApplicationStack.external(name);
+    }
+
     /** Creates a Deployment with a headless Service, for client-side load balancing as in gRPC. You must set an image and a port. */
     public static DeploymentStack headlessDeployment(String name) {
         return DeploymentStack.named(name);

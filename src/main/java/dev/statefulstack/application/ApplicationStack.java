@@ -5,7 +5,9 @@ import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.stack.ApplicationBase;
+import dev.statefulstack.stack.Autoscaled;
 import dev.statefulstack.stack.Connections;
+import dev.statefulstack.stack.ExternalApplication;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.ProcessValidator;
@@ -14,7 +16,7 @@ import java.util.List;
 
 /**
  * An application: a Deployment, a Job or a CronJob. A Deployment has a Service if it has a port. Only the image is required. The container
- * runs as user 1000 unless you call {@link #user}.
+ * runs as user 1000 unless you call {@link #user}. An {@linkplain #external external} application has no workload, and needs no image.
  */
 @CheckReturnValue
 public final class ApplicationStack extends ApplicationBase<ApplicationStack> {
@@ -22,7 +24,8 @@ public final class ApplicationStack extends ApplicationBase<ApplicationStack> {
     enum Kind {
         DEPLOYMENT,
         JOB,
-        CRON_JOB
+        CRON_JOB,
+        EXTERNAL
     }
 
     static final Option<Kind> KIND = Option.of("deployment");
@@ -48,6 +51,12 @@ public final class ApplicationStack extends ApplicationBase<ApplicationStack> {
         return named(name, Kind.CRON_JOB).record(SCHEDULE, schedule, name, schedule);
     }
 
+    /** Creates an application that another tool deploys. Its only object is the ConfigMap {@code <name>-connections}. */
+    public static ApplicationStack external(String name) {
+        return new ApplicationStack(
+                options(name, "250m", "512Mi").orElse(KIND, Kind.EXTERNAL).orElse(ExternalApplication.OPTION, true));
+    }
+
     private static ApplicationStack named(String name, Kind kind) {
         return new ApplicationStack(options(name, "250m", "512Mi").orElse(KIND, kind));
     }
@@ -60,6 +69,29 @@ public final class ApplicationStack extends ApplicationBase<ApplicationStack> {
     /** Undoes {@link #deadline}. */
     public ApplicationStack withoutDeadline() {
         return unset(DEADLINE);
+    }
+
+    /** Omits {@code spec.replicas}, so that an autoscaler can set it. {@link #replicas} is then only the expected size. */
+    public ApplicationStack autoscaled() {
+        return record(Autoscaled.OPTION, true);
+    }
+
+    /** Undoes {@link #autoscaled}. */
+    public ApplicationStack withoutAutoscaled() {
+        return unset(Autoscaled.OPTION);
+    }
+
+    /**
+     * Sets a label that the pods of an external application have already. Its servers admit the pods with all such labels. Default: a
+     * label that the patch adds.
+     */
+    public ApplicationStack podSelector(String key, String value) {
+        return put(ExternalApplication.POD_SELECTOR, entry(key, value), key, value);
+    }
+
+    /** Removes a label that {@link #podSelector} added. */
+    public ApplicationStack withoutPodSelector(String key) {
+        return unset(ExternalApplication.POD_SELECTOR, key, "withoutPodSelector");
     }
 
     @Override
@@ -86,14 +118,19 @@ public final class ApplicationStack extends ApplicationBase<ApplicationStack> {
 
     @Override
     protected Plan plan(Settings settings) {
-        return ApplicationPlanner.plan(settings);
+        return settings.options().get(KIND) == Kind.EXTERNAL
+                ? ExternalApplication.plan(settings)
+                : ApplicationPlanner.plan(settings);
     }
 
     @Override
     protected Plan finish(Plan plan, Settings settings) {
-        return settings.options().get(KIND) == Kind.DEPLOYMENT
-                ? plan
-                : plan.asTask(
+        return switch (settings.options().get(KIND)) {
+            case DEPLOYMENT -> plan;
+            case EXTERNAL -> ExternalApplication.withoutWorkload(plan, settings);
+            case JOB, CRON_JOB ->
+                plan.asTask(
                         settings.options().find(SCHEDULE), settings.options().find(DEADLINE));
+        };
     }
 }

@@ -5,8 +5,10 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.CronSchedule;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Group;
+import dev.statefulstack.stack.Autoscaled;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.Connections;
+import dev.statefulstack.stack.ExternalApplication;
 import dev.statefulstack.stack.ProcessValidator;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
@@ -32,6 +34,14 @@ final class ApplicationValidator extends ChecksBase {
     void run() {
         Connections connections = new Connections(settings);
         connections.check(report);
+        if (settings.options().get(ApplicationStack.KIND) == ApplicationStack.Kind.EXTERNAL) {
+            checkExternal();
+            return;
+        }
+        reportNoEffect(
+                settings.options().setting(ExternalApplication.POD_SELECTOR),
+                "the stack generates its pods and their labels",
+                "remove the call, or use StatefulStack.externalApplication(\"" + settings.name() + "\")");
         ProcessValidator process = new ProcessValidator(settings, report, Group.Kind.STATELESS);
         process.runForApplication(connections.env());
 
@@ -56,6 +66,15 @@ final class ApplicationValidator extends ChecksBase {
         }
     }
 
+    private void checkExternal() {
+        for (Setting<?> call : ExternalApplication.callsWithoutEffect(settings)) {
+            reportNoEffect(
+                    call,
+                    "another tool deploys the application",
+                    "remove the call, and set this in the application's own manifests");
+        }
+    }
+
     private void job(ProcessValidator process) {
         String fix = "remove the call, or use StatefulStack.deployment(\"" + settings.name() + "\")";
         for (Setting<?> setting : process.servingOptions()) {
@@ -64,6 +83,7 @@ final class ApplicationValidator extends ChecksBase {
         if (settings.replicas() != 1) {
             refuse(settings.explicitReplicas(), "a Job runs one pod", fix);
         }
+        refuse(settings.options().setting(Autoscaled.OPTION), "a Job runs one pod", fix);
         Setting<String> schedule = settings.options().setting(ApplicationStack.SCHEDULE);
         String text = schedule == null ? null : schedule.value();
         CronSchedule.Mistake mistake = text == null ? null : CronSchedule.mistakeIn(text);

@@ -78,4 +78,9 @@ public final class AppliedManifest {
     public static boolean isServerSide(Document live) {
         return !StoredObject.hasLastApplied(live) && Nodes.find(of(live), "metadata", "uid") == null;
     }
+
+    /** Whether the next client-side apply removes this field, unless its manifest has it. */
+    public static boolean isLastApplied(Document live, String... path) {
+        return StoredObject.hasLastApplied(live) && Nodes.find(of(live), path) != null;
+    }
 }

@@ -12,6 +12,7 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.plan.KubernetesVersion;
+import dev.statefulstack.plan.Labels;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -124,6 +125,7 @@ public final class Change {
         }
 
         MovedClients.check(before.documents(), versions, verdicts);
+        ExternalChange.check(before.documents(), versions, verdicts);
         EnvironmentChange.reportAdopted(versions, verdicts);
         ExternalAddressChange.check(versions, systems, verdicts);
         LostClients.check(versions, verdicts);
@@ -279,6 +281,8 @@ public final class Change {
                 ClaimChange.class,
                 StorageChange.class,
                 WorkloadChange.class,
+                ReplicasHandover.class,
+                ExternalChange.class,
                 OtherChange.class,
                 BudgetChange.class,
                 AddedAndRemoved.class,
@@ -317,14 +321,17 @@ public final class Change {
         if (!anew) {
             ServiceAccountKept.check(pair, before, after, verdicts);
         }
+        boolean isHandedOver = ReplicasHandover.check(pair, verdicts);
         if (subject.differences().isEmpty()) {
-            return false;
+            return isHandedOver;
         }
         Invalid.check(pair, versions.kubernetes(), verdicts);
         DefaultKept.check(subject, comparison.kept());
         List<Difference> metadata = new ArrayList<>(subject.below("metadata"));
         // AddedAndRemoved reports it once for the whole change.
         metadata.removeIf(difference -> difference.segment(1).equals("namespace"));
+        // ExternalChange reports its effect.
+        metadata.removeIf(difference -> difference.segment(2).equals(Labels.EXTERNAL_PODS));
         if (!metadata.isEmpty()) {
             StringJoiner paths = new StringJoiner("\n");
             for (Difference difference : metadata) {

@@ -134,7 +134,9 @@ final class ClusterState {
             Document edited = object.over(null);
             Set<String> changing = new HashSet<>();
             for (Difference difference : differences(each.before(), each.after())) {
-                changing.add(difference.path(0));
+                if (!ReplicasHandover.covers(new Pair(each.before(), each.after()), difference)) {
+                    changing.add(difference.path(0));
+                }
             }
             StringJoiner lines = new StringJoiner("\n");
             boolean isScaled = false;
@@ -162,6 +164,12 @@ final class ClusterState {
                         "add the edits that you want to keep to the manifests"
                                 + (isScaled
                                         ? "; if an autoscaler sets the replicas, remove them from the manifests"
+                                                + (each.after().isGenerated()
+                                                                && each.after()
+                                                                        .kind()
+                                                                        .equals("Deployment")
+                                                        ? ", as .autoscaled() does"
+                                                        : "")
                                         : ""));
             }
         }

@@ -4,12 +4,14 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.manifest.ConfigNames;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Documents;
+import dev.statefulstack.internal.model.manifest.ExternalPods;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,8 +54,11 @@ final class MovedClients {
         }
         MovedClients moves = new MovedClients(new Documents(existing), versions.after());
         Map<List<String>, List<String>> clients = new LinkedHashMap<>();
-        for (Workload now : Workload.in(versions.after().all())) {
-            Workload old = moves.before.same(now);
+        Map<String, Workload> former = new HashMap<>();
+        ExternalPods.andWorkloadsIn(existing)
+                .forEach(each -> former.put(each.document().key(), each));
+        for (Workload now : ExternalPods.andWorkloadsIn(versions.after().all())) {
+            Workload old = former.get(now.document().key());
             if (old == null) {
                 continue;
             }

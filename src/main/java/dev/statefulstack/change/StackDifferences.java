@@ -75,8 +75,8 @@ final class StackDifferences {
         }
         if (old.pods() == 0 && now.pods() > 0) {
             items.add("starts " + now.size());
-        } else if (old.pods() != now.pods() && now.pods() > 0) {
-            items.add(old.pods() + " -> " + now.size());
+        } else if ((old.pods() != now.pods() || old.isAutoscaled() != now.isAutoscaled()) && now.pods() > 0) {
+            items.add((old.isAutoscaled() ? "autoscaled" : old.pods()) + " -> " + now.size());
         }
         Product was = old.product();
         Product is = now.product();

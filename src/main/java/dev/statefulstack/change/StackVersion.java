@@ -57,6 +57,10 @@ final class StackVersion {
         return members.stream().mapToInt(Workload::replicas).sum();
     }
 
+    boolean isAutoscaled() {
+        return members.stream().anyMatch(Workload::isAutoscaled);
+    }
+
     /** {@code PostgreSQL 18, 3 members, TLS, backups}. */
     List<String> facts() {
         Product product = product();
@@ -93,7 +97,9 @@ final class StackVersion {
         if (members.stream().allMatch(member -> member.document().kind().equals("DaemonSet"))) {
             return "1 pod per node";
         }
-        return Counts.of(pods(), members.get(0).isStatefulSet() ? "member" : "replica");
+        return isAutoscaled()
+                ? "autoscaled replicas"
+                : Counts.of(pods(), members.get(0).isStatefulSet() ? "member" : "replica");
     }
 
     /** {@code (3 server, 3 sentinel)}, if the members have several roles. */

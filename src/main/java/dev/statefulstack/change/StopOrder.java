@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -20,7 +21,7 @@ import java.util.stream.Collectors;
 
 /**
  * Orders the stop and the start of stacks that call {@code stopped()}. Its steps run just before the manifests are applied. They
- * change only numbers of replicas, so applying either version of the manifests ends an abandoned procedure.
+ * change only numbers of replicas, or apply a stopped manifest, so applying either version of the manifests ends an abandoned procedure.
  */
 record StopOrder(Versions versions, List<SystemComparison> systems) {
     /** Adds the steps to the first verdict about such a stop or start. */
@@ -93,9 +94,18 @@ record StopOrder(Versions versions, List<SystemComparison> systems) {
         return cronJob.isGenerated() && Nodes.named(new Workload(cronJob).containers(), DesiredState.CRON_JOB) != null;
     }
 
-    private static List<Action> stopDeployments(List<Workload> deployments) {
+    /** The former manifest of an autoscaled Deployment undoes only a count that was applied, and not one of {@code kubectl scale}. */
+    private Action toZero(Workload running) {
+        Document stopped = Objects.requireNonNullElse(versions.after().same(running), running)
+                .document();
+        return StoppedWorkloads.is(stopped) && new Workload(StoppedWorkloads.started(stopped)).isAutoscaled()
+                ? Procedure.applyAlone(stopped)
+                : Actions.scale(running, 0);
+    }
+
+    private List<Action> stopDeployments(List<Workload> deployments) {
         List<Action> actions = new ArrayList<>();
-        deployments.forEach(each -> actions.add(Actions.scale(each, 0)));
+        deployments.forEach(each -> actions.add(toZero(each)));
         for (Workload each : deployments) {
             actions.add(Actions.rolled(each.document()));
             // A Deployment's status leaves out the pods that are terminating.

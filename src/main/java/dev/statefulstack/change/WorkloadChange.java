@@ -78,7 +78,7 @@ record WorkloadChange(ChangedObject subject, Document before, Document after, Ro
                         RequiredSecrets.check(subject.pair(), rotations));
             } else if (field.equals("template") && !job) {
                 template = true;
-            } else {
+            } else if (!ReplicasHandover.covers(subject.pair(), difference)) {
                 subject.inPlace(difference, "");
             }
         }
@@ -150,7 +150,7 @@ record WorkloadChange(ChangedObject subject, Document before, Document after, Ro
                                         paused || strategy.equals("OnDelete")
                                                 ? List.of()
                                                 : List.of(Actions.rolled(after))),
-                        paused ? 0 : pods));
+                        paused || new Workload(after).isAutoscaled() ? 0 : pods));
     }
 
     private String deploymentText(int pods) {
@@ -159,7 +159,8 @@ record WorkloadChange(ChangedObject subject, Document before, Document after, Ro
         String surge = Nodes.text(after.root(), path);
         path[3] = "maxUnavailable";
         String unavailable = Nodes.text(after.root(), path);
-        return "rolling update of " + Counts.of(pods, "pod") + ": maxSurge " + (surge.isEmpty() ? "25%" : surge)
-                + ", maxUnavailable " + (unavailable.isEmpty() ? "25%" : unavailable);
+        return "rolling update of " + (new Workload(after).isAutoscaled() ? "all pods" : Counts.of(pods, "pod"))
+                + ": maxSurge " + (surge.isEmpty() ? "25%" : surge) + ", maxUnavailable "
+                + (unavailable.isEmpty() ? "25%" : unavailable);
     }
 }

@@ -5,6 +5,7 @@ import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.Identity;
 import dev.statefulstack.plan.Plan;
+import dev.statefulstack.stack.Autoscaled;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.Options;
@@ -67,6 +68,16 @@ public final class DeploymentStack extends ProcessBase<DeploymentStack> {
         Settings settings = settings();
         return "dns:///" + settings.dns().service(Identity.headless(settings.name())) + ":"
                 + DeploymentPlanner.clientPorts(settings).get(0).number();
+    }
+
+    /** Omits {@code spec.replicas}, so that an autoscaler can set it. {@link #replicas} is then only the expected size. */
+    public DeploymentStack autoscaled() {
+        return record(Autoscaled.OPTION, true);
+    }
+
+    /** Undoes {@link #autoscaled}. */
+    public DeploymentStack withoutAutoscaled() {
+        return unset(Autoscaled.OPTION);
     }
 
     @Override

@@ -99,6 +99,11 @@ final class ElasticsearchAdministration implements Administration {
     }
 
     @Override
+    public String frameworkVariables() {
+        return "(SPRING|QUARKUS).*_ELASTICSEARCH_.*";
+    }
+
+    @Override
     public Forwarding forwarding(Workload set, String pod, @Nullable Account account) {
         String ca = server(set).isHttps() ? BackupJobs.secretAt(set, ElasticsearchImage.CERTIFICATES) : "";
         List<Forwarding.SecretValue> password = Forwarding.passwordIn(server(set), "ELASTIC_PASSWORD", account);

@@ -203,6 +203,10 @@ public record Connection(
 
     /** Returns the name of a plain variable, such as {@code ORDERS_DB_PASSWORD}. */
     public String variable(String suffix) {
+        return variable(server, suffix);
+    }
+
+    public static String variable(String server, String suffix) {
         return server.replace('-', '_').toUpperCase(Locale.ROOT) + "_" + suffix;
     }
 

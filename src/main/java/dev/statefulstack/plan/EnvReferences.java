@@ -3,6 +3,9 @@ package dev.statefulstack.plan;
 import dev.statefulstack.annotation.Internal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Finds the references that Kubernetes expands: everything from <code>$(</code> to the next
@@ -31,6 +34,14 @@ public final class EnvReferences {
             dollar = text.indexOf('$', next);
         }
         return names;
+    }
+
+    /** Returns the value that a container gets. A reference to an unknown variable stays as it is. */
+    public static String expand(String text, Map<String, String> variables) {
+        return Pattern.compile("\\$\\$|\\$\\(([^)]*)\\)")
+                .matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        found.group(1) == null ? "$" : variables.getOrDefault(found.group(1), found.group())));
     }
 
     /** The leading part of a reference that could be a variable's name: {@code POD_NAME} of {@code POD_NAME##*-}. */

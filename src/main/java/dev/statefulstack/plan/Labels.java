@@ -78,6 +78,15 @@ public record Labels(
     /** The annotation of a stopped StatefulSet or Deployment. Its value is the number of replicas with which it starts again. */
     public static final String STOPPED_REPLICAS = PREFIX + "stopped-replicas";
 
+    /** The annotation of a stopped workload whose manifest has no replica count while it runs. */
+    public static final String AUTOSCALED = PREFIX + "autoscaled";
+
+    /** The pod label by which servers admit an external application that has no selector of its own. Its value is the stack's name. */
+    public static final String APPLICATION = PREFIX + "application";
+
+    /** The annotation of an external application's ConfigMap, which says what else its pods get. */
+    public static final String EXTERNAL_PODS = PREFIX + "external-pods";
+
     /** The annotation of a LoadBalancer Service with its DNS name, which the servers' certificate needs. */
     public static final String EXTERNAL_HOST = PREFIX + "external-host";
 
@@ -154,6 +163,13 @@ public record Labels(
         Map<String, String> more = new TreeMap<>(labels);
         more.putAll(extra);
         return new Labels(system, stack, release, version, more, annotations, podAnnotations, taskAnnotations);
+    }
+
+    /** Returns a copy with one more annotation on the objects. */
+    public Labels withAnnotation(String key, String value) {
+        Map<String, String> more = new TreeMap<>(annotations);
+        more.put(key, value);
+        return new Labels(system, stack, release, version, extra, more, podAnnotations, taskAnnotations);
     }
 
     Labels withPodAnnotation(String key, String value) {

@@ -125,6 +125,11 @@ final class PostgreSqlAdministration implements Administration {
 
     /** libpq connects to hostaddr, and verifies host. After a switchover, target_session_attrs rejects the former primary. */
     @Override
+    public String frameworkVariables() {
+        return "(SPRING|QUARKUS)_(DATASOURCE|FLYWAY|LIQUIBASE)_.*";
+    }
+
+    @Override
     public Forwarding forwarding(Workload set, String pod, @Nullable Account account) {
         String ca = BackupJobs.secretAt(set, PostgreSqlConfig.TLS_FOLDER);
         String user = account == null ? "postgres" : account.user();

@@ -65,6 +65,11 @@ final class RabbitMqAdministration implements Administration {
 
     /** The query parameters are those of RabbitMQ's own URIs, which only some client libraries read. */
     @Override
+    public String frameworkVariables() {
+        return "(SPRING|QUARKUS|MP).*_RABBITMQ_.*|RABBITMQ_(HOST|PORT|VIRTUAL_HOST|USERNAME|PASSWORD|SSL)";
+    }
+
+    @Override
     public Forwarding forwarding(Workload set, String pod, @Nullable Account account) {
         Server server = Server.of(set);
         String ca = BackupJobs.secretAt(set, RabbitMqStack.TLS_FOLDER);

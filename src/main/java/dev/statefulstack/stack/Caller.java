@@ -1,6 +1,7 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.ExternalPods;
 import dev.statefulstack.internal.model.manifest.Groups;
 import dev.statefulstack.internal.model.manifest.PodReferences;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -55,7 +56,7 @@ record Caller(String title, String origin, String namespace, List<Map<String, St
     /** The labels of the pods of each workload. */
     static List<Map<String, String>> podsOf(List<Document> documents) {
         List<Map<String, String>> pods = new ArrayList<>(1);
-        for (Workload workload : Workload.in(documents)) {
+        for (Workload workload : ExternalPods.andWorkloadsIn(documents)) {
             pods.add(workload.podLabels());
         }
         return pods;

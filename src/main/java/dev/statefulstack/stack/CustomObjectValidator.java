@@ -4,6 +4,7 @@ import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
+import dev.statefulstack.internal.analysis.rules.Autoscaling;
 import dev.statefulstack.internal.analysis.rules.DuplicateObjects;
 import dev.statefulstack.internal.analysis.rules.GeneralChecks;
 import dev.statefulstack.internal.model.manifest.Document;
@@ -123,10 +124,11 @@ final class CustomObjectValidator {
                 custom.addAll(Document.reportingTo(report, documents));
             });
             List<Document> all = new ArrayList<>(custom);
+            Map<String, Report> ofStacks = new HashMap<>();
             try {
-                Report ignored = new Report();
                 for (AnyStack stack : context) {
-                    all.addAll(Document.reportingTo(ignored, stack.manifests().documents()));
+                    Report report = ofStacks.computeIfAbsent(stack.namespace(), first -> new Report());
+                    all.addAll(Document.reportingTo(report, stack.manifests().documents()));
                 }
             } catch (InvalidStackException e) {
                 // The stack reports its errors itself, and nothing is written.
@@ -138,6 +140,10 @@ final class CustomObjectValidator {
             Inventory inventory = new Inventory(all, null, systems);
             GeneralChecks.runAll(inventory);
             systems.forEach(system -> GeneralChecks.run(system, inventory));
+            // A stack reports its own findings, but cannot see an autoscaler.
+            found.forEach((namespace, report) -> ofStacks.getOrDefault(namespace, new Report()).findings().stream()
+                    .filter(finding -> finding.rule().equals(Autoscaling.TWO_OWNERS))
+                    .forEach(report::add));
             return found;
         }
     }

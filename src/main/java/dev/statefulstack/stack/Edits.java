@@ -263,17 +263,18 @@ final class Edits {
         }
     }
 
-    /** Whether the field is the size of a pooler, proxy or exporter, whose pods no list names. */
-    private boolean isSizeOfHelper(HasMetadata resource, String[] path) {
+    /** Whether the field is a size that {@code replicas} cannot set: that of a pooler, proxy or exporter, or none for an autoscaler. */
+    private boolean isSizeWithoutOption(HasMetadata resource, MapNode edited, String[] path) {
         return resource instanceof Deployment
-                && !nameOf(resource).equals(settings.name())
+                && (!nameOf(resource).equals(settings.name()) || Nodes.find(edited, path) == null)
                 && path[1].equals("replicas");
     }
 
     private void compare(HasMetadata resource, MapNode before, MapNode after, Setting<CommonOptions.Edit<?>> setting) {
         checkWritable(resource, after);
         for (String[] path : IDENTITY) {
-            if (!Objects.equals(Nodes.find(before, path), Nodes.find(after, path)) && !isSizeOfHelper(resource, path)) {
+            if (!Objects.equals(Nodes.find(before, path), Nodes.find(after, path))
+                    && !isSizeWithoutOption(resource, after, path)) {
                 report.add(settings.finding(
                         CHANGES_NAMES,
                         setting,

@@ -370,6 +370,9 @@ final class OptionValidator extends ChecksBase {
         for (Setting<KeyValue> label : options.given(CommonOptions.LABEL)) {
             ownLabel(label, label.get());
         }
+        for (Setting<KeyValue> label : options.given(ExternalApplication.POD_SELECTOR)) {
+            label(label, label.get());
+        }
         for (Setting<NodeLabel> selector : options.given(CommonOptions.NODE_SELECTOR)) {
             nodeLabel(selector, selector.get());
         }

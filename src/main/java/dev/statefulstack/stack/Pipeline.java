@@ -70,6 +70,7 @@ record Pipeline(
         new SizingValidator(stack.sizing(settings), settings, report).run();
         SecurityValidator.check(stack, settings, plan, report);
         List<HasMetadata> resources = ResourceFactory.build(plan);
+        Autoscaled.applyTo(resources, settings);
         Descriptions descriptions = new Descriptions(settings, plan, resources);
         Edits edits = new Edits(settings, report);
         FluxSubstitution flux = new FluxSubstitution(settings, resources, edits, report);

@@ -2,6 +2,7 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.ExternalPods;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Secrets;
@@ -62,7 +63,7 @@ final class Requirements {
         for (Document document : documents) {
             requirements.object(document);
         }
-        for (Workload workload : Workload.in(documents)) {
+        for (Workload workload : ExternalPods.andWorkloadsIn(documents)) {
             requirements.pods(workload);
         }
         requirements.cluster(documents, stacks);

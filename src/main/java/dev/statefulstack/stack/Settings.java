@@ -356,7 +356,7 @@ public final class Settings {
     @Nullable
     PrometheusSettings prometheus() {
         Optional<PrometheusSettings> monitoring = options.find(CommonOptions.MONITORING);
-        return monitoring == null ? null : monitoring.orElse(null);
+        return monitoring == null || ExternalApplication.is(options) ? null : monitoring.orElse(null);
     }
 
     /** Returns null without a backup. A system that has no backups ignores its environment's. */

@@ -715,6 +715,9 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
 
     /** Returns the NetworkPolicy peer that selects the stack's pods. */
     static Client client(AnyStack stack) {
+        if (stack instanceof StackBase<?> ours && ExternalApplication.is(ours.options())) {
+            return new Client(stack.namespace(), ExternalApplication.selector(ours.options()));
+        }
         BitnamiRelease release =
                 stack instanceof StackBase<?> ours ? ours.options().find(CommonOptions.RELEASE) : null;
         return Client.of(stack.namespace(), Labels.INSTANCE, release == null ? stack.name() : release.name());

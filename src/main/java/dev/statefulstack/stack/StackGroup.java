@@ -4,11 +4,13 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.internal.analysis.rules.DuplicateObjects;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.ExternalPods;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Collects stacks with their source locations, and validates them together. */
 @Internal
@@ -21,6 +23,11 @@ public final class StackGroup {
     public record Member(AnyStack stack, Manifests manifests, String line) {
         Finding locate(Finding finding) {
             return StackGroup.locate(finding, line);
+        }
+
+        /** Returns the ConfigMap of an external application; empty for any other stack. */
+        public Optional<Document> externalSettings() {
+            return manifests.documents().stream().filter(ExternalPods::areIn).findFirst();
         }
 
         /** Returns the stack's references to other stacks. */

@@ -57,6 +57,9 @@ final class Stop extends ChecksBase {
         Map<String, String> annotations = new LinkedHashMap<>(
                 Objects.requireNonNullElse(workload.getMetadata().getAnnotations(), Collections.emptyMap()));
         annotations.put(Labels.STOPPED_REPLICAS, String.valueOf(Objects.requireNonNullElse(replicas, 1)));
+        if (replicas == null && workload instanceof Deployment) {
+            annotations.put(Labels.AUTOSCALED, "true");
+        }
         workload.getMetadata().setAnnotations(annotations);
     }
 

@@ -16,7 +16,9 @@ import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Labels;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -97,6 +99,27 @@ final class ValkeyAdministration implements Administration {
     }
 
     /** The CLI verifies the CA, but no host name. Libraries verify both. */
+    @Override
+    public String frameworkVariables() {
+        return "(SPRING|QUARKUS).*_REDIS_.*";
+    }
+
+    /** A Sentinel would answer with an address inside the Kubernetes cluster. */
+    @Override
+    public Map<String, String> withoutDiscovery(Map<String, String> variables) {
+        Map<String, String> direct = new LinkedHashMap<>(variables);
+        String sentinels = direct.get("SPRING_DATA_REDIS_SENTINEL_NODES");
+        if (sentinels != null) {
+            direct.put("SPRING_DATA_REDIS_HOST", sentinels.replaceFirst(":.*", ""));
+            direct.put("SPRING_DATA_REDIS_PORT", sentinels.replaceFirst(".*:", ""));
+        }
+        direct.keySet()
+                .removeIf(
+                        name -> name.matches(
+                                ".*_SENTINEL_MASTER|SPRING_DATA_REDIS_SENTINEL_.*|QUARKUS_REDIS_(CLIENT_TYPE|MASTER_NAME|AUTO_FAILOVER)"));
+        return direct;
+    }
+
     @Override
     public Forwarding forwarding(Workload set, String pod, @Nullable Account account) {
         Server server = Server.of(set);

@@ -56,6 +56,7 @@ class PluginDescriptorTest {
                         "init",
                         "jshell",
                         "lint",
+                        "patch",
                         "plan",
                         "print",
                         "requirements",

@@ -154,7 +154,7 @@ final class LoginChecks {
     }
 
     /** Returns commands that provide what the user would have installed. */
-    private static String localClient(String system) {
+    static String localClient(String system) {
         if (system.equals("postgresql")) {
             Path folder = Path.of("target/jdbc").toAbsolutePath();
             RealNodes.outside(

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Samples;
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.application.ApplicationStack;
 import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.change.Applier;
 import dev.statefulstack.elasticsearch.ElasticsearchStack;
@@ -84,6 +85,11 @@ class FaultSweepTest {
                     .image("orders:1.0.0")
                     .uses(CACHE));
 
+    private static final ApplicationStack WEB =
+            StatefulStack.deployment("web").namespace("shop").image("web:1.0.0");
+    private static final Environment AUTOSCALED =
+            Environment.only(ETCD, WEB.autoscaled().uses(ETCD));
+
     /** A new procedure needs one line here. */
     static Stream<Procedure> procedures() {
         return Stream.of(
@@ -106,6 +112,14 @@ class FaultSweepTest {
                         apply("start", stopped(ZK), ZK.yaml()),
                         apply("stop in order", SHOP.yaml(), SHOP.stopped().yaml()),
                         apply("start in order", SHOP.stopped().yaml(), SHOP.yaml()),
+                        apply(
+                                "autoscaler takes over",
+                                WEB.yaml(),
+                                WEB.autoscaled().yaml()),
+                        apply(
+                                "autoscaled client stops",
+                                AUTOSCALED.yaml(),
+                                AUTOSCALED.stopped().yaml()),
                         apply("pruning", SAVED.yaml(), ETCD.yaml(), "backup-removed"),
                         apply(
                                 "new backup location",

@@ -180,6 +180,8 @@ public final class Diagram {
                     pods <= MAX_NAMES
                             ? String.join(", ", names)
                             : workload.firstPod() + " to " + workload.name() + "-" + last);
+        } else if (workload.isAutoscaled()) {
+            lines.add("autoscaled");
         } else if (workload.isDeployment()) {
             lines.add(pods == 1 ? "1 pod" : pods + " pods");
         }

@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.analysis.rules;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.internal.model.manifest.Document;
@@ -7,6 +8,7 @@ import dev.statefulstack.internal.model.manifest.Groups;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.StoppedWorkloads;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.tree.Node;
 import java.util.HashMap;
@@ -16,10 +18,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the workloads that a HorizontalPodAutoscaler or a KEDA ScaledObject scales. */
-final class Autoscaling implements ManifestCheck {
+@Internal
+public final class Autoscaling implements ManifestCheck {
     private static final String SCALER = "HorizontalPodAutoscaler";
 
-    private static final Rule TWO_OWNERS = Rule.warning(
+    public static final Rule TWO_OWNERS = Rule.warning(
             "replicas-with-autoscaler",
             "each apply resets the replica count to the manifest's value, and the autoscaler then changes it again",
             "Kubernetes documentation: horizontal pod autoscaling, migrating to it");
@@ -44,19 +47,41 @@ final class Autoscaling implements ManifestCheck {
         }
         for (Workload workload : scalers.isEmpty() ? List.<Workload>of() : all.workloads()) {
             for (Document scaler : scalers.getOrDefault(key(workload), List.of())) {
-                if (scaler.kind().equals(SCALER)
-                        && Nodes.find(workload.document().root(), "spec", "replicas") != null) {
+                if ((scaler.kind().equals(SCALER)
+                                || (workload.isDeployment()
+                                        && workload.document().isGenerated()))
+                        && Nodes.find(
+                                        StoppedWorkloads.started(workload.document())
+                                                .root(),
+                                        "spec",
+                                        "replicas")
+                                != null) {
                     workload.report(
                             TWO_OWNERS,
                             "spec.replicas",
                             "the " + scaler.kind() + " " + scaler.name() + " also sets the replica count",
-                            "remove spec.replicas");
+                            fix(workload));
                 }
                 if (!workload.claimTemplates().isEmpty() && scalesDown(scaler)) {
                     members(workload, scaler, all);
                 }
             }
         }
+    }
+
+    private static String fix(Workload workload) {
+        Document document = workload.document();
+        if (!document.isGenerated()) {
+            return "remove spec.replicas";
+        }
+        if (!workload.isDeployment()) {
+            return "remove the autoscaler, and scale with .replicas(n): the members' configuration depends on their number";
+        }
+        // An application is its own system. Poolers, proxies and exporters belong to a server's stack.
+        return document.system().equals(workload.name())
+                ? "call .autoscaled() on the stack"
+                : "call .edit(Deployment.class, \"" + workload.name()
+                        + "\", d -> d.getSpec().setReplicas(null)) on the stack";
     }
 
     /** An unknown server may leave its cluster when it stops, so the finding is then an info. */
@@ -103,7 +128,10 @@ final class Autoscaling implements ManifestCheck {
 
     private static String target(Document scaler) {
         Node reference = Nodes.find(scaler.root(), "spec", "scaleTargetRef");
-        return Nodes.text(reference, "kind") + " " + scaler.namespace() + "/" + Nodes.text(reference, "name");
+        // KEDA has a default.
+        String kind = Nodes.text(reference, "kind");
+        return (kind.isEmpty() && !scaler.kind().equals(SCALER) ? "Deployment" : kind) + " " + scaler.namespace() + "/"
+                + Nodes.text(reference, "name");
     }
 
     private static String key(Workload workload) {

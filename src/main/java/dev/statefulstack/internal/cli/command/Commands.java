@@ -43,6 +43,7 @@ public final class Commands {
             PrintCommand.class,
             RequirementsCommand.class,
             ImagesCommand.class,
+            PatchCommand.class,
             PlanCommand.class,
             ApplyCommand.class,
             SwitchoverCommand.class,

@@ -26,6 +26,10 @@ final class DestinationOptions {
     @Mixin
     private final PodTimeout timeout = new PodTimeout();
 
+    boolean hasLogin() {
+        return login != null;
+    }
+
     /** Returns null for the administrator. */
     @Nullable
     Account account(StackInput.Named named) {

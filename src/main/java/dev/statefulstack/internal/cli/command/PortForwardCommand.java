@@ -1,12 +1,17 @@
 package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Foreground;
+import dev.statefulstack.internal.ops.daily.EnvFile;
 import dev.statefulstack.internal.ops.daily.PortForward;
+import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
+import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,6 +47,18 @@ final class PortForwardCommand implements Callable<Integer> {
     @Option(names = "--port", paramLabel = "PORT", description = "The local port. Default: a free one")
     private int port;
 
+    @Option(
+            names = "--env-file",
+            paramLabel = "FILE",
+            description = "With --login, writes the application's variables for the local port to this private file.")
+    private @Nullable Path envFile;
+
+    @Option(
+            names = "--application",
+            paramLabel = "[NAMESPACE/]NAME",
+            description = "Whose variables --env-file has. Default: the login's name, in the stack's namespace")
+    private @Nullable String application;
+
     @Override
     public Integer call() {
         Commands commands = Objects.requireNonNull(main);
@@ -49,15 +66,32 @@ final class PortForwardCommand implements Callable<Integer> {
             if (port < 0 || port > LAST_PORT) {
                 throw new UnusableInputException("--port: " + port + " is not a port\n  fix: use 1 to " + LAST_PORT);
             }
+            Path file = envFile;
+            if (file != null && !destination.hasLogin()) {
+                throw new UnusableInputException("--env-file: only a login has variables\n  fix: add --login NAME");
+            }
+            if (file == null && application != null) {
+                throw new UnusableInputException(
+                        "--application: it selects the variables of a file\n  fix: add --env-file FILE");
+            }
             StackInput.Named named = input.one(commands.err);
             Cluster cluster = named.cluster();
-            return new PortForward(
-                            cluster,
-                            Foreground.in(cluster.context()),
-                            named.stack(),
-                            destination.account(named),
-                            commands.out)
-                    .run(port, () -> destination.in(cluster, LiveStacks.again(cluster.kube(), named.stack())));
+            Account account = destination.account(named);
+            PortForward forward =
+                    new PortForward(cluster, Foreground.in(cluster.context()), named.stack(), account, commands.out);
+            Supplier<LiveStack.Member> member =
+                    () -> destination.in(cluster, LiveStacks.again(cluster.kube(), named.stack()));
+            return file == null || account == null
+                    ? forward.run(port, member)
+                    : forward.run(
+                            port,
+                            member,
+                            new EnvFile(
+                                    file,
+                                    cluster.kube(),
+                                    named.stack(),
+                                    account,
+                                    Objects.requireNonNullElse(application, account.login())));
         });
     }
 }

@@ -4,6 +4,8 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Printable;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.PodPatch;
 import dev.statefulstack.internal.text.files.OutputFolder;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.plan.Registries;
@@ -199,6 +201,39 @@ public final class Project {
             err.println("no image is mirrored; set a mirror with Environment.registry(...)");
         }
         return Printable.text(text.toString());
+    }
+
+    /**
+     * Returns the patch of one external application.
+     *
+     * @param application {@code [NAMESPACE/]NAME}; empty for the only one
+     * @throws Problem if the project has errors, or not exactly one application matches
+     */
+    public String patch(String application, PodPatch.Tool tool, String container, List<String> environments)
+            throws Problem, IOException {
+        List<String> choices = new ArrayList<>();
+        List<Document> matching = new ArrayList<>();
+        validated(planned(environments), environments).forEach((environment, group) -> {
+            for (StackGroup.Member member : group.members()) {
+                member.externalSettings().ifPresent(each -> {
+                    choices.add("--application " + each.stackId()
+                            + (environment.isEmpty() ? "" : " --environment " + environment));
+                    if (List.of("", each.stack(), each.stackId()).contains(application)) {
+                        matching.add(each);
+                    }
+                });
+            }
+        });
+        if (matching.size() != 1) {
+            throw Problem.wrong((matching.isEmpty()
+                            ? "there is no external application"
+                            : "there are several external applications")
+                    + (application.isEmpty() ? "" : " named '" + application + "'") + "\n  fix: "
+                    + (choices.isEmpty()
+                            ? "declare one with StatefulStack.externalApplication(name)"
+                            : "select one:\n    " + String.join("\n    ", choices)));
+        }
+        return PodPatch.of(matching.get(0), tool, container);
     }
 
     private Map<String, PlannedEnvironment> planned(List<String> environments) throws Problem, IOException {

@@ -202,6 +202,27 @@ public sealed interface Operation {
         }
     }
 
+    /** Makes the next apply keep a Deployment's replica count, although the manifest no longer has it. */
+    record KeepReplicas(Selection deployment) implements Operation {
+        public static final String MANAGER = "handover-to-autoscaler";
+
+        /**
+         * Returns the kubectl call that gives the field a second manager, so that a server-side apply keeps it. It names no count, and so
+         * cannot race with the autoscaler.
+         */
+        public List<String> share() {
+            String patch = "[{\"op\":\"add\",\"path\":\"/metadata/managedFields/-\",\"value\":{\"manager\":\"" + MANAGER
+                    + "\",\"operation\":\"Update\",\"apiVersion\":\"apps/v1\",\"fieldsType\":\"FieldsV1\","
+                    + "\"fieldsV1\":{\"f:spec\":{\"f:replicas\":{}}}}}]";
+            return Actions.concat(List.of("patch"), deployment.words(), List.of("--type=json", "-p", patch));
+        }
+
+        @Override
+        public List<Permission> permissions(String namespace) {
+            return deployment.permissions(namespace, "patch");
+        }
+    }
+
     /** Creates a Job that is not among the manifests, waits until it has completed, and deletes it. */
     record RunJob(Document job) implements Operation {
         @Override

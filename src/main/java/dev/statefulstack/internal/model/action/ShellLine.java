@@ -75,6 +75,8 @@ public record ShellLine(String context, UnaryOperator<String> redaction) {
                     + kubectl(
                             namespace, List.of("get", "pods", pods.selector(), "-o", "jsonpath={..deletionTimestamp}"))
                     + " | grep -q .; do sleep 3; done";
+        } else if (operation instanceof Operation.KeepReplicas keep) {
+            return keepReplicas(keep, namespace);
         } else if (operation instanceof Operation.RunJob run) {
             return "(echo "
                     + KubectlText.word(
@@ -93,6 +95,17 @@ public record ShellLine(String context, UnaryOperator<String> redaction) {
             return "sleep " + sleep.seconds();
         }
         return KubectlText.inContext(context, ((Operation.Text) operation).line());
+    }
+
+    /** Only an object that was applied on the client side has a last applied manifest. */
+    private String keepReplicas(Operation.KeepReplicas keep, String namespace) {
+        String name = keep.deployment().paths().get(0);
+        return kubectl(namespace, keep.share()) + " && a=$("
+                + kubectl(namespace, List.of("get", name, "-o", "jsonpath={.metadata.annotations}"))
+                + ") && case $a in *last-applied-configuration*) "
+                + kubectl(namespace, List.of("apply", "view-last-applied", name))
+                + " | sed '/^  replicas:/d' | " + kubectl(namespace, List.of("apply", "set-last-applied", "-f", "-"))
+                + ";; esac";
     }
 
     private String statefulstack(String namespace, List<String> arguments) {

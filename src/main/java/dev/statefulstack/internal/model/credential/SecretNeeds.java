@@ -4,6 +4,7 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.credential.Credential.Format;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Documents;
+import dev.statefulstack.internal.model.manifest.ExternalPods;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.PodReferences;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -80,7 +81,7 @@ public final class SecretNeeds {
     /** Returns the Secrets that the pods need, sorted by namespace and name. */
     public static List<SecretNeed> in(List<Document> documents, List<? extends CredentialSource> systems) {
         SecretNeeds needs = new SecretNeeds(documents, systems);
-        Workload.in(documents).forEach(needs::read);
+        ExternalPods.andWorkloadsIn(documents).forEach(needs::read);
         return needs.secrets.values().stream().map(needs::need).toList();
     }
 

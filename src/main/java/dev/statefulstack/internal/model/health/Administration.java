@@ -130,4 +130,14 @@ public interface Administration {
 
     /** Returns how a client outside Kubernetes reaches such a pod: as a login, or with null as the administrator. */
     Forwarding forwarding(Workload set, String pod, @Nullable Account account);
+
+    /** Returns a regular expression for the variables by which frameworks configure their client; empty if there are none to forward. */
+    default String frameworkVariables() {
+        return "";
+    }
+
+    /** Returns an application's variables for a direct connection to one member. Their addresses are replaced afterwards. */
+    default Map<String, String> withoutDiscovery(Map<String, String> variables) {
+        return variables;
+    }
 }

@@ -29,8 +29,9 @@ public final class StoppedWorkloads {
                 || !(spec.get("replicas") instanceof ScalarNode zero)) {
             return document;
         }
+        boolean isAutoscaled = Nodes.find(document.root(), "metadata", "annotations", Labels.AUTOSCALED) != null;
         ScalarNode replicas = new ScalarNode(zero.kind(), String.valueOf(recorded(document)), zero.position());
-        return document.withRoot(document.root().with("spec", spec.with("replicas", replicas)));
+        return document.withRoot(document.root().with("spec", spec.with("replicas", isAutoscaled ? null : replicas)));
     }
 
     private static int recorded(Document document) {

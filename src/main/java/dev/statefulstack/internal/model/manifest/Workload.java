@@ -276,6 +276,11 @@ public record Workload(Document document, MapNode template) {
         return Math.max(0, Math.min(Identity.MAX_REPLICAS, Nodes.integer(document.root(), 1, "spec", "replicas")));
     }
 
+    /** Whether it is the manifest of a generated Deployment that leaves its size to an autoscaler. */
+    public boolean isAutoscaled() {
+        return isDeployment() && document.isGenerated() && Nodes.find(document.root(), "spec", "replicas") == null;
+    }
+
     public int firstOrdinal() {
         return Nodes.integer(document.root(), 0, "spec", "ordinals", "start");
     }

@@ -279,7 +279,7 @@ final class Pods {
         return containerPorts;
     }
 
-    private static List<EnvVar> env(List<Env> env) {
+    static List<EnvVar> env(List<Env> env) {
         List<EnvVar> vars = new ArrayList<>(env.size());
         for (Env wanted : env) {
             EnvVar var = new EnvVar();

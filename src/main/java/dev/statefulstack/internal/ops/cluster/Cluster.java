@@ -8,8 +8,10 @@ import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.change.UnusedConfigMaps;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.ExternalPods;
 import dev.statefulstack.internal.model.manifest.LabelSelectors;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.PodPatch;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
@@ -21,6 +23,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -154,12 +157,24 @@ public final class Cluster {
         UnusedConfigMaps.superseded(stored.documents(), version.documents())
                 .forEach(each -> withPods.add(each.namespace()));
         stored.documents().stream().filter(StuckPods::mayExist).forEach(each -> withPods.add(each.namespace()));
+        withPods.addAll(ofChangedExternalApplications(stored, version));
         for (String namespace : withPods) {
             printed.add(pods(namespace));
         }
         List<String> orphans = orphans(stored, version);
         printed.addAll(orphans);
         return withPods.isEmpty() && orphans.isEmpty() ? stored : Snapshot.ofCluster(printed);
+    }
+
+    /** Returns the namespaces in which the workloads of other tools may read a ConfigMap that changes. */
+    private static List<String> ofChangedExternalApplications(Snapshot stored, Snapshot version) {
+        Map<String, Document> live = new HashMap<>();
+        stored.documents().stream().filter(ExternalPods::areIn).forEach(each -> live.put(each.key(), each));
+        return version.documents().stream()
+                .filter(ExternalPods::areIn)
+                .filter(each -> PodPatch.hasOtherSettings(live.getOrDefault(each.key(), each), each))
+                .map(Document::namespace)
+                .toList();
     }
 
     /** Reads the pods of StatefulSets that are missing although their Service exists, as after {@code delete --cascade=orphan}. */

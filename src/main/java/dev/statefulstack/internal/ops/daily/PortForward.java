@@ -47,6 +47,8 @@ public final class PortForward {
     /** kubectl's exit code when it has lost the pod. Any other one means that a signal has ended it. */
     private static final int LOST = 1;
 
+    private static final String LOCALHOST = "localhost";
+
     private final Cluster cluster;
     private final Foreground kubectl;
     private final LiveStack stack;
@@ -57,6 +59,9 @@ public final class PortForward {
     private final Map<Integer, String> localPorts = new HashMap<>();
 
     private UnaryOperator<String> certifiedName = UnaryOperator.identity();
+
+    /** False if a client that verifies the certificate needs the name of the member. */
+    private boolean acceptsLocalhost = true;
 
     /**
      * Fails at once for a system whose clients cannot work through a forwarded port.
@@ -97,6 +102,23 @@ public final class PortForward {
      */
     public int run(int port, Supplier<LiveStack.Member> destination) {
         return forward(port, destination, this::announce);
+    }
+
+    /** The same, and writes an application's variables for the forwarded port. */
+    public int run(int port, Supplier<LiveStack.Member> destination, EnvFile file) {
+        return forward(port, destination, (member, forwarding, ca) -> {
+            Forwarding.Endpoint first = forwarding.endpoints().get(0);
+            String host = acceptsLocalhost
+                    ? LOCALHOST
+                    : certifiedName.apply(Server.of(member.set()).host(member.name()));
+            String path = file.write(host, Objects.requireNonNull(localPorts.get(first.port())), ca);
+            announce(member, forwarding, ca);
+            out.print(Printable.text(line("env", path)
+                    + line(
+                            "hosts",
+                            acceptsLocalhost || !first.host().isEmpty() ? "" : Forwarding.LOOPBACK + " " + host)));
+            out.flush();
+        });
     }
 
     /** Forwards until this process exits. When the port is open, returns the values of the placeholders for the URL and the CA. */
@@ -179,7 +201,10 @@ public final class PortForward {
     private String saveCa(String secret) {
         PublicCertificates read = PublicCertificates.read(cluster.kube(), stack.namespace(), List.of(secret));
         String pem = read.of(secret).map(PublicCertificates.Parts::cas).orElse("");
-        read.of(secret).ifPresent(parts -> certifiedName = parts::covering);
+        read.of(secret).ifPresent(parts -> {
+            certifiedName = parts::covering;
+            acceptsLocalhost = parts.hasName(LOCALHOST);
+        });
         if (pem.isBlank()) {
             throw StoppedException.failed(
                     read.problem().isEmpty()
@@ -230,11 +255,15 @@ public final class PortForward {
 
     /** Returns a URL with the local port and the path of the CA. */
     private String filled(String url, Forwarding.Endpoint endpoint, String ca) {
-        String path = URLEncoder.encode(ca, StandardCharsets.UTF_8)
+        return url.replace(Forwarding.PORT, Objects.requireNonNull(localPorts.get(endpoint.port())))
+                .replace(Forwarding.CA, inUrl(ca));
+    }
+
+    /** Returns a path as the value of a parameter in a URL. */
+    static String inUrl(String path) {
+        return URLEncoder.encode(path, StandardCharsets.UTF_8)
                 .replace("+", "%20")
                 .replace("%2F", "/");
-        return url.replace(Forwarding.PORT, Objects.requireNonNull(localPorts.get(endpoint.port())))
-                .replace(Forwarding.CA, path);
     }
 
     private static String line(String label, String value) {

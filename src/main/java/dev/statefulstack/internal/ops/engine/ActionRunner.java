@@ -94,6 +94,10 @@ public final class ActionRunner {
             jobs().run(run.job());
             return;
         }
+        if (operation instanceof Operation.KeepReplicas keep) {
+            new ReplicaCount(cluster, Objects.requireNonNull(action.target())).keep(keep);
+            return;
+        }
         if (line.isEmpty()) {
             // A notice: the step's title was all.
             return;

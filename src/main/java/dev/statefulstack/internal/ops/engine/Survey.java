@@ -5,11 +5,14 @@ import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.ops.live.OperationRecords;
 import dev.statefulstack.internal.ops.live.StackName;
+import dev.statefulstack.internal.text.yaml.YamlWriter;
+import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -59,9 +62,17 @@ public record Survey(Target target, List<String> missingNamespaces, Snapshot obj
                 .toList();
     }
 
-    private static Set<String> versions(List<Document> workloads) {
+    /** An autoscaler raises the generation at any time, so the rest of the spec stands for its Deployment. */
+    private Set<String> versions(List<Document> workloads) {
+        Set<String> autoscaled = Workload.in(target.documents()).stream()
+                .filter(Workload::isAutoscaled)
+                .map(each -> each.document().key())
+                .collect(Collectors.toSet());
         return workloads.stream()
-                .map(each -> each.uid() + " " + Nodes.text(each.root(), "metadata", "generation"))
+                .map(each -> each.uid() + " "
+                        + (autoscaled.contains(each.key()) && each.root().get("spec") instanceof MapNode spec
+                                ? YamlWriter.write(List.of(spec.with("replicas", null)))
+                                : Nodes.text(each.root(), "metadata", "generation")))
                 .collect(Collectors.toSet());
     }
 }

@@ -49,6 +49,13 @@ public final class PublicCertificates {
                             .orElse(host);
         }
 
+        /** Whether the certificate lists exactly this name. */
+        public boolean hasName(String name) {
+            return Pem.certificates(chain).stream()
+                    .limit(1)
+                    .anyMatch(first -> Pem.names(first).contains(name));
+        }
+
         /** Returns when the certificate or its CA expires; empty if there is no certificate. */
         public Optional<Instant> end() {
             return CertificateExpiry.firstToExpire(chain, cas)
