@@ -8,6 +8,7 @@ import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.UsageCheck;
+import dev.statefulstack.internal.model.health.UserComparison;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.List;
@@ -25,6 +26,11 @@ final class CassandraAdministration implements Administration {
         long limit =
                 UsageCheck.sum(Server.of(set).env(CassandraConfig.EXTRA_OPTIONS), CassandraSizing.CONNECTIONS + "=");
         return List.of(ContainerUsage.of(set, CassandraPlanner.CQL.name(), limit));
+    }
+
+    @Override
+    public UserComparison users() {
+        return new CassandraUserComparison();
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.health.RoleCheck;
 import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.internal.model.health.UsageCheck;
+import dev.statefulstack.internal.model.health.UserComparison;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Template;
@@ -46,6 +47,11 @@ final class ElasticsearchAdministration implements Administration {
     @Override
     public List<UsageCheck> usage(Workload set) {
         return List.of(ContainerUsage.of(set, "https?", Usage.NO_LIMIT), ElasticsearchDiagnosis.heap(server(set)));
+    }
+
+    @Override
+    public UserComparison users() {
+        return new ElasticsearchUserComparison();
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.RoleCheck;
 import dev.statefulstack.internal.model.health.UsageCheck;
+import dev.statefulstack.internal.model.health.UserComparison;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -27,6 +28,11 @@ final class EtcdAdministration implements Administration {
     @Override
     public boolean isMember(Workload set) {
         return !Etcd.setting(Server.of(set), "--listen-client-urls").isEmpty();
+    }
+
+    @Override
+    public UserComparison users() {
+        return new EtcdUserComparison();
     }
 
     @Override

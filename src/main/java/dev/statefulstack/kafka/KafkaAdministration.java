@@ -14,6 +14,7 @@ import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.health.RoleCheck;
 import dev.statefulstack.internal.model.health.UsageCheck;
+import dev.statefulstack.internal.model.health.UserComparison;
 import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +45,11 @@ final class KafkaAdministration implements Administration {
                                 "(?!controller$|metrics$).*",
                                 UsageCheck.sum(server(set).env(KafkaConfig.variable(KafkaSizing.CONNECTIONS)), "^"))
                         : ContainerUsage.of(set));
+    }
+
+    @Override
+    public UserComparison users() {
+        return new KafkaUserComparison();
     }
 
     @Override

@@ -36,7 +36,7 @@ final class Flags {
 
     static String ofSecrets(String text) {
         return text.replace("statefulstack secrets --", "mvn compile statefulstack:secrets --")
-                .replaceAll("--(create|print|renew|offline|pause)(?![\\w-])", "-Dstatefulstack.secrets.$1")
+                .replaceAll("--(create|print|renew|offline|pause|check)(?![\\w-])", "-Dstatefulstack.secrets.$1")
                 .replace("--print-steps", "-Dstatefulstack.secrets.printSteps")
                 .replaceAll("(with|add) --rotate ", "$1 -Dstatefulstack.secrets.rotate=")
                 .replace("--ignore-data ", "-Dstatefulstack.secrets.ignoreData=");

@@ -46,6 +46,14 @@ public final class SecretsMojo extends ProcedureMojoBase {
     @Parameter(property = "statefulstack.secrets.pause", defaultValue = "false")
     private boolean pause;
 
+    /** Only checks that the rotation loses no permission of a login. Use it between the printed steps. */
+    @Parameter(property = "statefulstack.secrets.check", defaultValue = "false")
+    private boolean check;
+
+    /** The checks that the rotation skips: permissions-lost or username-not-read. */
+    @Parameter(property = "statefulstack.acceptRisk")
+    private List<@Nullable String> acceptRisk;
+
     @Override
     void run(Library library) throws MojoExecutionException, MojoFailureException {
         List<String> command = clusterCommand("secrets");
@@ -54,7 +62,15 @@ public final class SecretsMojo extends ProcedureMojoBase {
         for (String secret : items("ignoreData", ignoreData, "shop/db")) {
             command.add("--ignore-data=" + secret);
         }
+        // The project's version of the library may be too old for this flag.
+        if (check) {
+            command.add("--check");
+        }
         if (rotate != null) {
+            // The goal apply shares this property, and may run in the same build.
+            items("acceptRisk", acceptRisk, "permissions-lost").stream()
+                    .filter(risk -> risk.matches("permissions-lost|username-not-read"))
+                    .forEach(risk -> command.add("--accept-risk=" + risk));
             command.add("--rotate=" + rotate);
             runProcedure(library, command, text -> Flags.ofApply(Flags.ofSecrets(text)));
             return;

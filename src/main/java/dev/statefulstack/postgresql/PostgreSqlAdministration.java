@@ -13,6 +13,7 @@ import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.RoleCheck;
 import dev.statefulstack.internal.model.health.UsageCheck;
+import dev.statefulstack.internal.model.health.UserComparison;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Server;
@@ -27,6 +28,11 @@ final class PostgreSqlAdministration implements Administration {
     @Override
     public boolean isMember(Workload set) {
         return Server.of(set).variable(Patroni.SCOPE) != null;
+    }
+
+    @Override
+    public UserComparison users() {
+        return new PostgreSqlUserComparison();
     }
 
     @Override

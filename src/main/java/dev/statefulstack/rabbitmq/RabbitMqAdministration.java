@@ -9,6 +9,7 @@ import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.UsageCheck;
+import dev.statefulstack.internal.model.health.UserComparison;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
@@ -29,6 +30,11 @@ final class RabbitMqAdministration implements Administration {
     @Override
     public List<UsageCheck> usage(Workload set) {
         return List.of(RabbitMqHealth.usage(set));
+    }
+
+    @Override
+    public UserComparison users() {
+        return new RabbitMqUserComparison();
     }
 
     @Override

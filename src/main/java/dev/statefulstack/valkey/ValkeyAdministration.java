@@ -11,6 +11,7 @@ import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.health.RoleCheck;
 import dev.statefulstack.internal.model.health.UsageCheck;
+import dev.statefulstack.internal.model.health.UserComparison;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -45,6 +46,11 @@ final class ValkeyAdministration implements Administration {
     @Override
     public Rebuild rebuild() {
         return new ValkeyRebuild();
+    }
+
+    @Override
+    public UserComparison users() {
+        return new ValkeyUserComparison();
     }
 
     @Override

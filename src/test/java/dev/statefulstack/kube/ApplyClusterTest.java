@@ -305,7 +305,8 @@ class ApplyClusterTest {
                 kubectl -n rotate set env deployment/other --from=secret/db-login-orders
                 """));
         String old = get("rotate", "secret db-login-orders -o jsonpath={.data.password} | base64 -d");
-        String rotate = "statefulstack secrets --rotate db-login-orders --pause m.yaml";
+        // These pods have no server to ask.
+        String rotate = "statefulstack secrets --rotate db-login-orders --accept-risk permissions-lost --pause m.yaml";
         assertThat(expect(3, run(rotate))).contains("Restart Deployment rotate/other", "add --yes");
 
         assertThat(expect(3, run(rotate + " --yes")))

@@ -2,6 +2,8 @@ package dev.statefulstack.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.internal.ops.secrets.RotationPlan;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.plan.Phase;
 import dev.statefulstack.sequence.Event;
@@ -75,6 +77,18 @@ class SegmentsTest {
                         .map(InterruptedSequence.Operation::name)
                         .toList());
         return Stream.concat(listed, interrupted).toList();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aSystemComparesUsersIfARotationRenamesThem(TestedSystem system) {
+        String yaml = RunningStack.environment(system, "shop", system.stack())
+                .secure()
+                .yaml();
+        RotationPlan plan =
+                RotationPlan.of(Snapshot.ofText("shop.yaml", yaml).documents(), Systems.changes(), "db-login-orders");
+        assertThat(Systems.administrations().get(system.script()).users() != null)
+                .isEqualTo(plan.subject() == RotationPlan.Subject.LOGIN);
     }
 
     @Test

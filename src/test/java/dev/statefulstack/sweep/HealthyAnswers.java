@@ -18,6 +18,8 @@ final class HealthyAnswers {
             return "{\"heap_max_in_bytes\":1000,\"used_in_bytes\":100}";
         } else if (command.contains("endpoint status")) {
             return "[{\"Status\":{\"dbSize\":1000,\"leader\":1}}]";
+        } else if (command.startsWith("etcdctl user get ")) {
+            return "{\"header\":{},\"roles\":[\"statefulstack:orders\"]}";
         } else if (command.endsWith("-c CHECKPOINT")) {
             // It changes nothing that a user relies on.
             return "CHECKPOINT";

@@ -12,6 +12,7 @@ import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.health.RoleCheck;
+import dev.statefulstack.internal.model.health.UserComparison;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.systems.catalog.Systems;
@@ -117,6 +118,11 @@ final class Leaders {
                                             ? Role.follower("follower")
                                                     .unfitToLead(answer.replaceFirst("follower ?", ""))
                                             : Role.other(answer)));
+        }
+
+        @Override
+        public UserComparison users() {
+            return real.users();
         }
 
         @Override

@@ -63,21 +63,25 @@ record Procedure(String name, String before, Command command) {
     }
 
     static Procedure apply(String name, String before, Snapshot manifests, String... risks) {
-        Options options = new Options(
-                YES.timeout(), true, true, List.of(), List.of(risks), false, false, false, Console.DEFAULT_THROTTLE);
         return new Procedure(name, before, (cluster, user, out) -> {
-            new Apply(cluster, SYSTEMS, Servers.DIAGNOSTICS, options, user, out).run(manifests);
+            new Apply(cluster, SYSTEMS, Servers.DIAGNOSTICS, accepting(risks), user, out).run(manifests);
             return true;
         });
+    }
+
+    private static Options accepting(String... risks) {
+        return new Options(
+                YES.timeout(), true, true, List.of(), List.of(risks), false, false, false, Console.DEFAULT_THROTTLE);
     }
 
     static Procedure rotate(String name, String yaml, String secret) {
         return rotate(name, yaml, Snapshot.ofText("shop.yaml", yaml), secret);
     }
 
-    static Procedure rotate(String name, String yaml, Snapshot manifests, String secret) {
+    static Procedure rotate(String name, String yaml, Snapshot manifests, String secret, String... risks) {
         return new Procedure(name, yaml, (cluster, user, out) -> {
-            new Rotate(manifests, SYSTEMS, secret).run(cluster, Servers.DIAGNOSTICS, YES, false, user, out);
+            new Rotate(manifests, SYSTEMS, secret)
+                    .run(cluster, Servers.DIAGNOSTICS, accepting(risks), false, user, out);
             return true;
         });
     }

@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.engine.Options;
@@ -78,6 +79,18 @@ final class SecretsCommand implements Callable<Integer> {
     @Option(names = "--pause", description = "Stops --rotate whenever clients outside the cluster must get new values.")
     private boolean pause;
 
+    @Option(
+            names = "--check",
+            description =
+                    "Only checks that --rotate loses no permission of a login. Use it between the steps of --print-steps.")
+    private boolean check;
+
+    @Option(
+            names = "--accept-risk",
+            paramLabel = "ID",
+            description = "Skips a check of --rotate: permissions-lost or username-not-read. Repeatable.")
+    private final List<String> acceptedRisks = new ArrayList<>();
+
     @Mixin
     private final ProcedureOptions procedure = new ProcedureOptions();
 
@@ -106,10 +119,12 @@ final class SecretsCommand implements Callable<Integer> {
     }
 
     private int rotate(String name, Commands commands) throws Problem {
-        Options options = procedure.options();
+        Options options = procedure.with(false, false, List.of(), acceptedRisks, Console.DEFAULT_THROTTLE);
         Rotate rotation = new Rotate(input.manifests(commands.err), Systems.changes(), name);
         if (printSteps) {
             commands.out.print(rotation.steps());
+        } else if (check) {
+            rotation.checkUserChange(input.clusterToChange(commands.err), options, commands.out);
         } else {
             Cluster cluster = input.clusterToChange(commands.err);
             rotation.run(
@@ -122,6 +137,14 @@ final class SecretsCommand implements Callable<Integer> {
         if (rotate == null && (printSteps || pause)) {
             throw new UnusableInputException(
                     "--print-steps and --pause belong to --rotate\n  fix: add --rotate SECRET");
+        }
+        if ((rotate == null || printSteps) && (check || !acceptedRisks.isEmpty())) {
+            throw new UnusableInputException(
+                    "--check and --accept-risk belong to a rotation in a cluster\n  fix: add --rotate SECRET, and leave out --print-steps");
+        }
+        if (!Rotate.RISKS.containsAll(acceptedRisks)) {
+            throw new UnusableInputException(
+                    "--accept-risk: a rotation has no such risk\n  fix: write " + String.join(" or ", Rotate.RISKS));
         }
         if (rotate != null && (create || print || renew || (offline && !printSteps))) {
             throw new UnusableInputException(

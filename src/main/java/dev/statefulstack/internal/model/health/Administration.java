@@ -112,6 +112,11 @@ public interface Administration {
      */
     default void abandon(List<Workload> sets, Console console) {}
 
+    /** Returns how to compare the users of a login; null if no rotation changes a user name. */
+    default @Nullable UserComparison users() {
+        return null;
+    }
+
     /** Whether members store data. Workers keep theirs in other stacks, and lose nothing without a volume. */
     default boolean storesData() {
         return true;

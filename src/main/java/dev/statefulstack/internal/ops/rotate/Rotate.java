@@ -3,6 +3,7 @@ package dev.statefulstack.internal.ops.rotate;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.RolloutHold;
 import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.change.StackSystems;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.action.Actions;
@@ -49,6 +50,9 @@ public final class Rotate {
     /** The key of the operation record that is {@code true} while the rotation waits for a person. */
     public static final String PAUSED = "paused";
 
+    /** The IDs that {@code --accept-risk} takes. */
+    public static final List<String> RISKS = List.of(UserChange.PERMISSIONS_LOST, UserChange.USERNAME_NOT_READ);
+
     /** The start of the record's keys with a stage's time, and the UIDs of the pods that it replaces. */
     private static final String PODS = "pods.";
 
@@ -83,6 +87,9 @@ public final class Rotate {
         List<String> lines = new ArrayList<>(List.of("Rotation of " + plan + ":"));
         for (Stage stage : plan.stages()) {
             lines.add((plan.stages().indexOf(stage) + 1) + ". " + stage.title());
+            if (isByHand && changesUser() && stage.kind() != Stage.Kind.REVOKE) {
+                lines.add("   First run this command with --check in place of --print-steps, and fix what it reports.");
+            }
             if (isByHand) {
                 stage.edits()
                         .forEach(edit ->
@@ -102,6 +109,38 @@ public final class Rotate {
                 .forEach(other -> lines.add("warning: " + other
                         + " has the same name, but is not known to be a copy, so it keeps its values"));
         return lines.stream().map(line -> Printable.line(line) + "\n").collect(Collectors.joining());
+    }
+
+    private boolean changesUser() {
+        return plan.subject() == RotationPlan.Subject.LOGIN;
+    }
+
+    private UserChange userChange(Kube kube, Options options) {
+        Set<StackName> stacks =
+                plan.uses().stream().map(use -> StackName.of(use.workload())).collect(Collectors.toSet());
+        return new UserChange(kube, options, plan, stacks, StackSystems.among(systems));
+    }
+
+    /**
+     * Runs the checks of a login's next step, for those who follow {@link #steps}.
+     *
+     * @throws StoppedException if the new user name would break something
+     */
+    public void checkUserChange(Cluster cluster, Options options, PrintStream out) {
+        out.println(cluster.contextLine());
+        if (!changesUser()) {
+            out.println("this rotation changes no user name, so all permissions stay");
+            return;
+        }
+        RotationValues.UserNames names = RotationValues.of(plan, cluster).userNames();
+        String obstacles = userChange(cluster.kube(), options).obstacles(names, names.isAdded());
+        if (!obstacles.isEmpty()) {
+            throw StoppedException.failed(obstacles);
+        }
+        out.println(
+                names.isAdded()
+                        ? "ready for step 2, the switch from " + names.old() + " to " + names.next()
+                        : "ready for step 1. Check again before step 2, when the servers have both users");
     }
 
     /**
@@ -134,6 +173,12 @@ public final class Rotate {
         Set<StackName> stacks = deliveries.servers().stream().map(StackName::of).collect(Collectors.toSet());
         checkRecords(kube, deliveries, options, earlier != null);
         List<Document> stopped = check(deliveries, running, earlier != null);
+        if (changesUser() && earlier == null) {
+            String obstacles = userChange(kube, options).obstacles(values.userNames(), false);
+            if (!obstacles.isEmpty()) {
+                throw StoppedException.failed("nothing was changed, because " + obstacles);
+            }
+        }
         Suspension suspension = new Suspension(cluster, target, "secrets --rotate");
         if (!stopped.isEmpty() && !options.ignoresGitOps()) {
             suspension.continueEarlier();
@@ -284,6 +329,9 @@ public final class Rotate {
         for (int index = earlier == null ? 0 : earlier.stage(); index < stages.size(); index++) {
             Stage stage = stages.get(index);
             Progress begun = earlier != null && earlier.stage() == index ? earlier : null;
+            if (changesUser() && stage.kind() == Stage.Kind.SWITCH && begun == null) {
+                checkSwitch(session, values, deliveries);
+            }
             session.log.heading("step " + (index + 1) + "/" + stages.size() + ": " + stage.title());
             if (begun != null && begun.hasPaused()) {
                 continue;
@@ -305,6 +353,17 @@ public final class Rotate {
                         + ". Give the clients outside these namespaces the values" + " that "
                         + String.join(" and ", stage.keys()) + " have now, and run the same command");
             }
+        }
+    }
+
+    /** Stops if the new user lacks something. Both users work, so the record allows an apply that declares it. */
+    private void checkSwitch(Session session, RotationValues values, Deliveries deliveries) {
+        session.log.line("Compare the new user with the old one.");
+        String obstacles = userChange(session.kube, session.options).obstacles(values.userNames(), true);
+        if (!obstacles.isEmpty()) {
+            record(session, deliveries, plan.stages().get(0), true);
+            throw StoppedException.failed("stopped before step 2, because " + obstacles
+                    + "\nClients still use the old user. Run the same command to continue from there.");
         }
     }
 

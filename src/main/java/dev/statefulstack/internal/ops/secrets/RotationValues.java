@@ -38,6 +38,13 @@ public final class RotationValues {
      */
     public record Progress(int stage, Instant time, boolean hasPaused) {}
 
+    /**
+     * The users of a login before the switch.
+     *
+     * @param isAdded whether the Secret has the next one already
+     */
+    public record UserNames(String old, String next, boolean isAdded) {}
+
     private final RotationPlan plan;
     private final SecretStore store;
 
@@ -144,6 +151,15 @@ public final class RotationValues {
             };
         }
         return changed;
+    }
+
+    /** Returns the login's current user, and the one that replaces it. */
+    public UserNames userNames() {
+        Secret secret = anchor();
+        String old = secret.text(SecurePaths.USERNAME).strip();
+        boolean isAdded = secret.has(SPARE + SecurePaths.USERNAME);
+        return new UserNames(
+                old, isAdded ? secret.text(SPARE + SecurePaths.USERNAME).strip() : nextUser(old), isAdded);
     }
 
     /** A former name is not reused soon: in Kafka, a session that is still open would get its permissions back. */

@@ -28,8 +28,10 @@ class DeliveriesTest {
     void anApplicationRestartsWhileBothUsersWork() {
         assertThat(steps(StatefulStack.kafka("db").secure(), "db-login-orders"))
                 .containsSubsequence(
+                        "with --check",
                         "spare-password",
                         "--from=cronjob/db-resync",
+                        "with --check",
                         "exchange the values",
                         "Copy password, username to apps/db-login-orders",
                         "-n apps patch --field-manager=flux-client-side-apply",
