@@ -52,7 +52,7 @@ class FirstCommandTest {
         }
     }
 
-    private static Processes.Result mvn(String script, String... options) throws IOException, InterruptedException {
+    private static Processes.Result mvn(String arguments, String... options) throws IOException, InterruptedException {
         boolean windows = System.getProperty("os.name").startsWith("Windows");
         List<String> command = new ArrayList<>();
         command.add(Path.of(maven, "bin", windows ? "mvn.cmd" : "mvn").toString());
@@ -61,13 +61,13 @@ class FirstCommandTest {
             command.add("-o");
         }
         command.addAll(List.of(options));
-        command.addAll(List.of("compile", "exec:java", "-Dexec.args=run " + script));
+        command.addAll(List.of("compile", "exec:java", "-Dexec.args=" + arguments));
         return Processes.run(copy, Map.of("JAVA_HOME", System.getProperty("java.home")), command);
     }
 
     @Test
     void standardOutputHoldsTheDocumentsAndNothingElse() throws Exception {
-        Processes.Result result = mvn("examples/kafka.jsh", "-q");
+        Processes.Result result = mvn("run examples/kafka.jsh", "-q");
 
         assertThat(OpenServers.withoutInfo(result.err())).isEmpty();
         assertThat(result.out())
@@ -91,19 +91,20 @@ class FirstCommandTest {
     void aWrongScriptFailsTheCommandAndLeavesStandardOutputEmpty() throws Exception {
         Files.writeString(copy.resolve("wrong.jsh"), "emit(StatefulStack.kafka(\"kafka\").replica(3));\n");
 
-        Processes.Result result = mvn("wrong.jsh", "-q");
+        Processes.Result result = mvn("run wrong.jsh", "-q");
 
         assertThat(result.err()).startsWith("wrong.jsh:1:34: error: cannot find symbol\n");
         assertThat(result.out()).isEmpty();
         assertThat(result.exitCode()).isEqualTo(1);
     }
 
-    /** It would wait 15 seconds for each, and say so where it isn't told to be quiet. */
+    /** Maven would wait 15 seconds for each thread, and say so where it isn't told to be quiet. */
     @Test
-    void mavenFindsNoThreadThatLingers() throws Exception {
-        Processes.Result result = mvn("examples/kafka.jsh");
+    void theFilesAreWrittenAndNoThreadLingers() throws Exception {
+        Processes.Result result = mvn("generate examples/kafka.jsh --layout resource --output target/manifests");
 
         assertThat(result.out()).contains("BUILD SUCCESS").doesNotContain("WARNING");
+        assertThat(copy.resolve("target/manifests/kafka/kafka.statefulset.yaml")).isNotEmptyFile();
     }
 
     private static List<Object> kinds(String yaml) {
