@@ -77,6 +77,8 @@ spec:
           value: file:/etc/statefulstack/servers/cache/ca/ca.crt
         - name: SPRING_CACHE_REDIS_KEYPREFIX
           value: "orders:"
+        - name: SPRING_SESSION_DATA_REDIS_CONFIGUREACTION
+          value: none
         - name: DB_ADDRESS
           value: db.shop.svc.cluster.local:5432
         - name: DB_PROTOCOL

@@ -49,6 +49,7 @@ metadata:
     app.kubernetes.io/instance: cassandra
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
@@ -408,12 +409,13 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cassandra-backup
+  name: cassandra-backup-programs
   namespace: production
   labels:
     app.kubernetes.io/instance: cassandra
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
@@ -1131,54 +1133,12 @@ data:
           END { for (ref in count) print "verified", history, ref, count[ref], plural, names[ref] }' | sort
       done
     }
-  settings.sh: |
-    system='cassandra'
-    restore_option='restoredFrom'
-    members='cassandra-0.cassandra-headless.production.svc.cluster.local cassandra-1.cassandra-headless.production.svc.cluster.local cassandra-2.cassandra-headless.production.svc.cluster.local'
-    dump=''
-    has_source='yes'
-    agent_key_file='/etc/statefulstack/backup-store/passphrase/passphrase'
-    keep='14'
-    keep_days='0'
-    is_differential=''
-    test_seconds='14400'
-    version='5.0'
-    store_settings() {
-      kind='s3'
-      endpoint='https://s3.example.com'
-      root='s3://'
-      bucket='backups'
-      path='eu1/production/cassandra'
-      secret='s3-keys'
-      passphrase_file='/etc/statefulstack/backup-store/passphrase/passphrase'
-      ca_file='/etc/statefulstack/backup-store/ca/ca.crt'
-      key_file='/etc/statefulstack/backup-store/access-key-id/access-key-id'
-      secret_key_file='/etc/statefulstack/backup-store/secret-access-key/secret-access-key'
-      region='us-east-1'
-      uri_style='path'
-    }
-    wanted_time='2026-12-26T07:44:13Z'
-    wanted_history=''
-    source_settings() {
-      kind='s3'
-      endpoint='https://s3.example.com'
-      root='s3://'
-      bucket='backups'
-      path='eu1/production/old'
-      secret='s3-keys'
-      passphrase_file='/etc/statefulstack/restore-source/passphrase/passphrase'
-      ca_file='/etc/statefulstack/restore-source/ca/ca.crt'
-      key_file='/etc/statefulstack/restore-source/access-key-id/access-key-id'
-      secret_key_file='/etc/statefulstack/restore-source/secret-access-key/secret-access-key'
-      region='us-east-1'
-      uri_style='path'
-    }
   system.sh: |
     # shellcheck shell=dash disable=SC2034,SC2154
     # A backup has a part for each node: its SSTables and its tokens. Without the tokens, a restored ring starts and misses rows.
     volume=/var/lib/cassandra data=/var/lib/cassandra/data
     # DATACENTER.RACK.ORDINAL of each node.
-    parts='dc1.rack1.0 dc1.rack1.1 dc1.rack1.2' part_plural=nodes
+    parts=$node_parts part_plural=nodes
     # Each part has a repository of its own, because restic keeps a repository's whole index in memory. Format 1 has them in the catalog.
     format=2
     . "$here/sample.sh"
@@ -1358,6 +1318,66 @@ data:
         fi
       fi
       say 'the restore is complete'
+    }
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: cassandra-backup-e3b0c44298
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: cassandra
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: cassandra
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: cassandra-backup
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
+data:
+  settings.sh: |
+    node_parts='dc1.rack1.0 dc1.rack1.1 dc1.rack1.2'
+    system='cassandra'
+    restore_option='restoredFrom'
+    members='cassandra-0.cassandra-headless.production.svc.cluster.local cassandra-1.cassandra-headless.production.svc.cluster.local cassandra-2.cassandra-headless.production.svc.cluster.local'
+    dump=''
+    has_source='yes'
+    agent_key_file='/etc/statefulstack/backup-store/passphrase/passphrase'
+    keep='14'
+    keep_days='0'
+    is_differential=''
+    test_seconds='14400'
+    version='5.0'
+    store_settings() {
+      kind='s3'
+      endpoint='https://s3.example.com'
+      root='s3://'
+      bucket='backups'
+      path='eu1/production/cassandra'
+      secret='s3-keys'
+      passphrase_file='/etc/statefulstack/backup-store/passphrase/passphrase'
+      ca_file='/etc/statefulstack/backup-store/ca/ca.crt'
+      key_file='/etc/statefulstack/backup-store/access-key-id/access-key-id'
+      secret_key_file='/etc/statefulstack/backup-store/secret-access-key/secret-access-key'
+      region='us-east-1'
+      uri_style='path'
+    }
+    wanted_time='2026-12-26T07:44:13Z'
+    wanted_history=''
+    source_settings() {
+      kind='s3'
+      endpoint='https://s3.example.com'
+      root='s3://'
+      bucket='backups'
+      path='eu1/production/old'
+      secret='s3-keys'
+      passphrase_file='/etc/statefulstack/restore-source/passphrase/passphrase'
+      ca_file='/etc/statefulstack/restore-source/ca/ca.crt'
+      key_file='/etc/statefulstack/restore-source/access-key-id/access-key-id'
+      secret_key_file='/etc/statefulstack/restore-source/secret-access-key/secret-access-key'
+      region='us-east-1'
+      uri_style='path'
     }
 ---
 apiVersion: v1
@@ -1933,8 +1953,12 @@ spec:
         configMap:
           name: cassandra-gate
       - name: backup-scripts
-        configMap:
-          name: cassandra-backup
+        projected:
+          sources:
+          - configMap:
+              name: cassandra-backup-e3b0c44298
+          - configMap:
+              name: cassandra-backup-programs
       - name: backup-passphrase
         secret:
           items:
@@ -2031,7 +2055,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: cassandra-first-backup-63098dbc
+  name: cassandra-first-backup-782ff401
   namespace: production
   labels:
     app.kubernetes.io/instance: cassandra
@@ -2218,8 +2242,12 @@ spec:
         emptyDir:
           sizeLimit: 64Mi
       - name: backup-scripts
-        configMap:
-          name: cassandra-backup
+        projected:
+          sources:
+          - configMap:
+              name: cassandra-backup-e3b0c44298
+          - configMap:
+              name: cassandra-backup-programs
       - name: backup-passphrase
         secret:
           items:
@@ -2448,8 +2476,12 @@ spec:
             emptyDir:
               sizeLimit: 64Mi
           - name: backup-scripts
-            configMap:
-              name: cassandra-backup
+            projected:
+              sources:
+              - configMap:
+                  name: cassandra-backup-e3b0c44298
+              - configMap:
+                  name: cassandra-backup-programs
           - name: backup-passphrase
             secret:
               items:
@@ -2683,8 +2715,12 @@ spec:
             emptyDir:
               sizeLimit: 64Mi
           - name: backup-scripts
-            configMap:
-              name: cassandra-backup
+            projected:
+              sources:
+              - configMap:
+                  name: cassandra-backup-e3b0c44298
+              - configMap:
+                  name: cassandra-backup-programs
           - name: backup-passphrase
             secret:
               items:
@@ -2818,5 +2854,30 @@ spec:
     matchLabels:
       app.kubernetes.io/instance: cassandra
       app.kubernetes.io/name: cassandra
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: cassandra.jobs
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: cassandra
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: cassandra
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
+spec:
+  podSelector:
+    matchExpressions:
+    - key: app.kubernetes.io/name
+      operator: In
+      values:
+      - cassandra-first-backup
+      - cassandra-backup
+      - cassandra-restore-test
+    matchLabels:
+      app.kubernetes.io/instance: cassandra
   policyTypes:
   - Ingress

@@ -49,6 +49,7 @@ metadata:
     app.kubernetes.io/instance: cassandra
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production

@@ -51,6 +51,7 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
+    statefulstack.dev/content: programs
     team: shop
   annotations:
     example.com/owner: shop@example.com

@@ -127,6 +127,7 @@ metadata:
     app.kubernetes.io/instance: cassandra
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
@@ -487,12 +488,13 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cassandra-reconcile
+  name: cassandra-reconcile-programs
   namespace: production
   labels:
     app.kubernetes.io/instance: cassandra
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
@@ -536,9 +538,6 @@ data:
       fi
     done <"/etc/statefulstack/desired-state/logins"
     exec "$@"
-  logins: |
-    order-mails
-    orders
   reconcile.py: |
     """Makes Cassandra's keyspaces, roles and permissions match the declared logins. It changes only what differs."""
 
@@ -927,6 +926,23 @@ data:
 
     if __name__ == "__main__":
         main(attempt)
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: cassandra-reconcile
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: cassandra
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: cassandra
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
+    statefulstack.dev/secure: "true"
+data:
+  logins: |
+    order-mails
+    orders
   state.json: |
     {
       "secure": true,
@@ -1525,7 +1541,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: cassandra-reconcile-589205b2
+  name: cassandra-reconcile-f32a3000
   namespace: production
   labels:
     app.kubernetes.io/instance: cassandra
@@ -1603,8 +1619,12 @@ spec:
             path: password
           secretName: cassandra-admin
       - name: desired-state
-        configMap:
-          name: cassandra-reconcile
+        projected:
+          sources:
+          - configMap:
+              name: cassandra-reconcile
+          - configMap:
+              name: cassandra-reconcile-programs
       - name: login-order-mails
         secret:
           secretName: cassandra-login-order-mails
@@ -1699,8 +1719,12 @@ spec:
                 path: password
               secretName: cassandra-admin
           - name: desired-state
-            configMap:
-              name: cassandra-reconcile
+            projected:
+              sources:
+              - configMap:
+                  name: cassandra-reconcile
+              - configMap:
+                  name: cassandra-reconcile-programs
           - name: login-order-mails
             secret:
               secretName: cassandra-login-order-mails
@@ -1804,6 +1828,31 @@ spec:
     matchLabels:
       app.kubernetes.io/instance: cassandra
       app.kubernetes.io/name: cassandra
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: cassandra.jobs
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: cassandra
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: cassandra
+  annotations:
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
+    statefulstack.dev/secure: "true"
+spec:
+  podSelector:
+    matchExpressions:
+    - key: app.kubernetes.io/name
+      operator: In
+      values:
+      - cassandra-reconcile
+      - cassandra-resync
+    matchLabels:
+      app.kubernetes.io/instance: cassandra
   policyTypes:
   - Ingress
 ---

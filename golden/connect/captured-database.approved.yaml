@@ -93,18 +93,19 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: db-config-dcac4b0bf1
+  name: db-config-programs-6123539e20
   namespace: shop
   labels:
     app.kubernetes.io/instance: db
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: db-config
+    statefulstack.dev/base-name: db-config-programs
     statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop
     statefulstack.dev/secure: "true"
 data:
@@ -787,6 +788,24 @@ data:
         if subprocess.run(["pg_isready", "-q"], check=False).returncode not in (1, 2):
             check()
         print("slots checked")
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: db-config-b32e0e30e6
+  namespace: shop
+  labels:
+    app.kubernetes.io/instance: db
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: db-config
+    statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop
+    statefulstack.dev/secure: "true"
+data:
   etc.patroni.stack.json: |
     {
       "founder": "db-0",
@@ -892,12 +911,13 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: db-reconcile
+  name: db-reconcile-programs
   namespace: shop
   labels:
     app.kubernetes.io/instance: db
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop
@@ -989,8 +1009,6 @@ data:
     GRANT INSERT, UPDATE, DELETE ON :"name".heartbeat, :"name".signals TO :"role";
     GRANT UPDATE ON :"name".published TO :"role";
     COMMIT;
-  captures: |
-    capture_connect_orders orders connect:owner public.outbox
   captures.sh: |
     # shellcheck shell=bash
     # Runs its arguments, which create the logins. Then it prepares the declared captures, and removes all others that it has prepared.
@@ -1063,9 +1081,6 @@ data:
       fi
     done <"/etc/statefulstack/desired-state/logins"
     exec "$@"
-  logins: |
-    connect
-    orders
   no-timeouts.sh: postgres --describe-config | awk '$1 ~ /^(statement|lock|transaction|idle_.*session)_timeout$/ { printf "-c %s=0 ", $1 }'
   reconcile.py: |
     """Makes the roles, databases, privileges and extensions match state.json. It changes only what differs, and drops nothing."""
@@ -1538,6 +1553,25 @@ data:
 
 
     main()
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: db-reconcile
+  namespace: shop
+  labels:
+    app.kubernetes.io/instance: db
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop
+    statefulstack.dev/secure: "true"
+data:
+  captures: |
+    capture_connect_orders orders connect:owner public.outbox
+  logins: |
+    connect
+    orders
   state.json: |
     {
       "adminPassword": "/etc/statefulstack/admin-password",
@@ -1915,8 +1949,12 @@ spec:
           medium: Memory
           sizeLimit: 2Gi
       - name: config
-        configMap:
-          name: db-config-dcac4b0bf1
+        projected:
+          sources:
+          - configMap:
+              name: db-config-b32e0e30e6
+          - configMap:
+              name: db-config-programs-6123539e20
       - name: secret-etc-patroni-tls
         secret:
           secretName: db-tls
@@ -1988,7 +2026,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: db-reconcile-e643939c
+  name: db-reconcile-c6e7bf51
   namespace: shop
   labels:
     app.kubernetes.io/instance: db
@@ -2086,8 +2124,12 @@ spec:
         secret:
           secretName: db-monitoring
       - name: desired-state
-        configMap:
-          name: db-reconcile
+        projected:
+          sources:
+          - configMap:
+              name: db-reconcile
+          - configMap:
+              name: db-reconcile-programs
       - name: login-connect
         secret:
           secretName: db-login-connect
@@ -2203,8 +2245,12 @@ spec:
             secret:
               secretName: db-monitoring
           - name: desired-state
-            configMap:
-              name: db-reconcile
+            projected:
+              sources:
+              - configMap:
+                  name: db-reconcile
+              - configMap:
+                  name: db-reconcile-programs
           - name: login-connect
             secret:
               secretName: db-login-connect
@@ -2324,6 +2370,31 @@ spec:
       app.kubernetes.io/instance: db
       app.kubernetes.io/name: postgresql
       statefulstack.dev/patroni: db-patroni
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: db.jobs
+  namespace: shop
+  labels:
+    app.kubernetes.io/instance: db
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop
+    statefulstack.dev/secure: "true"
+spec:
+  podSelector:
+    matchExpressions:
+    - key: app.kubernetes.io/name
+      operator: In
+      values:
+      - postgresql-reconcile
+      - postgresql-resync
+    matchLabels:
+      app.kubernetes.io/instance: db
   policyTypes:
   - Ingress
 ---

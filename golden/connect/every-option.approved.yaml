@@ -1,18 +1,19 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: connect-config-5b661c5326
+  name: connect-config-programs-c97934e2d1
   namespace: shop
   labels:
     app.kubernetes.io/instance: connect
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka-connect
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: connect-config
+    statefulstack.dev/base-name: connect-config-programs
     statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop
     statefulstack.dev/secure: "true"
 data:
@@ -96,6 +97,25 @@ data:
 
     export KAFKA_LOG4J_OPTS=${KAFKA_LOG4J_OPTS:--Dlog4j2.configurationFile=$here/log4j2.yaml}
     exec /opt/kafka/bin/kafka-run-class.sh org.apache.kafka.connect.cli.ConnectDistributed "$here/worker.properties"
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: connect-config-92e202393e
+  namespace: shop
+  labels:
+    app.kubernetes.io/instance: connect
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: kafka-connect
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/base-name: connect-config
+    statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop
+    statefulstack.dev/secure: "true"
+data:
   worker.properties: |
     admin.bootstrap.servers=kafka.shop.svc.cluster.local:9096
     admin.sasl.jaas.config=${env:KAFKA_SASL_JAAS_CONFIG}
@@ -205,12 +225,13 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: connect-reconcile
+  name: connect-reconcile-programs
   namespace: shop
   labels:
     app.kubernetes.io/instance: connect
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka-connect
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop
@@ -2255,6 +2276,30 @@ data:
       fi
     done <"/etc/statefulstack/desired-state/logins"
     exec "$@"
+  run.sh: |
+    # shellcheck shell=sh
+    # Compiles the Java files beside this script, and runs one. Arguments: the directory with Kafka's client, a class, its arguments.
+    set -eu
+    libraries="$1/*" classes=${TMPDIR:-/tmp}/classes
+    shift
+    javac -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 -J-Xmx96m -proc:none -nowarn -cp "$libraries" -d "$classes" "${0%/*}"/*.java
+    exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError -XX:-UseBASE64Intrinsics \
+      -cp "$classes:$libraries" "$@"
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: connect-reconcile
+  namespace: shop
+  labels:
+    app.kubernetes.io/instance: connect
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: kafka-connect
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop
+    statefulstack.dev/secure: "true"
+data:
   connectors.json: |
     {
       "kafka": "shop/kafka",
@@ -2411,15 +2456,6 @@ data:
       }
     }
   logins: ""
-  run.sh: |
-    # shellcheck shell=sh
-    # Compiles the Java files beside this script, and runs one. Arguments: the directory with Kafka's client, a class, its arguments.
-    set -eu
-    libraries="$1/*" classes=${TMPDIR:-/tmp}/classes
-    shift
-    javac -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 -J-Xmx96m -proc:none -nowarn -cp "$libraries" -d "$classes" "${0%/*}"/*.java
-    exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError -XX:-UseBASE64Intrinsics \
-      -cp "$classes:$libraries" "$@"
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -2789,8 +2825,12 @@ spec:
         emptyDir:
           sizeLimit: 64Mi
       - name: config
-        configMap:
-          name: connect-config-5b661c5326
+        projected:
+          sources:
+          - configMap:
+              name: connect-config-92e202393e
+          - configMap:
+              name: connect-config-programs-c97934e2d1
       - name: secret-0
         secret:
           secretName: archive-ca
@@ -2855,7 +2895,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: connect-reconcile-d87fca44
+  name: connect-reconcile-43a6c6b7
   namespace: shop
   labels:
     app.kubernetes.io/instance: connect
@@ -3102,8 +3142,12 @@ spec:
         secret:
           secretName: connect-members
       - name: desired-state
-        configMap:
-          name: connect-reconcile
+        projected:
+          sources:
+          - configMap:
+              name: connect-reconcile
+          - configMap:
+              name: connect-reconcile-programs
       securityContext:
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
@@ -3362,8 +3406,12 @@ spec:
             secret:
               secretName: connect-members
           - name: desired-state
-            configMap:
-              name: connect-reconcile
+            projected:
+              sources:
+              - configMap:
+                  name: connect-reconcile
+              - configMap:
+                  name: connect-reconcile-programs
           securityContext:
             fsGroup: 1000
             fsGroupChangePolicy: OnRootMismatch
@@ -3443,6 +3491,31 @@ spec:
     matchLabels:
       app.kubernetes.io/instance: connect
       app.kubernetes.io/name: kafka-connect
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: connect.jobs
+  namespace: shop
+  labels:
+    app.kubernetes.io/instance: connect
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: kafka-connect
+  annotations:
+    statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop
+    statefulstack.dev/secure: "true"
+spec:
+  podSelector:
+    matchExpressions:
+    - key: app.kubernetes.io/name
+      operator: In
+      values:
+      - kafka-connect-reconcile
+      - kafka-connect-resync
+    matchLabels:
+      app.kubernetes.io/instance: connect
   policyTypes:
   - Ingress
 ---

@@ -1,18 +1,19 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: connect-config-11435fffe8
+  name: connect-config-programs-1dd41f1fb8
   namespace: shop
   labels:
     app.kubernetes.io/instance: connect
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka-connect
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: connect-config
+    statefulstack.dev/base-name: connect-config-programs
     statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop
 data:
   api.sh: |
@@ -95,6 +96,24 @@ data:
 
     export KAFKA_LOG4J_OPTS=${KAFKA_LOG4J_OPTS:--Dlog4j2.configurationFile=$here/log4j2.yaml}
     exec /opt/kafka/bin/kafka-run-class.sh org.apache.kafka.connect.cli.ConnectDistributed "$here/worker.properties"
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: connect-config-b2e64bd825
+  namespace: shop
+  labels:
+    app.kubernetes.io/instance: connect
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: kafka-connect
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/base-name: connect-config
+    statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop
+data:
   worker.properties: |
     admin.bootstrap.servers=kafka.shop.svc.cluster.local:9092
     admin.security.protocol=PLAINTEXT
@@ -128,12 +147,13 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: connect-reconcile
+  name: connect-reconcile-programs
   namespace: shop
   labels:
     app.kubernetes.io/instance: connect
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka-connect
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop
@@ -2177,6 +2197,28 @@ data:
       fi
     done <"/etc/statefulstack/desired-state/logins"
     exec "$@"
+  run.sh: |
+    # shellcheck shell=sh
+    # Compiles the Java files beside this script, and runs one. Arguments: the directory with Kafka's client, a class, its arguments.
+    set -eu
+    libraries="$1/*" classes=${TMPDIR:-/tmp}/classes
+    shift
+    javac -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 -J-Xmx96m -proc:none -nowarn -cp "$libraries" -d "$classes" "${0%/*}"/*.java
+    exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError -XX:-UseBASE64Intrinsics \
+      -cp "$classes:$libraries" "$@"
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: connect-reconcile
+  namespace: shop
+  labels:
+    app.kubernetes.io/instance: connect
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: kafka-connect
+  annotations:
+    statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop
+data:
   connectors.json: |
     {
       "kafka": "shop/kafka",
@@ -2193,15 +2235,6 @@ data:
       "connectors": {}
     }
   logins: ""
-  run.sh: |
-    # shellcheck shell=sh
-    # Compiles the Java files beside this script, and runs one. Arguments: the directory with Kafka's client, a class, its arguments.
-    set -eu
-    libraries="$1/*" classes=${TMPDIR:-/tmp}/classes
-    shift
-    javac -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 -J-Xmx96m -proc:none -nowarn -cp "$libraries" -d "$classes" "${0%/*}"/*.java
-    exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError -XX:-UseBASE64Intrinsics \
-      -cp "$classes:$libraries" "$@"
 ---
 apiVersion: v1
 kind: Service
@@ -2337,8 +2370,12 @@ spec:
           medium: Memory
           sizeLimit: 1Mi
       - name: config
-        configMap:
-          name: connect-config-11435fffe8
+        projected:
+          sources:
+          - configMap:
+              name: connect-config-b2e64bd825
+          - configMap:
+              name: connect-config-programs-1dd41f1fb8
       securityContext:
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
@@ -2376,7 +2413,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: connect-reconcile-244fb077
+  name: connect-reconcile-bce49bd6
   namespace: shop
   labels:
     app.kubernetes.io/instance: connect
@@ -2476,8 +2513,12 @@ spec:
         emptyDir:
           sizeLimit: 128Mi
       - name: desired-state
-        configMap:
-          name: connect-reconcile
+        projected:
+          sources:
+          - configMap:
+              name: connect-reconcile
+          - configMap:
+              name: connect-reconcile-programs
       securityContext:
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
@@ -2589,8 +2630,12 @@ spec:
             emptyDir:
               sizeLimit: 128Mi
           - name: desired-state
-            configMap:
-              name: connect-reconcile
+            projected:
+              sources:
+              - configMap:
+                  name: connect-reconcile
+              - configMap:
+                  name: connect-reconcile-programs
           securityContext:
             fsGroup: 1000
             fsGroupChangePolicy: OnRootMismatch
@@ -2661,5 +2706,29 @@ spec:
     matchLabels:
       app.kubernetes.io/instance: connect
       app.kubernetes.io/name: kafka-connect
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: connect.jobs
+  namespace: shop
+  labels:
+    app.kubernetes.io/instance: connect
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: kafka-connect
+  annotations:
+    statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop
+spec:
+  podSelector:
+    matchExpressions:
+    - key: app.kubernetes.io/name
+      operator: In
+      values:
+      - kafka-connect-reconcile
+      - kafka-connect-resync
+    matchLabels:
+      app.kubernetes.io/instance: connect
   policyTypes:
   - Ingress

@@ -22,6 +22,7 @@ metadata:
     app.kubernetes.io/instance: search
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
@@ -161,6 +162,7 @@ metadata:
     app.kubernetes.io/instance: search
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production
@@ -387,12 +389,13 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: search-reconcile
+  name: search-reconcile-programs
   namespace: production
   labels:
     app.kubernetes.io/instance: search
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production
@@ -436,8 +439,6 @@ data:
       fi
     done <"/etc/statefulstack/desired-state/logins"
     exec "$@"
-  logins: ""
-  roles: ""
   users.sh: |
     # shellcheck shell=bash
     # Creates a role and a user for each line of the file "roles", and disables its own users that are no longer declared.
@@ -585,12 +586,29 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: search-backup
+  name: search-reconcile
   namespace: production
   labels:
     app.kubernetes.io/instance: search
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production
+    statefulstack.dev/secure: "true"
+data:
+  logins: ""
+  roles: ""
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: search-backup-programs
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: search
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: elasticsearch
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production
@@ -1293,48 +1311,6 @@ data:
           END { for (ref in count) print "verified", history, ref, count[ref], plural, names[ref] }' | sort
       done
     }
-  settings.sh: |
-    system='elasticsearch'
-    restore_option='restoredFrom'
-    members='search-0.search-headless.production.svc.cluster.local search-1.search-headless.production.svc.cluster.local search-2.search-headless.production.svc.cluster.local'
-    dump=''
-    has_source='yes'
-    agent_key_file='/etc/statefulstack/backup-store/passphrase/passphrase'
-    keep='14'
-    keep_days='0'
-    is_differential=''
-    test_seconds='14400'
-    version='9.5'
-    store_settings() {
-      kind='s3'
-      endpoint='https://s3.example.com'
-      root='s3://'
-      bucket='backups'
-      path='eu1/production/search'
-      secret='s3-keys'
-      passphrase_file='/etc/statefulstack/backup-store/passphrase/passphrase'
-      ca_file='/etc/statefulstack/backup-store/ca/ca.crt'
-      key_file='/etc/statefulstack/backup-store/access-key-id/access-key-id'
-      secret_key_file='/etc/statefulstack/backup-store/secret-access-key/secret-access-key'
-      region='us-east-1'
-      uri_style='path'
-    }
-    wanted_time='2026-12-26T07:44:13Z'
-    wanted_history=''
-    source_settings() {
-      kind='s3'
-      endpoint='https://s3.example.com'
-      root='s3://'
-      bucket='backups'
-      path='eu1/production/old'
-      secret='s3-keys'
-      passphrase_file='/etc/statefulstack/restore-source/passphrase/passphrase'
-      ca_file='/etc/statefulstack/restore-source/ca/ca.crt'
-      key_file='/etc/statefulstack/restore-source/access-key-id/access-key-id'
-      secret_key_file='/etc/statefulstack/restore-source/secret-access-key/secret-access-key'
-      region='us-east-1'
-      uri_style='path'
-    }
   system.sh: |
     # shellcheck shell=dash disable=SC2034,SC2154
     # A backup is a snapshot, which the nodes write themselves. Two writers would corrupt a repository, so each cluster has its own,
@@ -1491,6 +1467,66 @@ data:
       [ -z "$index" ] || fail "the index $index of the backup is missing: restore into a new stack"
       api PUT _cluster/settings '{"persistent":{"cluster.metadata.statefulstack_restored":"'"$(current_history)"'"}}' >/dev/null
       say 'the restore is complete'
+    }
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: search-backup-e3b0c44298
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: search
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: elasticsearch
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: search-backup
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production
+    statefulstack.dev/secure: "true"
+data:
+  settings.sh: |
+    system='elasticsearch'
+    restore_option='restoredFrom'
+    members='search-0.search-headless.production.svc.cluster.local search-1.search-headless.production.svc.cluster.local search-2.search-headless.production.svc.cluster.local'
+    dump=''
+    has_source='yes'
+    agent_key_file='/etc/statefulstack/backup-store/passphrase/passphrase'
+    keep='14'
+    keep_days='0'
+    is_differential=''
+    test_seconds='14400'
+    version='9.5'
+    store_settings() {
+      kind='s3'
+      endpoint='https://s3.example.com'
+      root='s3://'
+      bucket='backups'
+      path='eu1/production/search'
+      secret='s3-keys'
+      passphrase_file='/etc/statefulstack/backup-store/passphrase/passphrase'
+      ca_file='/etc/statefulstack/backup-store/ca/ca.crt'
+      key_file='/etc/statefulstack/backup-store/access-key-id/access-key-id'
+      secret_key_file='/etc/statefulstack/backup-store/secret-access-key/secret-access-key'
+      region='us-east-1'
+      uri_style='path'
+    }
+    wanted_time='2026-12-26T07:44:13Z'
+    wanted_history=''
+    source_settings() {
+      kind='s3'
+      endpoint='https://s3.example.com'
+      root='s3://'
+      bucket='backups'
+      path='eu1/production/old'
+      secret='s3-keys'
+      passphrase_file='/etc/statefulstack/restore-source/passphrase/passphrase'
+      ca_file='/etc/statefulstack/restore-source/ca/ca.crt'
+      key_file='/etc/statefulstack/restore-source/access-key-id/access-key-id'
+      secret_key_file='/etc/statefulstack/restore-source/secret-access-key/secret-access-key'
+      region='us-east-1'
+      uri_style='path'
     }
 ---
 apiVersion: v1
@@ -2085,7 +2121,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: search-reconcile-41ec612b
+  name: search-reconcile-9acb240a
   namespace: production
   labels:
     app.kubernetes.io/instance: search
@@ -2159,8 +2195,12 @@ spec:
             path: password
           secretName: search-admin
       - name: desired-state
-        configMap:
-          name: search-reconcile
+        projected:
+          sources:
+          - configMap:
+              name: search-reconcile
+          - configMap:
+              name: search-reconcile-programs
       securityContext:
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
@@ -2243,8 +2283,12 @@ spec:
                 path: password
               secretName: search-admin
           - name: desired-state
-            configMap:
-              name: search-reconcile
+            projected:
+              sources:
+              - configMap:
+                  name: search-reconcile
+              - configMap:
+                  name: search-reconcile-programs
           securityContext:
             fsGroup: 1000
             fsGroupChangePolicy: OnRootMismatch
@@ -2259,7 +2303,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: search-restore-94b6464f
+  name: search-restore-9bdbfd75
   namespace: production
   labels:
     app.kubernetes.io/instance: search
@@ -2408,8 +2452,12 @@ spec:
             path: password
           secretName: search-admin
       - name: backup-scripts
-        configMap:
-          name: search-backup
+        projected:
+          sources:
+          - configMap:
+              name: search-backup-e3b0c44298
+          - configMap:
+              name: search-backup-programs
       - name: restore-passphrase
         secret:
           items:
@@ -2446,7 +2494,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: search-first-backup-0827dd47
+  name: search-first-backup-2296f7b0
   namespace: production
   labels:
     app.kubernetes.io/instance: search
@@ -2605,8 +2653,12 @@ spec:
             path: password
           secretName: search-admin
       - name: backup-scripts
-        configMap:
-          name: search-backup
+        projected:
+          sources:
+          - configMap:
+              name: search-backup-e3b0c44298
+          - configMap:
+              name: search-backup-programs
       - name: backup-passphrase
         secret:
           items:
@@ -2807,8 +2859,12 @@ spec:
                 path: password
               secretName: search-admin
           - name: backup-scripts
-            configMap:
-              name: search-backup
+            projected:
+              sources:
+              - configMap:
+                  name: search-backup-e3b0c44298
+              - configMap:
+                  name: search-backup-programs
           - name: backup-passphrase
             secret:
               items:
@@ -3012,8 +3068,12 @@ spec:
                 path: password
               secretName: search-admin
           - name: backup-scripts
-            configMap:
-              name: search-backup
+            projected:
+              sources:
+              - configMap:
+                  name: search-backup-e3b0c44298
+              - configMap:
+                  name: search-backup-programs
           - name: backup-passphrase
             secret:
               items:
@@ -3163,5 +3223,34 @@ spec:
       app.kubernetes.io/component: search
       app.kubernetes.io/instance: search
       app.kubernetes.io/name: elasticsearch
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: search.jobs
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: search
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production
+    statefulstack.dev/secure: "true"
+spec:
+  podSelector:
+    matchExpressions:
+    - key: app.kubernetes.io/name
+      operator: In
+      values:
+      - elasticsearch-reconcile
+      - elasticsearch-resync
+      - elasticsearch-restore
+      - elasticsearch-first-backup
+      - elasticsearch-backup
+      - elasticsearch-restore-test
+    matchLabels:
+      app.kubernetes.io/instance: search
   policyTypes:
   - Ingress

@@ -23,6 +23,7 @@ metadata:
     app.kubernetes.io/instance: search
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+    statefulstack.dev/content: programs
     team: shop
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
@@ -163,6 +164,7 @@ metadata:
     app.kubernetes.io/instance: search
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+    statefulstack.dev/content: programs
     team: shop
   annotations:
     example.com/owner: shop@example.com

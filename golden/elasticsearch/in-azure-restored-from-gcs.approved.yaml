@@ -24,6 +24,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
     azure.workload.identity/use: "true"
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
@@ -164,6 +165,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
     azure.workload.identity/use: "true"
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production
@@ -390,13 +392,14 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: search-reconcile
+  name: search-reconcile-programs
   namespace: production
   labels:
     app.kubernetes.io/instance: search
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
     azure.workload.identity/use: "true"
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production
@@ -440,8 +443,6 @@ data:
       fi
     done <"/etc/statefulstack/desired-state/logins"
     exec "$@"
-  logins: ""
-  roles: ""
   users.sh: |
     # shellcheck shell=bash
     # Creates a role and a user for each line of the file "roles", and disables its own users that are no longer declared.
@@ -589,13 +590,31 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: search-backup
+  name: search-reconcile
   namespace: production
   labels:
     app.kubernetes.io/instance: search
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
     azure.workload.identity/use: "true"
+  annotations:
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production
+    statefulstack.dev/secure: "true"
+data:
+  logins: ""
+  roles: ""
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: search-backup-programs
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: search
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: elasticsearch
+    azure.workload.identity/use: "true"
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production
@@ -1304,43 +1323,6 @@ data:
           END { for (ref in count) print "verified", history, ref, count[ref], plural, names[ref] }' | sort
       done
     }
-  settings.sh: |
-    system='elasticsearch'
-    restore_option='restoredFrom'
-    members='search-0.search-headless.production.svc.cluster.local search-1.search-headless.production.svc.cluster.local search-2.search-headless.production.svc.cluster.local'
-    dump=''
-    has_source='yes'
-    agent_key_file='/etc/statefulstack/backup-store/passphrase/passphrase'
-    keep='1'
-    keep_days='30'
-    is_differential=''
-    test_seconds='14400'
-    version='9.5'
-    store_settings() {
-      kind='azure'
-      endpoint='https://shop.blob.core.windows.net'
-      root='https://shop.blob.core.windows.net/'
-      bucket='backups'
-      path='eu1/production/search'
-      secret='azure-keys'
-      passphrase_file='/etc/statefulstack/backup-store/passphrase/passphrase'
-      ca_file='/opt/statefulstack/backup/cas/ca-certificates.crt'
-      key_file=''
-      key_type='shared'
-    }
-    wanted_time='2026-12-26T07:44:13Z'
-    wanted_history=''
-    source_settings() {
-      kind='gcs'
-      endpoint='https://storage.googleapis.com'
-      root='gs://'
-      bucket='backups'
-      path='eu1/production/old'
-      secret='gcs-keys'
-      passphrase_file='/etc/statefulstack/restore-source/passphrase/passphrase'
-      ca_file='/opt/statefulstack/backup/cas/ca-certificates.crt'
-      key_file='/etc/statefulstack/restore-source/service-account-key/service-account-key'
-    }
   system.sh: |
     # shellcheck shell=dash disable=SC2034,SC2154
     # A backup is a snapshot, which the nodes write themselves. Two writers would corrupt a repository, so each cluster has its own,
@@ -1497,6 +1479,62 @@ data:
       [ -z "$index" ] || fail "the index $index of the backup is missing: restore into a new stack"
       api PUT _cluster/settings '{"persistent":{"cluster.metadata.statefulstack_restored":"'"$(current_history)"'"}}' >/dev/null
       say 'the restore is complete'
+    }
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: search-backup-e3b0c44298
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: search
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: elasticsearch
+    azure.workload.identity/use: "true"
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: search-backup
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production
+    statefulstack.dev/secure: "true"
+data:
+  settings.sh: |
+    system='elasticsearch'
+    restore_option='restoredFrom'
+    members='search-0.search-headless.production.svc.cluster.local search-1.search-headless.production.svc.cluster.local search-2.search-headless.production.svc.cluster.local'
+    dump=''
+    has_source='yes'
+    agent_key_file='/etc/statefulstack/backup-store/passphrase/passphrase'
+    keep='1'
+    keep_days='30'
+    is_differential=''
+    test_seconds='14400'
+    version='9.5'
+    store_settings() {
+      kind='azure'
+      endpoint='https://shop.blob.core.windows.net'
+      root='https://shop.blob.core.windows.net/'
+      bucket='backups'
+      path='eu1/production/search'
+      secret='azure-keys'
+      passphrase_file='/etc/statefulstack/backup-store/passphrase/passphrase'
+      ca_file='/opt/statefulstack/backup/cas/ca-certificates.crt'
+      key_file=''
+      key_type='shared'
+    }
+    wanted_time='2026-12-26T07:44:13Z'
+    wanted_history=''
+    source_settings() {
+      kind='gcs'
+      endpoint='https://storage.googleapis.com'
+      root='gs://'
+      bucket='backups'
+      path='eu1/production/old'
+      secret='gcs-keys'
+      passphrase_file='/etc/statefulstack/restore-source/passphrase/passphrase'
+      ca_file='/opt/statefulstack/backup/cas/ca-certificates.crt'
+      key_file='/etc/statefulstack/restore-source/service-account-key/service-account-key'
     }
 ---
 apiVersion: v1
@@ -1921,7 +1959,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: search-reconcile-56899290
+  name: search-reconcile-9616f640
   namespace: production
   labels:
     app.kubernetes.io/instance: search
@@ -1998,8 +2036,12 @@ spec:
             path: password
           secretName: search-admin
       - name: desired-state
-        configMap:
-          name: search-reconcile
+        projected:
+          sources:
+          - configMap:
+              name: search-reconcile
+          - configMap:
+              name: search-reconcile-programs
       securityContext:
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
@@ -2088,8 +2130,12 @@ spec:
                 path: password
               secretName: search-admin
           - name: desired-state
-            configMap:
-              name: search-reconcile
+            projected:
+              sources:
+              - configMap:
+                  name: search-reconcile
+              - configMap:
+                  name: search-reconcile-programs
           securityContext:
             fsGroup: 1000
             fsGroupChangePolicy: OnRootMismatch
@@ -2104,7 +2150,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: search-restore-dcd59764
+  name: search-restore-4c02ed22
   namespace: production
   labels:
     app.kubernetes.io/instance: search
@@ -2279,8 +2325,12 @@ spec:
             path: password
           secretName: search-admin
       - name: backup-scripts
-        configMap:
-          name: search-backup
+        projected:
+          sources:
+          - configMap:
+              name: search-backup-e3b0c44298
+          - configMap:
+              name: search-backup-programs
       - name: restore-passphrase
         secret:
           items:
@@ -2305,7 +2355,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: search-first-backup-44fcc6f9
+  name: search-first-backup-5d25386e
   namespace: production
   labels:
     app.kubernetes.io/instance: search
@@ -2487,8 +2537,12 @@ spec:
             path: password
           secretName: search-admin
       - name: backup-scripts
-        configMap:
-          name: search-backup
+        projected:
+          sources:
+          - configMap:
+              name: search-backup-e3b0c44298
+          - configMap:
+              name: search-backup-programs
       - name: backup-passphrase
         secret:
           items:
@@ -2697,8 +2751,12 @@ spec:
                 path: password
               secretName: search-admin
           - name: backup-scripts
-            configMap:
-              name: search-backup
+            projected:
+              sources:
+              - configMap:
+                  name: search-backup-e3b0c44298
+              - configMap:
+                  name: search-backup-programs
           - name: backup-passphrase
             secret:
               items:
@@ -2910,8 +2968,12 @@ spec:
                 path: password
               secretName: search-admin
           - name: backup-scripts
-            configMap:
-              name: search-backup
+            projected:
+              sources:
+              - configMap:
+                  name: search-backup-e3b0c44298
+              - configMap:
+                  name: search-backup-programs
           - name: backup-passphrase
             secret:
               items:
@@ -3045,5 +3107,35 @@ spec:
       app.kubernetes.io/component: search
       app.kubernetes.io/instance: search
       app.kubernetes.io/name: elasticsearch
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: search.jobs
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: search
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: elasticsearch
+    azure.workload.identity/use: "true"
+  annotations:
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production
+    statefulstack.dev/secure: "true"
+spec:
+  podSelector:
+    matchExpressions:
+    - key: app.kubernetes.io/name
+      operator: In
+      values:
+      - elasticsearch-reconcile
+      - elasticsearch-resync
+      - elasticsearch-restore
+      - elasticsearch-first-backup
+      - elasticsearch-backup
+      - elasticsearch-restore-test
+    matchLabels:
+      app.kubernetes.io/instance: search
   policyTypes:
   - Ingress

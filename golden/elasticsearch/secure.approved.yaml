@@ -22,6 +22,7 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
@@ -161,6 +162,7 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
@@ -387,12 +389,13 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: elasticsearch-reconcile
+  name: elasticsearch-reconcile-programs
   namespace: production
   labels:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
@@ -436,13 +439,6 @@ data:
       fi
     done <"/etc/statefulstack/desired-state/logins"
     exec "$@"
-  logins: |
-    mailer
-    orders
-  roles: |
-    /etc/statefulstack/logins/mailer {"cluster":["cluster:monitor/main","cluster:monitor/health"],"indices":[{"names":["mailer","mailer-*"],"privileges":["read","write","manage"]},{"names":["orders","orders-*"],"privileges":["read","view_index_metadata"]}]}
-    /etc/statefulstack/logins/orders {"cluster":["cluster:monitor/main","cluster:monitor/health"],"indices":[{"names":["orders","orders-*"],"privileges":["read","write","manage"]}]}
-    /etc/statefulstack/monitoring {"cluster":["monitor"]}
   users.sh: |
     # shellcheck shell=bash
     # Creates a role and a user for each line of the file "roles", and disables its own users that are no longer declared.
@@ -586,6 +582,27 @@ data:
       done < <(users "$secret")
     done <"/etc/statefulstack/desired-state/roles"
     exit $failed
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: elasticsearch-reconcile
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: elasticsearch
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
+    statefulstack.dev/secure: "true"
+data:
+  logins: |
+    mailer
+    orders
+  roles: |
+    /etc/statefulstack/logins/mailer {"cluster":["cluster:monitor/main","cluster:monitor/health"],"indices":[{"names":["mailer","mailer-*"],"privileges":["read","write","manage"]},{"names":["orders","orders-*"],"privileges":["read","view_index_metadata"]}]}
+    /etc/statefulstack/logins/orders {"cluster":["cluster:monitor/main","cluster:monitor/health"],"indices":[{"names":["orders","orders-*"],"privileges":["read","write","manage"]}]}
+    /etc/statefulstack/monitoring {"cluster":["monitor"]}
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -1009,7 +1026,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: elasticsearch-reconcile-db95648d
+  name: elasticsearch-reconcile-fdf202af
   namespace: production
   labels:
     app.kubernetes.io/instance: elasticsearch
@@ -1093,8 +1110,12 @@ spec:
         secret:
           secretName: elasticsearch-monitoring
       - name: desired-state
-        configMap:
-          name: elasticsearch-reconcile
+        projected:
+          sources:
+          - configMap:
+              name: elasticsearch-reconcile
+          - configMap:
+              name: elasticsearch-reconcile-programs
       - name: login-mailer
         secret:
           secretName: elasticsearch-login-mailer
@@ -1195,8 +1216,12 @@ spec:
             secret:
               secretName: elasticsearch-monitoring
           - name: desired-state
-            configMap:
-              name: elasticsearch-reconcile
+            projected:
+              sources:
+              - configMap:
+                  name: elasticsearch-reconcile
+              - configMap:
+                  name: elasticsearch-reconcile-programs
           - name: login-mailer
             secret:
               secretName: elasticsearch-login-mailer
@@ -1308,6 +1333,31 @@ spec:
       app.kubernetes.io/component: elasticsearch
       app.kubernetes.io/instance: elasticsearch
       app.kubernetes.io/name: elasticsearch
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: elasticsearch.jobs
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: elasticsearch
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: elasticsearch
+  annotations:
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
+    statefulstack.dev/secure: "true"
+spec:
+  podSelector:
+    matchExpressions:
+    - key: app.kubernetes.io/name
+      operator: In
+      values:
+      - elasticsearch-reconcile
+      - elasticsearch-resync
+    matchLabels:
+      app.kubernetes.io/instance: elasticsearch
   policyTypes:
   - Ingress
 ---

@@ -21,6 +21,7 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
@@ -159,6 +160,7 @@ metadata:
     app.kubernetes.io/instance: elasticsearch
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production

@@ -1,12 +1,13 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: etcd-backup
+  name: etcd-backup-programs
   namespace: production
   labels:
     app.kubernetes.io/instance: etcd
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
@@ -663,48 +664,6 @@ data:
         *) fail "cannot tell whether the bucket $bucket exists, because $url does not answer: $(echo "$said" | head -n 1)" ;;
       esac
     }
-  settings.sh: |
-    system='etcd'
-    restore_option='restoredFrom'
-    members='etcd-0.etcd-headless.production.svc.cluster.local etcd-1.etcd-headless.production.svc.cluster.local etcd-2.etcd-headless.production.svc.cluster.local'
-    dump='/opt/statefulstack/backup/dump'
-    has_source='yes'
-    agent_key_file='/etc/statefulstack/backup-store/passphrase/passphrase'
-    keep='14'
-    keep_days='0'
-    is_differential=''
-    test_seconds='14400'
-    version='3.6'
-    store_settings() {
-      kind='s3'
-      endpoint='https://s3.example.com'
-      root='s3://'
-      bucket='backups'
-      path='eu1/production/etcd'
-      secret='s3-keys'
-      passphrase_file='/etc/statefulstack/backup-store/passphrase/passphrase'
-      ca_file='/etc/statefulstack/backup-store/ca/ca.crt'
-      key_file='/etc/statefulstack/backup-store/access-key-id/access-key-id'
-      secret_key_file='/etc/statefulstack/backup-store/secret-access-key/secret-access-key'
-      region='us-east-1'
-      uri_style='path'
-    }
-    wanted_time='2026-12-26T07:44:13Z'
-    wanted_history=''
-    source_settings() {
-      kind='s3'
-      endpoint='https://s3.example.com'
-      root='s3://'
-      bucket='backups'
-      path='eu1/production/old'
-      secret='s3-keys'
-      passphrase_file='/etc/statefulstack/restore-source/passphrase/passphrase'
-      ca_file='/etc/statefulstack/restore-source/ca/ca.crt'
-      key_file='/etc/statefulstack/restore-source/access-key-id/access-key-id'
-      secret_key_file='/etc/statefulstack/restore-source/secret-access-key/secret-access-key'
-      region='us-east-1'
-      uri_style='path'
-    }
   system.sh: |
     # shellcheck shell=dash disable=SC2034,SC2154
     # A backup is one member's snapshot. Every member restores it. Source: etcd-io/website op-guide/recovery.
@@ -833,6 +792,65 @@ data:
         if [ -n "$new" ]; then echo "$new" | etcdctl user passwd root --interactive=false; else etcdctl auth disable; fi
       fi
       say 'etcd accepts the credentials of this stack'
+    }
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: etcd-backup-e3b0c44298
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: etcd
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: etcd
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: etcd-backup
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
+data:
+  settings.sh: |
+    system='etcd'
+    restore_option='restoredFrom'
+    members='etcd-0.etcd-headless.production.svc.cluster.local etcd-1.etcd-headless.production.svc.cluster.local etcd-2.etcd-headless.production.svc.cluster.local'
+    dump='/opt/statefulstack/backup/dump'
+    has_source='yes'
+    agent_key_file='/etc/statefulstack/backup-store/passphrase/passphrase'
+    keep='14'
+    keep_days='0'
+    is_differential=''
+    test_seconds='14400'
+    version='3.6'
+    store_settings() {
+      kind='s3'
+      endpoint='https://s3.example.com'
+      root='s3://'
+      bucket='backups'
+      path='eu1/production/etcd'
+      secret='s3-keys'
+      passphrase_file='/etc/statefulstack/backup-store/passphrase/passphrase'
+      ca_file='/etc/statefulstack/backup-store/ca/ca.crt'
+      key_file='/etc/statefulstack/backup-store/access-key-id/access-key-id'
+      secret_key_file='/etc/statefulstack/backup-store/secret-access-key/secret-access-key'
+      region='us-east-1'
+      uri_style='path'
+    }
+    wanted_time='2026-12-26T07:44:13Z'
+    wanted_history=''
+    source_settings() {
+      kind='s3'
+      endpoint='https://s3.example.com'
+      root='s3://'
+      bucket='backups'
+      path='eu1/production/old'
+      secret='s3-keys'
+      passphrase_file='/etc/statefulstack/restore-source/passphrase/passphrase'
+      ca_file='/etc/statefulstack/restore-source/ca/ca.crt'
+      key_file='/etc/statefulstack/restore-source/access-key-id/access-key-id'
+      secret_key_file='/etc/statefulstack/restore-source/secret-access-key/secret-access-key'
+      region='us-east-1'
+      uri_style='path'
     }
 ---
 apiVersion: v1
@@ -1135,8 +1153,12 @@ spec:
         emptyDir:
           sizeLimit: 64Mi
       - name: backup-scripts
-        configMap:
-          name: etcd-backup
+        projected:
+          sources:
+          - configMap:
+              name: etcd-backup-e3b0c44298
+          - configMap:
+              name: etcd-backup-programs
       - name: restore-passphrase
         secret:
           items:
@@ -1209,7 +1231,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: etcd-restore-7551c56d
+  name: etcd-restore-7d9a785f
   namespace: production
   labels:
     app.kubernetes.io/instance: etcd
@@ -1338,8 +1360,12 @@ spec:
         emptyDir:
           sizeLimit: 64Mi
       - name: backup-scripts
-        configMap:
-          name: etcd-backup
+        projected:
+          sources:
+          - configMap:
+              name: etcd-backup-e3b0c44298
+          - configMap:
+              name: etcd-backup-programs
       - name: restore-passphrase
         secret:
           items:
@@ -1376,7 +1402,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: etcd-first-backup-af8d1b27
+  name: etcd-first-backup-375630ae
   namespace: production
   labels:
     app.kubernetes.io/instance: etcd
@@ -1520,8 +1546,12 @@ spec:
         emptyDir:
           sizeLimit: 64Mi
       - name: backup-scripts
-        configMap:
-          name: etcd-backup
+        projected:
+          sources:
+          - configMap:
+              name: etcd-backup-e3b0c44298
+          - configMap:
+              name: etcd-backup-programs
       - name: backup-passphrase
         secret:
           items:
@@ -1707,8 +1737,12 @@ spec:
             emptyDir:
               sizeLimit: 64Mi
           - name: backup-scripts
-            configMap:
-              name: etcd-backup
+            projected:
+              sources:
+              - configMap:
+                  name: etcd-backup-e3b0c44298
+              - configMap:
+                  name: etcd-backup-programs
           - name: backup-passphrase
             secret:
               items:
@@ -1894,8 +1928,12 @@ spec:
             emptyDir:
               sizeLimit: 64Mi
           - name: backup-scripts
-            configMap:
-              name: etcd-backup
+            projected:
+              sources:
+              - configMap:
+                  name: etcd-backup-e3b0c44298
+              - configMap:
+                  name: etcd-backup-programs
           - name: backup-passphrase
             secret:
               items:
@@ -2030,5 +2068,31 @@ spec:
     matchLabels:
       app.kubernetes.io/instance: etcd
       app.kubernetes.io/name: etcd
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: etcd.jobs
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: etcd
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: etcd
+  annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
+spec:
+  podSelector:
+    matchExpressions:
+    - key: app.kubernetes.io/name
+      operator: In
+      values:
+      - etcd-restore
+      - etcd-first-backup
+      - etcd-backup
+      - etcd-restore-test
+    matchLabels:
+      app.kubernetes.io/instance: etcd
   policyTypes:
   - Ingress

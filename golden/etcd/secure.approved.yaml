@@ -1,12 +1,13 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: etcd-reconcile
+  name: etcd-reconcile-programs
   namespace: production
   labels:
     app.kubernetes.io/instance: etcd
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
@@ -50,12 +51,6 @@ data:
       fi
     done <"/etc/statefulstack/desired-state/logins"
     exec "$@"
-  logins: |
-    mailer
-    orders
-  permissions: |
-    mailer readwrite:/mailer/ read:/orders/
-    orders readwrite:/orders/
   reconcile.sh: |
     # shellcheck shell=sh
     # Enables authentication, and makes etcd's users and roles match the declared logins. It changes only what differs, because a new
@@ -245,6 +240,26 @@ data:
       fi
     done
     echo "the logins are up to date"
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: etcd-reconcile
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: etcd
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: etcd
+  annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
+    statefulstack.dev/secure: "true"
+data:
+  logins: |
+    mailer
+    orders
+  permissions: |
+    mailer readwrite:/mailer/ read:/orders/
+    orders readwrite:/orders/
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -559,7 +574,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: etcd-reconcile-db20f441
+  name: etcd-reconcile-7caecf6a
   namespace: production
   labels:
     app.kubernetes.io/instance: etcd
@@ -673,8 +688,12 @@ spec:
             path: ca.crt
           secretName: etcd-tls
       - name: desired-state
-        configMap:
-          name: etcd-reconcile
+        projected:
+          sources:
+          - configMap:
+              name: etcd-reconcile
+          - configMap:
+              name: etcd-reconcile-programs
       - name: login-mailer
         secret:
           secretName: etcd-login-mailer
@@ -806,8 +825,12 @@ spec:
                 path: ca.crt
               secretName: etcd-tls
           - name: desired-state
-            configMap:
-              name: etcd-reconcile
+            projected:
+              sources:
+              - configMap:
+                  name: etcd-reconcile
+              - configMap:
+                  name: etcd-reconcile-programs
           - name: login-mailer
             secret:
               secretName: etcd-login-mailer
@@ -909,6 +932,31 @@ spec:
     matchLabels:
       app.kubernetes.io/instance: etcd
       app.kubernetes.io/name: etcd
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: etcd.jobs
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: etcd
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: etcd
+  annotations:
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
+    statefulstack.dev/secure: "true"
+spec:
+  podSelector:
+    matchExpressions:
+    - key: app.kubernetes.io/name
+      operator: In
+      values:
+      - etcd-reconcile
+      - etcd-resync
+    matchLabels:
+      app.kubernetes.io/instance: etcd
   policyTypes:
   - Ingress
 ---

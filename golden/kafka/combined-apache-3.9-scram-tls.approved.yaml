@@ -7,6 +7,7 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
@@ -176,6 +177,7 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
@@ -1060,5 +1062,29 @@ spec:
     matchLabels:
       app.kubernetes.io/instance: kafka
       app.kubernetes.io/name: kafka
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: kafka.jobs
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: kafka
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
+spec:
+  podSelector:
+    matchExpressions:
+    - key: app.kubernetes.io/name
+      operator: In
+      values:
+      - kafka-scram-users
+      - kafka-certificates
+    matchLabels:
+      app.kubernetes.io/instance: kafka
   policyTypes:
   - Ingress

@@ -7,6 +7,7 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+    statefulstack.dev/content: programs
     team: shop
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
@@ -171,6 +172,7 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+    statefulstack.dev/content: programs
     team: shop
   annotations:
     example.com/owner: shop@example.com

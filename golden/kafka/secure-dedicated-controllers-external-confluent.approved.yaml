@@ -7,6 +7,7 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
@@ -197,6 +198,7 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
@@ -434,12 +436,13 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: kafka-reconcile
+  name: kafka-reconcile-programs
   namespace: production
   labels:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
@@ -1161,11 +1164,6 @@ data:
       fi
     done <"/etc/statefulstack/desired-state/logins"
     exec "$@"
-  declared: |
-    default-factor 3
-    min-in-sync 2 computed
-    authorizer
-  logins: ""
   run.sh: |
     # shellcheck shell=sh
     # Compiles the Java files beside this script, and runs one. Arguments: the directory with Kafka's client, a class, its arguments.
@@ -1175,6 +1173,25 @@ data:
     javac -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 -J-Xmx96m -proc:none -nowarn -cp "$libraries" -d "$classes" "${0%/*}"/*.java
     exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError -XX:-UseBASE64Intrinsics \
       -cp "$classes:$libraries" "$@"
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: kafka-reconcile
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: kafka
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
+    statefulstack.dev/secure: "true"
+data:
+  declared: |
+    default-factor 3
+    min-in-sync 2 computed
+    authorizer
+  logins: ""
 ---
 apiVersion: cert-manager.io/v1
 kind: Certificate
@@ -2087,7 +2104,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: kafka-reconcile-2bc889ea
+  name: kafka-reconcile-bd7aca41
   namespace: production
   labels:
     app.kubernetes.io/instance: kafka
@@ -2210,8 +2227,12 @@ spec:
             path: password
           secretName: kafka-admin
       - name: desired-state
-        configMap:
-          name: kafka-reconcile
+        projected:
+          sources:
+          - configMap:
+              name: kafka-reconcile
+          - configMap:
+              name: kafka-reconcile-programs
       securityContext:
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
@@ -2346,8 +2367,12 @@ spec:
                 path: password
               secretName: kafka-admin
           - name: desired-state
-            configMap:
-              name: kafka-reconcile
+            projected:
+              sources:
+              - configMap:
+                  name: kafka-reconcile
+              - configMap:
+                  name: kafka-reconcile-programs
           securityContext:
             fsGroup: 1000
             fsGroupChangePolicy: OnRootMismatch
@@ -2499,5 +2524,31 @@ spec:
       app.kubernetes.io/component: broker
       app.kubernetes.io/instance: kafka
       app.kubernetes.io/name: kafka
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: kafka.jobs
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: kafka
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
+    statefulstack.dev/secure: "true"
+spec:
+  podSelector:
+    matchExpressions:
+    - key: app.kubernetes.io/name
+      operator: In
+      values:
+      - kafka-certificates
+      - kafka-reconcile
+      - kafka-resync
+    matchLabels:
+      app.kubernetes.io/instance: kafka
   policyTypes:
   - Ingress

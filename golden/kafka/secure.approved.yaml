@@ -7,6 +7,7 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
@@ -351,6 +352,7 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
@@ -633,12 +635,13 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: kafka-reconcile
+  name: kafka-reconcile-programs
   namespace: production
   labels:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
@@ -1360,6 +1363,29 @@ data:
       fi
     done <"/etc/statefulstack/desired-state/logins"
     exec "$@"
+  run.sh: |
+    # shellcheck shell=sh
+    # Compiles the Java files beside this script, and runs one. Arguments: the directory with Kafka's client, a class, its arguments.
+    set -eu
+    libraries="$1/*" classes=${TMPDIR:-/tmp}/classes
+    shift
+    javac -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 -J-Xmx96m -proc:none -nowarn -cp "$libraries" -d "$classes" "${0%/*}"/*.java
+    exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError -XX:-UseBASE64Intrinsics \
+      -cp "$classes:$libraries" "$@"
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: kafka-reconcile
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: kafka
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
+    statefulstack.dev/secure: "true"
+data:
   declared: |
     default-factor 3
     min-in-sync 2 computed
@@ -1372,15 +1398,6 @@ data:
   logins: |
     mailer
     orders
-  run.sh: |
-    # shellcheck shell=sh
-    # Compiles the Java files beside this script, and runs one. Arguments: the directory with Kafka's client, a class, its arguments.
-    set -eu
-    libraries="$1/*" classes=${TMPDIR:-/tmp}/classes
-    shift
-    javac -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 -J-Xmx96m -proc:none -nowarn -cp "$libraries" -d "$classes" "${0%/*}"/*.java
-    exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError -XX:-UseBASE64Intrinsics \
-      -cp "$classes:$libraries" "$@"
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -1960,7 +1977,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: kafka-reconcile-c531de92
+  name: kafka-reconcile-ad666ba2
   namespace: production
   labels:
     app.kubernetes.io/instance: kafka
@@ -2089,8 +2106,12 @@ spec:
             path: password
           secretName: kafka-admin
       - name: desired-state
-        configMap:
-          name: kafka-reconcile
+        projected:
+          sources:
+          - configMap:
+              name: kafka-reconcile
+          - configMap:
+              name: kafka-reconcile-programs
       - name: login-mailer
         secret:
           secretName: kafka-login-mailer
@@ -2237,8 +2258,12 @@ spec:
                 path: password
               secretName: kafka-admin
           - name: desired-state
-            configMap:
-              name: kafka-reconcile
+            projected:
+              sources:
+              - configMap:
+                  name: kafka-reconcile
+              - configMap:
+                  name: kafka-reconcile-programs
           - name: login-mailer
             secret:
               secretName: kafka-login-mailer
@@ -2352,6 +2377,32 @@ spec:
     matchLabels:
       app.kubernetes.io/instance: kafka
       app.kubernetes.io/name: kafka
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: kafka.jobs
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: kafka
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
+    statefulstack.dev/secure: "true"
+spec:
+  podSelector:
+    matchExpressions:
+    - key: app.kubernetes.io/name
+      operator: In
+      values:
+      - kafka-certificates
+      - kafka-reconcile
+      - kafka-resync
+    matchLabels:
+      app.kubernetes.io/instance: kafka
   policyTypes:
   - Ingress
 ---

@@ -7,6 +7,7 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
@@ -169,6 +170,7 @@ metadata:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
@@ -443,12 +445,13 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: kafka-reconcile
+  name: kafka-reconcile-programs
   namespace: production
   labels:
     app.kubernetes.io/instance: kafka
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
@@ -1169,14 +1172,6 @@ data:
       fi
     done <"/etc/statefulstack/desired-state/logins"
     exec "$@"
-  declared: |
-    default-factor 3
-    min-in-sync 2 computed
-    topic orders 12
-    topic prices 3 3
-    config prices cleanup.policy compact
-    quota clients * producer_byte_rate 5242880
-  logins: ""
   run.sh: |
     # shellcheck shell=sh
     # Compiles the Java files beside this script, and runs one. Arguments: the directory with Kafka's client, a class, its arguments.
@@ -1186,6 +1181,27 @@ data:
     javac -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 -J-Xmx96m -proc:none -nowarn -cp "$libraries" -d "$classes" "${0%/*}"/*.java
     exec java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError -XX:-UseBASE64Intrinsics \
       -cp "$classes:$libraries" "$@"
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: kafka-reconcile
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: kafka
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
+data:
+  declared: |
+    default-factor 3
+    min-in-sync 2 computed
+    topic orders 12
+    topic prices 3 3
+    config prices cleanup.policy compact
+    quota clients * producer_byte_rate 5242880
+  logins: ""
 ---
 apiVersion: v1
 kind: Service
@@ -1484,7 +1500,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: kafka-reconcile-be14f7be
+  name: kafka-reconcile-003a014b
   namespace: production
   labels:
     app.kubernetes.io/instance: kafka
@@ -1581,8 +1597,12 @@ spec:
         emptyDir:
           sizeLimit: 128Mi
       - name: desired-state
-        configMap:
-          name: kafka-reconcile
+        projected:
+          sources:
+          - configMap:
+              name: kafka-reconcile
+          - configMap:
+              name: kafka-reconcile-programs
       securityContext:
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
@@ -1691,8 +1711,12 @@ spec:
             emptyDir:
               sizeLimit: 128Mi
           - name: desired-state
-            configMap:
-              name: kafka-reconcile
+            projected:
+              sources:
+              - configMap:
+                  name: kafka-reconcile
+              - configMap:
+                  name: kafka-reconcile-programs
           securityContext:
             fsGroup: 1000
             fsGroupChangePolicy: OnRootMismatch
@@ -1770,5 +1794,29 @@ spec:
     matchLabels:
       app.kubernetes.io/instance: kafka
       app.kubernetes.io/name: kafka
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: kafka.jobs
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: kafka
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: kafka
+  annotations:
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
+spec:
+  podSelector:
+    matchExpressions:
+    - key: app.kubernetes.io/name
+      operator: In
+      values:
+      - kafka-reconcile
+      - kafka-resync
+    matchLabels:
+      app.kubernetes.io/instance: kafka
   policyTypes:
   - Ingress

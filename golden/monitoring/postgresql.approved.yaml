@@ -90,18 +90,19 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: postgresql-config-f0f89953ad
+  name: postgresql-config-programs-91052d3845
   namespace: production
   labels:
     app.kubernetes.io/instance: postgresql
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: postgresql-config
+    statefulstack.dev/base-name: postgresql-config-programs
     statefulstack.dev/description: format=1 stack=postgresql system=postgresql namespace=production
 data:
   etc.patroni.before_stop.py: |
@@ -611,6 +612,23 @@ data:
       export PGHOST="${PGHOST:?no member is the primary}" PGPASSWORD
     fi
     exec "$@"
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: postgresql-config-7732049f3d
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: postgresql
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: postgresql-config
+    statefulstack.dev/description: format=1 stack=postgresql system=postgresql namespace=production
+data:
   etc.patroni.stack.json: |
     {
       "founder": "postgresql-0",
@@ -1023,8 +1041,12 @@ spec:
           medium: Memory
           sizeLimit: 2Gi
       - name: config
-        configMap:
-          name: postgresql-config-f0f89953ad
+        projected:
+          sources:
+          - configMap:
+              name: postgresql-config-7732049f3d
+          - configMap:
+              name: postgresql-config-programs-91052d3845
       - name: secret-etc-patroni-tls
         secret:
           secretName: postgresql-tls

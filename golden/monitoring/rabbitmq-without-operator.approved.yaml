@@ -47,6 +47,7 @@ metadata:
     app.kubernetes.io/instance: queue
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=queue system=rabbitmq namespace=production

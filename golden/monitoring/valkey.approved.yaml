@@ -1,18 +1,19 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: valkey-config-a53eb4033e
+  name: valkey-config-programs-7d65b97750
   namespace: production
   labels:
     app.kubernetes.io/instance: valkey
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: valkey-config
+    statefulstack.dev/base-name: valkey-config-programs
     statefulstack.dev/description: format=1 stack=valkey system=valkey namespace=production
 data:
   etc.valkey.alive.sh: |
@@ -169,6 +170,7 @@ data:
     # gate.sh PID: tells the other servers that this one is empty, until the server with that PID is the primary or has copied one.
     # The answer comes from a second server on a port of its own, because the image may have no other program that listens.
     . /etc/valkey/lib.sh
+    . /etc/valkey/settings.sh
 
     valkey-server - <<END &
     port 24680
@@ -182,7 +184,7 @@ data:
 
     while kill -0 "$1" 2>/dev/null; do
       if ask 127.0.0.1 6379 info replication | grep -qE '^(role:master|master_link_status:up)' &&
-        ask 127.0.0.1 6379 config set replica-priority 100 >/dev/null; then
+        ask 127.0.0.1 6379 config set replica-priority "$replica_priority" >/dev/null; then
         rm -f "${marker:?}"
         echo "bootstrap gate: this member has joined"
         break
@@ -288,9 +290,10 @@ data:
     # An empty server becomes the primary only after all others have answered that they are empty: it would delete their data.
     set -eu
     . /etc/valkey/lib.sh
+    . /etc/valkey/settings.sh
     # The first process of a container gets no signal that it does not handle.
     trap 'exit 143' TERM
-    has_disk=true said=''
+    said=''
 
     exists() { [ -e "$1" ]; }
 
@@ -378,7 +381,7 @@ data:
     until sleep 1 && find_primary 2 && $may_start; do :; done
 
     echo "the primary is $primary"
-    [ "$primary" = "$SELF" ] || ! true || prepare_old_primary
+    [ "$primary" = "$SELF" ] || ! $raises_buffer || prepare_old_primary
     [ "$primary" = "$SELF" ] || set -- --replicaof "$primary" 6379
     [ -z "$priority" ] || set -- "$@" --replica-priority "$priority"
     sh /etc/valkey/candidate.sh $$ &
@@ -415,6 +418,27 @@ data:
       fi
     done
     exit 1
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: valkey-config-dfdc32eca7
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: valkey
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: valkey-config
+    statefulstack.dev/description: format=1 stack=valkey system=valkey namespace=production
+data:
+  etc.valkey.settings.sh: |
+    has_disk='true'
+    raises_buffer='true'
+    replica_priority='100'
   etc.valkey.valkey.conf: |
     port 6379
     dir /data
@@ -450,18 +474,19 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: valkey-sentinel-config-b90593dc9b
+  name: valkey-sentinel-config-programs-44aca85e33
   namespace: production
   labels:
     app.kubernetes.io/instance: valkey
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: valkey-sentinel-config
+    statefulstack.dev/base-name: valkey-sentinel-config-programs
     statefulstack.dev/description: format=1 stack=valkey system=valkey namespace=production
 data:
   etc.valkey.alive.sh: |
@@ -527,6 +552,7 @@ data:
     # Starts a Sentinel. It writes what it learns into its own configuration file, so that file is on the volume.
     set -eu
     . /etc/valkey/lib.sh
+    . /etc/valkey/settings.sh
 
     file=/data/sentinel.conf
     if [ ! -s $file ]; then
@@ -550,7 +576,7 @@ data:
     exec valkey-server $file --sentinel - <<END
     port 26379
     dir /data
-    maxclients 10649
+    maxclients $maxclients
     sentinel resolve-hostnames yes
     sentinel announce-hostnames yes
     requirepass '$REDISCLI_AUTH'
@@ -560,6 +586,25 @@ data:
     sentinel down-after-milliseconds valkey 5000
     sentinel failover-timeout valkey 10000
     END
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: valkey-sentinel-config-f2e345d4e7
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: valkey
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: valkey-sentinel-config
+    statefulstack.dev/description: format=1 stack=valkey system=valkey namespace=production
+data:
+  etc.valkey.settings.sh: |
+    maxclients='10649'
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -738,7 +783,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: a53eb4033ed1d8a4e94d498ab4b2e4c16f6379fd96dd539059fe16294b245e37
+        statefulstack.dev/config-checksum: f023ac254b7dd1ca6a40d41187d2c58c376d331f08dd7172beba848180332ba0
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -799,6 +844,10 @@ spec:
           readOnly: true
           mountPath: /etc/valkey/start.sh
           subPath: etc.valkey.start.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/valkey/settings.sh
+          subPath: etc.valkey.settings.sh
         - name: config
           readOnly: true
           mountPath: /etc/valkey/gate.sh
@@ -876,8 +925,12 @@ spec:
           timeoutSeconds: 15
       volumes:
       - name: config
-        configMap:
-          name: valkey-config-a53eb4033e
+        projected:
+          sources:
+          - configMap:
+              name: valkey-config-dfdc32eca7
+          - configMap:
+              name: valkey-config-programs-7d65b97750
       - name: members
         configMap:
           name: valkey-members
@@ -1068,7 +1121,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: b90593dc9be6c63490068d5fe8de8500248b62b83de453a534506ab730f5e90d
+        statefulstack.dev/config-checksum: acbde727b2e92b75837c46ee72f42d0e39dd87c7066b92902a62fd838a01951a
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1116,6 +1169,10 @@ spec:
           subPath: etc.valkey.sentinel.sh
         - name: config
           readOnly: true
+          mountPath: /etc/valkey/settings.sh
+          subPath: etc.valkey.settings.sh
+        - name: config
+          readOnly: true
           mountPath: /etc/valkey/responds.sh
           subPath: etc.valkey.responds.sh
         - name: config
@@ -1151,8 +1208,12 @@ spec:
           readOnlyRootFilesystem: true
       volumes:
       - name: config
-        configMap:
-          name: valkey-sentinel-config-b90593dc9b
+        projected:
+          sources:
+          - configMap:
+              name: valkey-sentinel-config-f2e345d4e7
+          - configMap:
+              name: valkey-sentinel-config-programs-44aca85e33
       - name: members
         configMap:
           name: valkey-members

@@ -90,18 +90,19 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-config-8099aa9175
+  name: shop-config-programs-91052d3845
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: shop-config
+    statefulstack.dev/base-name: shop-config-programs
     statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 data:
   etc.patroni.before_stop.py: |
@@ -611,6 +612,23 @@ data:
       export PGHOST="${PGHOST:?no member is the primary}" PGPASSWORD
     fi
     exec "$@"
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: shop-config-3b024adf71
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: shop-config
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
+data:
   etc.patroni.stack.json: |
     {
       "founder": "shop-0",
@@ -707,12 +725,13 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-backup
+  name: shop-backup-programs
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
@@ -821,7 +840,7 @@ data:
   archive.sh: |
     # shellcheck shell=dash disable=SC2034,SC2154
     # The WAL archive: how files get there and back, and its gaps. pgBackRest's workers copy several files ahead of PostgreSQL's calls.
-    archivers=4
+
     # This file exists from a gap until a backup has closed it. It has the newest WAL file to drop. PostgreSQL ignores it in this
     # directory, which status and the exporter can list.
     gap=$data/pg_wal/archive_status/gap.open
@@ -1605,8 +1624,6 @@ data:
         said=$line
       done
     }
-  recovery.conf: |
-    shared_preload_libraries = ''
   s3.sh: |
     # shellcheck shell=dash disable=SC2034,SC2154
     # Amazon S3, and the stores that have its API. catalog.sh describes what a store defines.
@@ -1662,54 +1679,12 @@ data:
         *) fail "cannot tell whether the bucket $bucket exists, because $url does not answer: $(echo "$said" | head -n 1)" ;;
       esac
     }
-  settings.sh: |
-    system='postgresql'
-    restore_option='restoredFrom'
-    members='shop-0.shop-headless.production.svc.cluster.local shop-1.shop-headless.production.svc.cluster.local shop-2.shop-headless.production.svc.cluster.local'
-    dump=''
-    has_source='yes'
-    agent_key_file='/etc/statefulstack/backup-store/passphrase/passphrase'
-    keep='14'
-    keep_days='0'
-    is_differential=''
-    test_seconds='14400'
-    version='18.7'
-    store_settings() {
-      kind='s3'
-      endpoint='https://s3.example.com'
-      root='s3://'
-      bucket='backups'
-      path='eu1/production/shop'
-      secret='s3-keys'
-      passphrase_file='/etc/statefulstack/backup-store/passphrase/passphrase'
-      ca_file='/etc/statefulstack/backup-store/ca/ca.crt'
-      key_file='/etc/statefulstack/backup-store/access-key-id/access-key-id'
-      secret_key_file='/etc/statefulstack/backup-store/secret-access-key/secret-access-key'
-      region='us-east-1'
-      uri_style='path'
-    }
-    wanted_time='2026-12-26T07:44:13Z'
-    wanted_history=''
-    source_settings() {
-      kind='s3'
-      endpoint='https://s3.example.com'
-      root='s3://'
-      bucket='backups'
-      path='eu1/production/old'
-      secret='s3-keys'
-      passphrase_file='/etc/statefulstack/restore-source/passphrase/passphrase'
-      ca_file='/etc/statefulstack/restore-source/ca/ca.crt'
-      key_file='/etc/statefulstack/restore-source/access-key-id/access-key-id'
-      secret_key_file='/etc/statefulstack/restore-source/secret-access-key/secret-access-key'
-      region='us-east-1'
-      uri_style='path'
-    }
   system.sh: |
     # shellcheck shell=dash disable=SC2034,SC2154
     # pgBackRest stores the backups and the WAL. Each history is a stanza: the system identifier, or the name that a restore has
     # written into the data directory. So a restored copy never archives into the stanza of its source.
     volume=/home/postgres/pgdata data=/home/postgres/pgdata/data spool=$tmp/spool
-    processes=${PGBACKREST_PROCESS_MAX:-1}
+    processes=${PGBACKREST_PROCESS_MAX:-$processes}
     # pgBackRest's session is idle while it copies the files.
     PGOPTIONS=$(postgres --describe-config | awk '$1 ~ /^(statement|lock|transaction|idle_.*session)_timeout$/ { printf "-c %s=0 ", $1 }')
     export PGUSER=postgres PGOPTIONS
@@ -1949,6 +1924,69 @@ data:
 
     has_data() { [ -n "$(ls -A "$data" 2>/dev/null)" ]; }
     state_of() { python3 "$here/member_state.py" "http://$1:8008/patroni" "${1%%.*}" /etc/statefulstack/members-tls/ca.crt; }
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: shop-backup-e3b0c44298
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: shop-backup
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
+data:
+  recovery.conf: |
+    shared_preload_libraries = ''
+  settings.sh: |
+    archivers='4'
+    processes='1'
+    system='postgresql'
+    restore_option='restoredFrom'
+    members='shop-0.shop-headless.production.svc.cluster.local shop-1.shop-headless.production.svc.cluster.local shop-2.shop-headless.production.svc.cluster.local'
+    dump=''
+    has_source='yes'
+    agent_key_file='/etc/statefulstack/backup-store/passphrase/passphrase'
+    keep='14'
+    keep_days='0'
+    is_differential=''
+    test_seconds='14400'
+    version='18.7'
+    store_settings() {
+      kind='s3'
+      endpoint='https://s3.example.com'
+      root='s3://'
+      bucket='backups'
+      path='eu1/production/shop'
+      secret='s3-keys'
+      passphrase_file='/etc/statefulstack/backup-store/passphrase/passphrase'
+      ca_file='/etc/statefulstack/backup-store/ca/ca.crt'
+      key_file='/etc/statefulstack/backup-store/access-key-id/access-key-id'
+      secret_key_file='/etc/statefulstack/backup-store/secret-access-key/secret-access-key'
+      region='us-east-1'
+      uri_style='path'
+    }
+    wanted_time='2026-12-26T07:44:13Z'
+    wanted_history=''
+    source_settings() {
+      kind='s3'
+      endpoint='https://s3.example.com'
+      root='s3://'
+      bucket='backups'
+      path='eu1/production/old'
+      secret='s3-keys'
+      passphrase_file='/etc/statefulstack/restore-source/passphrase/passphrase'
+      ca_file='/etc/statefulstack/restore-source/ca/ca.crt'
+      key_file='/etc/statefulstack/restore-source/access-key-id/access-key-id'
+      secret_key_file='/etc/statefulstack/restore-source/secret-access-key/secret-access-key'
+      region='us-east-1'
+      uri_style='path'
+    }
 ---
 apiVersion: v1
 kind: Service
@@ -2524,8 +2562,12 @@ spec:
         emptyDir:
           sizeLimit: 64Mi
       - name: config
-        configMap:
-          name: shop-config-8099aa9175
+        projected:
+          sources:
+          - configMap:
+              name: shop-config-3b024adf71
+          - configMap:
+              name: shop-config-programs-91052d3845
       - name: password-0
         secret:
           items:
@@ -2542,8 +2584,12 @@ spec:
         configMap:
           name: shop-members
       - name: backup-scripts
-        configMap:
-          name: shop-backup
+        projected:
+          sources:
+          - configMap:
+              name: shop-backup-e3b0c44298
+          - configMap:
+              name: shop-backup-programs
       - name: backup-passphrase
         secret:
           items:
@@ -2642,7 +2688,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-first-backup-d04e6f66
+  name: shop-first-backup-0332419e
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -2782,8 +2828,12 @@ spec:
         emptyDir:
           sizeLimit: 64Mi
       - name: backup-scripts
-        configMap:
-          name: shop-backup
+        projected:
+          sources:
+          - configMap:
+              name: shop-backup-e3b0c44298
+          - configMap:
+              name: shop-backup-programs
       - name: backup-passphrase
         secret:
           items:
@@ -2965,8 +3015,12 @@ spec:
             emptyDir:
               sizeLimit: 64Mi
           - name: backup-scripts
-            configMap:
-              name: shop-backup
+            projected:
+              sources:
+              - configMap:
+                  name: shop-backup-e3b0c44298
+              - configMap:
+                  name: shop-backup-programs
           - name: backup-passphrase
             secret:
               items:
@@ -3153,8 +3207,12 @@ spec:
             emptyDir:
               sizeLimit: 64Mi
           - name: backup-scripts
-            configMap:
-              name: shop-backup
+            projected:
+              sources:
+              - configMap:
+                  name: shop-backup-e3b0c44298
+              - configMap:
+                  name: shop-backup-programs
           - name: backup-passphrase
             secret:
               items:
@@ -3284,5 +3342,30 @@ spec:
       app.kubernetes.io/instance: shop
       app.kubernetes.io/name: postgresql
       statefulstack.dev/patroni: shop-patroni
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: shop.jobs
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
+spec:
+  podSelector:
+    matchExpressions:
+    - key: app.kubernetes.io/name
+      operator: In
+      values:
+      - postgresql-first-backup
+      - postgresql-backup
+      - postgresql-restore-test
+    matchLabels:
+      app.kubernetes.io/instance: shop
   policyTypes:
   - Ingress

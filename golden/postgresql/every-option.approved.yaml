@@ -90,18 +90,19 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-config-d9b7b3ba6a
+  name: shop-config-programs-91052d3845
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: shop-config
+    statefulstack.dev/base-name: shop-config-programs
     statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 data:
   etc.patroni.before_stop.py: |
@@ -611,6 +612,23 @@ data:
       export PGHOST="${PGHOST:?no member is the primary}" PGPASSWORD
     fi
     exec "$@"
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: shop-config-9461385980
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: shop-config
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
+data:
   etc.patroni.stack.json: |
     {
       "founder": "shop-0",
@@ -997,8 +1015,12 @@ spec:
           medium: Memory
           sizeLimit: 8Gi
       - name: config
-        configMap:
-          name: shop-config-d9b7b3ba6a
+        projected:
+          sources:
+          - configMap:
+              name: shop-config-9461385980
+          - configMap:
+              name: shop-config-programs-91052d3845
       - name: secret-etc-patroni-tls
         secret:
           secretName: shop-tls

@@ -93,18 +93,19 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-config-ae610188d5
+  name: shop-config-programs-1a305bfc75
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: shop-config
+    statefulstack.dev/base-name: shop-config-programs
     statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 data:
@@ -663,6 +664,24 @@ data:
       export PGHOST="${PGHOST:?no member is the primary}" PGPASSWORD PGSSLMODE=verify-ca PGSSLROOTCERT=/etc/patroni/tls/ca.crt PGCHANNELBINDING=require
     fi
     exec "$@"
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: shop-config-3ae5d2009f
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: shop-config
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
+    statefulstack.dev/secure: "true"
+data:
   etc.patroni.stack.json: |
     {
       "founder": "shop-0",
@@ -769,49 +788,21 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-pooler-config-154eb29e8b
+  name: shop-pooler-config-programs-e8c4c9070e
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
-    statefulstack.dev/base-name: shop-pooler-config
+    statefulstack.dev/base-name: shop-pooler-config-programs
     statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 data:
-  etc.pooler.pgbouncer.ini: |
-    [databases]
-    * = host=shop.production.svc.cluster.local port=5432
-
-    [pgbouncer]
-    auth_dbname = postgres
-    auth_file = /var/run/postgresql/users
-    auth_query = SELECT * FROM "pooler:auth".lookup($1)
-    auth_type = scram-sha-256
-    auth_user = pooler:auth
-    client_tls_cert_file = /etc/patroni/tls/tls.crt
-    client_tls_key_file = /etc/patroni/tls/tls.key
-    client_tls_sslmode = require
-    default_pool_size = 20
-    ignore_startup_parameters = extra_float_digits
-    listen_addr = *
-    listen_port = 6432
-    log_connections = 0
-    log_disconnections = 0
-    max_client_conn = 2000
-    pool_mode = transaction
-    server_connect_timeout = 5
-    server_login_retry = 1
-    server_tls_ca_file = /etc/patroni/tls/ca.crt
-    server_tls_sslmode = verify-full
-    tcp_keepidle = 10
-    tcp_keepintvl = 5
-    tcp_user_timeout = 30000
-    unix_socket_dir = /var/run/postgresql
   etc.pooler.pooler.py: |
     """Runs PgBouncer, keeps it in line with the Secrets and the primary, and serves its metrics."""
 
@@ -960,12 +951,60 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-reconcile
+  name: shop-pooler-config-af1fe43680
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: shop-pooler-config
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
+    statefulstack.dev/secure: "true"
+data:
+  etc.pooler.pgbouncer.ini: |
+    [databases]
+    * = host=shop.production.svc.cluster.local port=5432
+
+    [pgbouncer]
+    auth_dbname = postgres
+    auth_file = /var/run/postgresql/users
+    auth_query = SELECT * FROM "pooler:auth".lookup($1)
+    auth_type = scram-sha-256
+    auth_user = pooler:auth
+    client_tls_cert_file = /etc/patroni/tls/tls.crt
+    client_tls_key_file = /etc/patroni/tls/tls.key
+    client_tls_sslmode = require
+    default_pool_size = 20
+    ignore_startup_parameters = extra_float_digits
+    listen_addr = *
+    listen_port = 6432
+    log_connections = 0
+    log_disconnections = 0
+    max_client_conn = 2000
+    pool_mode = transaction
+    server_connect_timeout = 5
+    server_login_retry = 1
+    server_tls_ca_file = /etc/patroni/tls/ca.crt
+    server_tls_sslmode = verify-full
+    tcp_keepidle = 10
+    tcp_keepintvl = 5
+    tcp_user_timeout = 30000
+    unix_socket_dir = /var/run/postgresql
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: shop-reconcile-programs
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
@@ -1009,8 +1048,6 @@ data:
       fi
     done <"/etc/statefulstack/desired-state/logins"
     exec "$@"
-  logins: |
-    orders
   reconcile.py: |
     """Makes the roles, databases, privileges and extensions match state.json. It changes only what differs, and drops nothing."""
 
@@ -1482,6 +1519,22 @@ data:
 
 
     main()
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: shop-reconcile
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
+    statefulstack.dev/secure: "true"
+data:
+  logins: |
+    orders
   state.json: |
     {
       "adminPassword": "/etc/statefulstack/admin-password",
@@ -1945,8 +1998,12 @@ spec:
           medium: Memory
           sizeLimit: 2Gi
       - name: config
-        configMap:
-          name: shop-config-ae610188d5
+        projected:
+          sources:
+          - configMap:
+              name: shop-config-3ae5d2009f
+          - configMap:
+              name: shop-config-programs-1a305bfc75
       - name: secret-etc-patroni-tls
         secret:
           secretName: shop-tls
@@ -2131,8 +2188,12 @@ spec:
           medium: Memory
           sizeLimit: 1Mi
       - name: config
-        configMap:
-          name: shop-pooler-config-154eb29e8b
+        projected:
+          sources:
+          - configMap:
+              name: shop-pooler-config-af1fe43680
+          - configMap:
+              name: shop-pooler-config-programs-e8c4c9070e
       - name: secret-etc-patroni-tls
         secret:
           secretName: shop-tls
@@ -2177,7 +2238,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-reconcile-99941ebf
+  name: shop-reconcile-86e13ead
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -2279,8 +2340,12 @@ spec:
             path: password
           secretName: shop-pooler
       - name: desired-state
-        configMap:
-          name: shop-reconcile
+        projected:
+          sources:
+          - configMap:
+              name: shop-reconcile
+          - configMap:
+              name: shop-reconcile-programs
       - name: login-orders
         secret:
           secretName: shop-login-orders
@@ -2397,8 +2462,12 @@ spec:
                 path: password
               secretName: shop-pooler
           - name: desired-state
-            configMap:
-              name: shop-reconcile
+            projected:
+              sources:
+              - configMap:
+                  name: shop-reconcile
+              - configMap:
+                  name: shop-reconcile-programs
           - name: login-orders
             secret:
               secretName: shop-login-orders
@@ -2582,6 +2651,31 @@ spec:
       app.kubernetes.io/component: pooler
       app.kubernetes.io/instance: shop
       app.kubernetes.io/name: postgresql
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: shop.jobs
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
+    statefulstack.dev/secure: "true"
+spec:
+  podSelector:
+    matchExpressions:
+    - key: app.kubernetes.io/name
+      operator: In
+      values:
+      - postgresql-reconcile
+      - postgresql-resync
+    matchLabels:
+      app.kubernetes.io/instance: shop
   policyTypes:
   - Ingress
 ---

@@ -90,18 +90,19 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-postgresql-config-315c3d943d
+  name: shop-postgresql-config-programs-91052d3845
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: shop-postgresql-config
+    statefulstack.dev/base-name: shop-postgresql-config-programs
     statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
 data:
   etc.patroni.before_stop.py: |
@@ -611,6 +612,23 @@ data:
       export PGHOST="${PGHOST:?no member is the primary}" PGPASSWORD
     fi
     exec "$@"
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: shop-postgresql-config-5af8194d32
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: shop-postgresql-config
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
+data:
   etc.patroni.stack.json: |
     {
       "founder": null,
@@ -957,8 +975,12 @@ spec:
           medium: Memory
           sizeLimit: 2Gi
       - name: config
-        configMap:
-          name: shop-postgresql-config-315c3d943d
+        projected:
+          sources:
+          - configMap:
+              name: shop-postgresql-config-5af8194d32
+          - configMap:
+              name: shop-postgresql-config-programs-91052d3845
       - name: password-0
         secret:
           items:

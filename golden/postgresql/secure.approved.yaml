@@ -93,18 +93,19 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-config-b383d004d9
+  name: shop-config-programs-1a305bfc75
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: shop-config
+    statefulstack.dev/base-name: shop-config-programs
     statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
     statefulstack.dev/secure: "true"
 data:
@@ -663,6 +664,24 @@ data:
       export PGHOST="${PGHOST:?no member is the primary}" PGPASSWORD PGSSLMODE=verify-ca PGSSLROOTCERT=/etc/patroni/tls/ca.crt PGCHANNELBINDING=require
     fi
     exec "$@"
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: shop-config-ccc3921177
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: shop-config
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
+    statefulstack.dev/secure: "true"
+data:
   etc.patroni.stack.json: |
     {
       "founder": "shop-0",
@@ -766,12 +785,13 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-reconcile
+  name: shop-reconcile-programs
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: postgresql
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
@@ -815,9 +835,6 @@ data:
       fi
     done <"/etc/statefulstack/desired-state/logins"
     exec "$@"
-  logins: |
-    mailer
-    orders
   reconcile.py: |
     """Makes the roles, databases, privileges and extensions match state.json. It changes only what differs, and drops nothing."""
 
@@ -1289,6 +1306,23 @@ data:
 
 
     main()
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: shop-reconcile
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
+    statefulstack.dev/secure: "true"
+data:
+  logins: |
+    mailer
+    orders
   state.json: |
     {
       "adminPassword": "/etc/statefulstack/admin-password",
@@ -1659,8 +1693,12 @@ spec:
           medium: Memory
           sizeLimit: 2Gi
       - name: config
-        configMap:
-          name: shop-config-b383d004d9
+        projected:
+          sources:
+          - configMap:
+              name: shop-config-ccc3921177
+          - configMap:
+              name: shop-config-programs-1a305bfc75
       - name: secret-etc-patroni-tls
         secret:
           secretName: shop-tls
@@ -1732,7 +1770,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-reconcile-5c62f1ab
+  name: shop-reconcile-6cc846eb
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -1828,8 +1866,12 @@ spec:
         secret:
           secretName: shop-monitoring
       - name: desired-state
-        configMap:
-          name: shop-reconcile
+        projected:
+          sources:
+          - configMap:
+              name: shop-reconcile
+          - configMap:
+              name: shop-reconcile-programs
       - name: login-mailer
         secret:
           secretName: shop-login-mailer
@@ -1943,8 +1985,12 @@ spec:
             secret:
               secretName: shop-monitoring
           - name: desired-state
-            configMap:
-              name: shop-reconcile
+            projected:
+              sources:
+              - configMap:
+                  name: shop-reconcile
+              - configMap:
+                  name: shop-reconcile-programs
           - name: login-mailer
             secret:
               secretName: shop-login-mailer
@@ -2061,6 +2107,31 @@ spec:
       app.kubernetes.io/instance: shop
       app.kubernetes.io/name: postgresql
       statefulstack.dev/patroni: shop-patroni
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: shop.jobs
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: postgresql
+  annotations:
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
+    statefulstack.dev/secure: "true"
+spec:
+  podSelector:
+    matchExpressions:
+    - key: app.kubernetes.io/name
+      operator: In
+      values:
+      - postgresql-reconcile
+      - postgresql-resync
+    matchLabels:
+      app.kubernetes.io/instance: shop
   policyTypes:
   - Ingress
 ---

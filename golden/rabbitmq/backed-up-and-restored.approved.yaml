@@ -1,17 +1,18 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-7471de1df7
+  name: rabbitmq-config-programs-dcf550381e
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
-    statefulstack.dev/base-name: rabbitmq-config
+    statefulstack.dev/base-name: rabbitmq-config-programs
     statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
 data:
   etc.rabbitmq.catch-up.erl: |
@@ -89,6 +90,23 @@ data:
       *) echo "rabbitmqctl cannot list the replicas: $(grep -m 2 . <<<"$answer" | tr '\n' ' ' | cut -c -200)" ;;
     esac
     exit 1
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rabbitmq-config-ebd1be36e3
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: rabbitmq
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: rabbitmq
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: rabbitmq-config
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
+data:
   etc.rabbitmq.conf.d.90-stack.conf: |
     cluster_name = rabbitmq
     cluster_formation.peer_discovery_backend = classic_config
@@ -115,6 +133,7 @@ metadata:
     app.kubernetes.io/instance: rabbitmq
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
@@ -363,12 +382,13 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-backup
+  name: rabbitmq-backup-programs
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
@@ -1053,8 +1073,6 @@ data:
     fail(Format, Values) ->
         io:format(standard_error, "error: " ++ Format ++ "~n", Values),
         halt(1).
-  enabled_plugins: |
-    [].
   expiry.sh: |
     # shellcheck shell=dash disable=SC2034,SC2154
     # Which backups stay, and the deletion of the others.
@@ -1191,48 +1209,6 @@ data:
         *) fail "cannot tell whether the bucket $bucket exists, because $url does not answer: $(echo "$said" | head -n 1)" ;;
       esac
     }
-  settings.sh: |
-    system='rabbitmq'
-    restore_option='definitionsRestoredFrom'
-    members='rabbitmq-0.rabbitmq-headless.production.svc.cluster.local rabbitmq-1.rabbitmq-headless.production.svc.cluster.local rabbitmq-2.rabbitmq-headless.production.svc.cluster.local'
-    dump=''
-    has_source='yes'
-    agent_key_file='/etc/statefulstack/backup-store/passphrase/passphrase'
-    keep='14'
-    keep_days='0'
-    is_differential=''
-    test_seconds='14400'
-    version='4.3'
-    store_settings() {
-      kind='s3'
-      endpoint='https://s3.example.com'
-      root='s3://'
-      bucket='backups'
-      path='eu1/production/rabbitmq'
-      secret='s3-keys'
-      passphrase_file='/etc/statefulstack/backup-store/passphrase/passphrase'
-      ca_file='/etc/statefulstack/backup-store/ca/ca.crt'
-      key_file='/etc/statefulstack/backup-store/access-key-id/access-key-id'
-      secret_key_file='/etc/statefulstack/backup-store/secret-access-key/secret-access-key'
-      region='us-east-1'
-      uri_style='path'
-    }
-    wanted_time='2026-12-26T07:44:13Z'
-    wanted_history=''
-    source_settings() {
-      kind='s3'
-      endpoint='https://s3.example.com'
-      root='s3://'
-      bucket='backups'
-      path='eu1/production/old'
-      secret='s3-keys'
-      passphrase_file='/etc/statefulstack/restore-source/passphrase/passphrase'
-      ca_file='/etc/statefulstack/restore-source/ca/ca.crt'
-      key_file='/etc/statefulstack/restore-source/access-key-id/access-key-id'
-      secret_key_file='/etc/statefulstack/restore-source/secret-access-key/secret-access-key'
-      region='us-east-1'
-      uri_style='path'
-    }
   system.sh: |
     # shellcheck shell=dash disable=SC2034,SC2154
     # A backup has the definitions, and no messages: RabbitMQ can save those only from stopped nodes.
@@ -1281,6 +1257,67 @@ data:
         open_source
         definitions "restore-$missing" "$staging/backup/definitions.json"
       fi
+    }
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rabbitmq-backup-e3b0c44298
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: rabbitmq
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: rabbitmq
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: rabbitmq-backup
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
+data:
+  enabled_plugins: |
+    [].
+  settings.sh: |
+    system='rabbitmq'
+    restore_option='definitionsRestoredFrom'
+    members='rabbitmq-0.rabbitmq-headless.production.svc.cluster.local rabbitmq-1.rabbitmq-headless.production.svc.cluster.local rabbitmq-2.rabbitmq-headless.production.svc.cluster.local'
+    dump=''
+    has_source='yes'
+    agent_key_file='/etc/statefulstack/backup-store/passphrase/passphrase'
+    keep='14'
+    keep_days='0'
+    is_differential=''
+    test_seconds='14400'
+    version='4.3'
+    store_settings() {
+      kind='s3'
+      endpoint='https://s3.example.com'
+      root='s3://'
+      bucket='backups'
+      path='eu1/production/rabbitmq'
+      secret='s3-keys'
+      passphrase_file='/etc/statefulstack/backup-store/passphrase/passphrase'
+      ca_file='/etc/statefulstack/backup-store/ca/ca.crt'
+      key_file='/etc/statefulstack/backup-store/access-key-id/access-key-id'
+      secret_key_file='/etc/statefulstack/backup-store/secret-access-key/secret-access-key'
+      region='us-east-1'
+      uri_style='path'
+    }
+    wanted_time='2026-12-26T07:44:13Z'
+    wanted_history=''
+    source_settings() {
+      kind='s3'
+      endpoint='https://s3.example.com'
+      root='s3://'
+      bucket='backups'
+      path='eu1/production/old'
+      secret='s3-keys'
+      passphrase_file='/etc/statefulstack/restore-source/passphrase/passphrase'
+      ca_file='/etc/statefulstack/restore-source/ca/ca.crt'
+      key_file='/etc/statefulstack/restore-source/access-key-id/access-key-id'
+      secret_key_file='/etc/statefulstack/restore-source/secret-access-key/secret-access-key'
+      region='us-east-1'
+      uri_style='path'
     }
 ---
 apiVersion: v1
@@ -1539,8 +1576,12 @@ spec:
             - ALL
       volumes:
       - name: config
-        configMap:
-          name: rabbitmq-config-7471de1df7
+        projected:
+          sources:
+          - configMap:
+              name: rabbitmq-config-ebd1be36e3
+          - configMap:
+              name: rabbitmq-config-programs-dcf550381e
       - name: secret-files
         emptyDir:
           medium: Memory
@@ -1604,7 +1645,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rabbitmq-restore-a795091d
+  name: rabbitmq-restore-a9fc6327
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -1768,8 +1809,12 @@ spec:
           medium: Memory
           sizeLimit: 1Mi
       - name: backup-scripts
-        configMap:
-          name: rabbitmq-backup
+        projected:
+          sources:
+          - configMap:
+              name: rabbitmq-backup-e3b0c44298
+          - configMap:
+              name: rabbitmq-backup-programs
       - name: restore-passphrase
         secret:
           items:
@@ -1814,7 +1859,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rabbitmq-first-backup-b5864550
+  name: rabbitmq-first-backup-bf54ec10
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -1988,8 +2033,12 @@ spec:
           medium: Memory
           sizeLimit: 1Mi
       - name: backup-scripts
-        configMap:
-          name: rabbitmq-backup
+        projected:
+          sources:
+          - configMap:
+              name: rabbitmq-backup-e3b0c44298
+          - configMap:
+              name: rabbitmq-backup-programs
       - name: backup-passphrase
         secret:
           items:
@@ -2213,8 +2262,12 @@ spec:
               medium: Memory
               sizeLimit: 1Mi
           - name: backup-scripts
-            configMap:
-              name: rabbitmq-backup
+            projected:
+              sources:
+              - configMap:
+                  name: rabbitmq-backup-e3b0c44298
+              - configMap:
+                  name: rabbitmq-backup-programs
           - name: backup-passphrase
             secret:
               items:
@@ -2443,8 +2496,12 @@ spec:
               medium: Memory
               sizeLimit: 1Mi
           - name: backup-scripts
-            configMap:
-              name: rabbitmq-backup
+            projected:
+              sources:
+              - configMap:
+                  name: rabbitmq-backup-e3b0c44298
+              - configMap:
+                  name: rabbitmq-backup-programs
           - name: backup-passphrase
             secret:
               items:
@@ -2606,5 +2663,31 @@ spec:
     matchLabels:
       app.kubernetes.io/instance: rabbitmq
       app.kubernetes.io/name: rabbitmq
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: rabbitmq.jobs
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: rabbitmq
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
+spec:
+  podSelector:
+    matchExpressions:
+    - key: app.kubernetes.io/name
+      operator: In
+      values:
+      - rabbitmq-restore
+      - rabbitmq-first-backup
+      - rabbitmq-backup
+      - rabbitmq-restore-test
+    matchLabels:
+      app.kubernetes.io/instance: rabbitmq
   policyTypes:
   - Ingress

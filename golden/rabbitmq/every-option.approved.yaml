@@ -1,17 +1,18 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: broker-config-2b13d62d0d
+  name: broker-config-programs-dcf550381e
   namespace: platform
   labels:
     app.kubernetes.io/instance: broker
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
-    statefulstack.dev/base-name: broker-config
+    statefulstack.dev/base-name: broker-config-programs
     statefulstack.dev/description: format=1 stack=broker system=rabbitmq namespace=platform
 data:
   etc.rabbitmq.catch-up.erl: |
@@ -89,6 +90,23 @@ data:
       *) echo "rabbitmqctl cannot list the replicas: $(grep -m 2 . <<<"$answer" | tr '\n' ' ' | cut -c -200)" ;;
     esac
     exit 1
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: broker-config-5ac08377c1
+  namespace: platform
+  labels:
+    app.kubernetes.io/instance: broker
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: rabbitmq
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: broker-config
+    statefulstack.dev/description: format=1 stack=broker system=rabbitmq namespace=platform
+data:
   etc.rabbitmq.conf.d.90-stack.conf: |
     cluster_name = broker
     cluster_formation.peer_discovery_backend = classic_config
@@ -135,6 +153,7 @@ metadata:
     app.kubernetes.io/instance: broker
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=broker system=rabbitmq namespace=platform
@@ -383,12 +402,13 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: broker-reconcile
+  name: broker-reconcile-programs
   namespace: platform
   labels:
     app.kubernetes.io/instance: broker
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+    statefulstack.dev/content: programs
   annotations:
     statefulstack.dev/description: format=1 stack=broker system=rabbitmq namespace=platform
 data:
@@ -430,8 +450,6 @@ data:
       fi
     done <"/etc/statefulstack/desired-state/logins"
     exec "$@"
-  logins: ""
-  logins.config: ""
   reconcile.escript: |
     %% Makes the virtual hosts, users and permissions match logins.config. It changes only what differs, and deletes no user or data.
     %%! -hidden -dist_listen false -start_epmd false +S 1:1 +Q 1024
@@ -715,6 +733,21 @@ data:
         halt(1).
 ---
 apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: broker-reconcile
+  namespace: platform
+  labels:
+    app.kubernetes.io/instance: broker
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=broker system=rabbitmq namespace=platform
+data:
+  logins: ""
+  logins.config: ""
+---
+apiVersion: v1
 kind: Service
 metadata:
   name: broker-headless
@@ -977,8 +1010,12 @@ spec:
             - ALL
       volumes:
       - name: config
-        configMap:
-          name: broker-config-2b13d62d0d
+        projected:
+          sources:
+          - configMap:
+              name: broker-config-5ac08377c1
+          - configMap:
+              name: broker-config-programs-dcf550381e
       - name: secret-files
         emptyDir:
           medium: Memory
@@ -1051,7 +1088,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: broker-reconcile-3ef7448e
+  name: broker-reconcile-50e3484a
   namespace: platform
   labels:
     app.kubernetes.io/instance: broker
@@ -1146,11 +1183,19 @@ spec:
           medium: Memory
           sizeLimit: 1Mi
       - name: config
-        configMap:
-          name: broker-config-2b13d62d0d
+        projected:
+          sources:
+          - configMap:
+              name: broker-config-5ac08377c1
+          - configMap:
+              name: broker-config-programs-dcf550381e
       - name: desired-state
-        configMap:
-          name: broker-reconcile
+        projected:
+          sources:
+          - configMap:
+              name: broker-reconcile
+          - configMap:
+              name: broker-reconcile-programs
       - name: secrets
         projected:
           sources:
@@ -1264,11 +1309,19 @@ spec:
               medium: Memory
               sizeLimit: 1Mi
           - name: config
-            configMap:
-              name: broker-config-2b13d62d0d
+            projected:
+              sources:
+              - configMap:
+                  name: broker-config-5ac08377c1
+              - configMap:
+                  name: broker-config-programs-dcf550381e
           - name: desired-state
-            configMap:
-              name: broker-reconcile
+            projected:
+              sources:
+              - configMap:
+                  name: broker-reconcile
+              - configMap:
+                  name: broker-reconcile-programs
           - name: secrets
             projected:
               sources:
@@ -1368,5 +1421,29 @@ spec:
     matchLabels:
       app.kubernetes.io/instance: broker
       app.kubernetes.io/name: rabbitmq
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: broker.jobs
+  namespace: platform
+  labels:
+    app.kubernetes.io/instance: broker
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=broker system=rabbitmq namespace=platform
+spec:
+  podSelector:
+    matchExpressions:
+    - key: app.kubernetes.io/name
+      operator: In
+      values:
+      - rabbitmq-reconcile
+      - rabbitmq-resync
+    matchLabels:
+      app.kubernetes.io/instance: broker
   policyTypes:
   - Ingress

@@ -38,6 +38,7 @@ metadata:
     app.kubernetes.io/instance: rabbitmq
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production

@@ -1,17 +1,18 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-263e2a0c62
+  name: rabbitmq-config-programs-dcf550381e
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
-    statefulstack.dev/base-name: rabbitmq-config
+    statefulstack.dev/base-name: rabbitmq-config-programs
     statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
 data:
   etc.rabbitmq.catch-up.erl: |
@@ -89,6 +90,23 @@ data:
       *) echo "rabbitmqctl cannot list the replicas: $(grep -m 2 . <<<"$answer" | tr '\n' ' ' | cut -c -200)" ;;
     esac
     exit 1
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rabbitmq-config-f8ff13b27e
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: rabbitmq
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: rabbitmq
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: rabbitmq-config
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
+data:
   etc.rabbitmq.conf.d.90-stack.conf: |
     cluster_name = rabbitmq
     cluster_formation.peer_discovery_backend = classic_config
@@ -114,6 +132,7 @@ metadata:
     app.kubernetes.io/instance: rabbitmq
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
@@ -618,8 +637,12 @@ spec:
             - ALL
       volumes:
       - name: config
-        configMap:
-          name: rabbitmq-config-263e2a0c62
+        projected:
+          sources:
+          - configMap:
+              name: rabbitmq-config-f8ff13b27e
+          - configMap:
+              name: rabbitmq-config-programs-dcf550381e
       - name: secret-files
         emptyDir:
           medium: Memory

@@ -1,17 +1,18 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-3af9346a90
+  name: rabbitmq-config-programs-dcf550381e
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
-    statefulstack.dev/base-name: rabbitmq-config
+    statefulstack.dev/base-name: rabbitmq-config-programs
     statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
     statefulstack.dev/secure: "true"
 data:
@@ -90,6 +91,24 @@ data:
       *) echo "rabbitmqctl cannot list the replicas: $(grep -m 2 . <<<"$answer" | tr '\n' ' ' | cut -c -200)" ;;
     esac
     exit 1
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rabbitmq-config-248286734d
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: rabbitmq
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: rabbitmq
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: rabbitmq-config
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
+    statefulstack.dev/secure: "true"
+data:
   etc.rabbitmq.conf.d.90-stack.conf: |
     cluster_name = rabbitmq
     cluster_formation.peer_discovery_backend = classic_config
@@ -145,6 +164,7 @@ metadata:
     app.kubernetes.io/instance: rabbitmq
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
@@ -394,12 +414,13 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-reconcile
+  name: rabbitmq-reconcile-programs
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
+    statefulstack.dev/content: programs
   annotations:
     statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
     statefulstack.dev/secure: "true"
@@ -442,31 +463,6 @@ data:
       fi
     done <"/etc/statefulstack/desired-state/logins"
     exec "$@"
-  inter-node-tls.config: |
-    %% TLS for Erlang distribution. RabbitMQ applies the same options to stream replication.
-    [
-      {server, [
-        {cacertfile, "/etc/statefulstack/members-tls/ca.crt"},
-        {certfile, "/etc/statefulstack/members-tls/tls.crt"},
-        {keyfile, "/etc/statefulstack/members-tls/tls.key"},
-        {verify, verify_peer},
-        {fail_if_no_peer_cert, true}
-      ]},
-      {client, [
-        {cacertfile, "/etc/statefulstack/members-tls/ca.crt"},
-        {certfile, "/etc/statefulstack/members-tls/tls.crt"},
-        {keyfile, "/etc/statefulstack/members-tls/tls.key"},
-        {verify, verify_peer},
-        %% The certificate has a wildcard for all nodes.
-        {customize_hostname_check, [{match_fun, public_key:pkix_verify_hostname_match_fun(https)}]}
-      ]}
-    ].
-  logins: |
-    mailer
-    orders
-  logins.config: |
-    {"mailer", [{"mailer", own}, {"orders", read}]}.
-    {"orders", [{"orders", own}]}.
   reconcile.escript: |
     %% Makes the virtual hosts, users and permissions match logins.config. It changes only what differs, and deletes no user or data.
     %%! -hidden -dist_listen false -start_epmd false +S 1:1 +Q 1024
@@ -748,6 +744,45 @@ data:
     fail(Lines) ->
         [io:format(standard_error, "~ts~n", [Line]) || Line <- Lines],
         halt(1).
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: rabbitmq-reconcile
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: rabbitmq
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
+    statefulstack.dev/secure: "true"
+data:
+  inter-node-tls.config: |
+    %% TLS for Erlang distribution. RabbitMQ applies the same options to stream replication.
+    [
+      {server, [
+        {cacertfile, "/etc/statefulstack/members-tls/ca.crt"},
+        {certfile, "/etc/statefulstack/members-tls/tls.crt"},
+        {keyfile, "/etc/statefulstack/members-tls/tls.key"},
+        {verify, verify_peer},
+        {fail_if_no_peer_cert, true}
+      ]},
+      {client, [
+        {cacertfile, "/etc/statefulstack/members-tls/ca.crt"},
+        {certfile, "/etc/statefulstack/members-tls/tls.crt"},
+        {keyfile, "/etc/statefulstack/members-tls/tls.key"},
+        {verify, verify_peer},
+        %% The certificate has a wildcard for all nodes.
+        {customize_hostname_check, [{match_fun, public_key:pkix_verify_hostname_match_fun(https)}]}
+      ]}
+    ].
+  logins: |
+    mailer
+    orders
+  logins.config: |
+    {"mailer", [{"mailer", own}, {"orders", read}]}.
+    {"orders", [{"orders", own}]}.
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -1089,8 +1124,12 @@ spec:
             - ALL
       volumes:
       - name: config
-        configMap:
-          name: rabbitmq-config-3af9346a90
+        projected:
+          sources:
+          - configMap:
+              name: rabbitmq-config-248286734d
+          - configMap:
+              name: rabbitmq-config-programs-dcf550381e
       - name: secret-files
         emptyDir:
           medium: Memory
@@ -1160,7 +1199,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rabbitmq-reconcile-a25953ef
+  name: rabbitmq-reconcile-198afa87
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -1266,8 +1305,12 @@ spec:
         secret:
           secretName: rabbitmq-members
       - name: desired-state
-        configMap:
-          name: rabbitmq-reconcile
+        projected:
+          sources:
+          - configMap:
+              name: rabbitmq-reconcile
+          - configMap:
+              name: rabbitmq-reconcile-programs
       - name: login-mailer
         secret:
           secretName: rabbitmq-login-mailer
@@ -1399,8 +1442,12 @@ spec:
             secret:
               secretName: rabbitmq-members
           - name: desired-state
-            configMap:
-              name: rabbitmq-reconcile
+            projected:
+              sources:
+              - configMap:
+                  name: rabbitmq-reconcile
+              - configMap:
+                  name: rabbitmq-reconcile-programs
           - name: login-mailer
             secret:
               secretName: rabbitmq-login-mailer
@@ -1528,6 +1575,31 @@ spec:
     matchLabels:
       app.kubernetes.io/instance: rabbitmq
       app.kubernetes.io/name: rabbitmq
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: rabbitmq.jobs
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: rabbitmq
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: rabbitmq
+  annotations:
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
+    statefulstack.dev/secure: "true"
+spec:
+  podSelector:
+    matchExpressions:
+    - key: app.kubernetes.io/name
+      operator: In
+      values:
+      - rabbitmq-reconcile
+      - rabbitmq-resync
+    matchLabels:
+      app.kubernetes.io/instance: rabbitmq
   policyTypes:
   - Ingress
 ---

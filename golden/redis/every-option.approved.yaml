@@ -1,18 +1,19 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-f9e11673ff
+  name: cache-config-programs-40a6e23af1
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: cache-config
+    statefulstack.dev/base-name: cache-config-programs
     statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
 data:
   etc.redis.alive.sh: |
@@ -169,6 +170,7 @@ data:
     # gate.sh PID: tells the other servers that this one is empty, until the server with that PID is the primary or has copied one.
     # The answer comes from a second server on a port of its own, because the image may have no other program that listens.
     . /etc/redis/lib.sh
+    . /etc/redis/settings.sh
 
     redis-server - <<END &
     port 0
@@ -188,7 +190,7 @@ data:
 
     while kill -0 "$1" 2>/dev/null; do
       if ask 127.0.0.1 6379 info replication | grep -qE '^(role:master|master_link_status:up)' &&
-        ask 127.0.0.1 6379 config set replica-priority 100 >/dev/null; then
+        ask 127.0.0.1 6379 config set replica-priority "$replica_priority" >/dev/null; then
         rm -f "${marker:?}"
         echo "bootstrap gate: this member has joined"
         break
@@ -282,26 +284,6 @@ data:
       fail "its lag behind the primary $(own master_host) is unknown"
     fi
     [ $((written - applied)) -le 1048576 ] || behind $((written - applied)) "it is applying the primary's writes"
-  etc.redis.redis.conf: |
-    port 0
-    tls-port 6379
-    tls-cert-file /etc/redis/tls/tls.crt
-    tls-key-file /etc/redis/tls/tls.key
-    tls-ca-cert-file /etc/redis/tls/ca.crt
-    tls-auth-clients no
-    tls-replication yes
-    dir /data
-    protected-mode no
-    save ""
-    appendonly yes
-    maxmemory 663900652
-    maxclients 2000
-    client-output-buffer-limit replica 268435456 0 0
-    repl-backlog-size 16777216
-    shutdown-on-sigterm force
-    repl-diskless-sync-delay 0
-    min-replicas-to-write 1
-    min-replicas-max-lag 5
   etc.redis.responds.sh: |
     # shellcheck shell=sh
     # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
@@ -314,9 +296,10 @@ data:
     # An empty server becomes the primary only after all others have answered that they are empty: it would delete their data.
     set -eu
     . /etc/redis/lib.sh
+    . /etc/redis/settings.sh
     # The first process of a container gets no signal that it does not handle.
     trap 'exit 143' TERM
-    has_disk=true said=''
+    said=''
 
     exists() { [ -e "$1" ]; }
 
@@ -404,7 +387,7 @@ data:
     until sleep 1 && find_primary 2 && $may_start; do :; done
 
     echo "the primary is $primary"
-    [ "$primary" = "$SELF" ] || ! true || prepare_old_primary
+    [ "$primary" = "$SELF" ] || ! $raises_buffer || prepare_old_primary
     [ "$primary" = "$SELF" ] || set -- --replicaof "$primary" 6379
     [ -z "$priority" ] || set -- "$@" --replica-priority "$priority"
     sh /etc/redis/candidate.sh $$ &
@@ -441,6 +424,47 @@ data:
       fi
     done
     exit 1
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: cache-config-b7ddebef01
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: redis
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: cache-config
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
+data:
+  etc.redis.redis.conf: |
+    port 0
+    tls-port 6379
+    tls-cert-file /etc/redis/tls/tls.crt
+    tls-key-file /etc/redis/tls/tls.key
+    tls-ca-cert-file /etc/redis/tls/ca.crt
+    tls-auth-clients no
+    tls-replication yes
+    dir /data
+    protected-mode no
+    save ""
+    appendonly yes
+    maxmemory 663900652
+    maxclients 2000
+    client-output-buffer-limit replica 268435456 0 0
+    repl-backlog-size 16777216
+    shutdown-on-sigterm force
+    repl-diskless-sync-delay 0
+    min-replicas-to-write 1
+    min-replicas-max-lag 5
+  etc.redis.settings.sh: |
+    has_disk='true'
+    raises_buffer='true'
+    replica_priority='100'
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -527,18 +551,19 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-f61b9c3c66
+  name: cache-sentinel-config-programs-ac55618b4f
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: cache-sentinel-config
+    statefulstack.dev/base-name: cache-sentinel-config-programs
     statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
 data:
   etc.redis.alive.sh: |
@@ -604,6 +629,7 @@ data:
     # Starts a Sentinel. It writes what it learns into its own configuration file, so that file is on the volume.
     set -eu
     . /etc/redis/lib.sh
+    . /etc/redis/settings.sh
 
     file=/data/sentinel.conf
     if [ ! -s $file ]; then
@@ -633,7 +659,7 @@ data:
     tls-auth-clients no
     tls-replication yes
     dir /data
-    maxclients 2218
+    maxclients $maxclients
     sentinel resolve-hostnames yes
     sentinel announce-hostnames yes
     requirepass '$REDISCLI_AUTH'
@@ -643,6 +669,25 @@ data:
     sentinel down-after-milliseconds cache 5000
     sentinel failover-timeout cache 10000
     END
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: cache-sentinel-config-d997f64759
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: redis
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: cache-sentinel-config
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
+data:
+  etc.redis.settings.sh: |
+    maxclients='2218'
 ---
 apiVersion: v1
 kind: Service
@@ -807,7 +852,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: f9e11673ff39cc9b1c8391ece24b3dc3285e86f8f120c8ac365c17933652c248
+        statefulstack.dev/config-checksum: d126fe86eeaeaf59b2d7a7a96f27ac4eef044b4c433e800031f837d7301226ea
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -868,6 +913,10 @@ spec:
           readOnly: true
           mountPath: /etc/redis/start.sh
           subPath: etc.redis.start.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/redis/settings.sh
+          subPath: etc.redis.settings.sh
         - name: config
           readOnly: true
           mountPath: /etc/redis/gate.sh
@@ -948,8 +997,12 @@ spec:
           timeoutSeconds: 15
       volumes:
       - name: config
-        configMap:
-          name: cache-config-f9e11673ff
+        projected:
+          sources:
+          - configMap:
+              name: cache-config-b7ddebef01
+          - configMap:
+              name: cache-config-programs-40a6e23af1
       - name: secret-etc-redis-tls
         secret:
           secretName: cache-tls
@@ -1281,7 +1334,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: f61b9c3c66d86f99a211d5c1abe809a4f55886372ca77bea8faa974db7b98b9d
+        statefulstack.dev/config-checksum: ac330e2736a2320103e96dcae484d248fda07e2bcb7b006c7939cb6169ec5475
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1329,6 +1382,10 @@ spec:
           subPath: etc.redis.sentinel.sh
         - name: config
           readOnly: true
+          mountPath: /etc/redis/settings.sh
+          subPath: etc.redis.settings.sh
+        - name: config
+          readOnly: true
           mountPath: /etc/redis/responds.sh
           subPath: etc.redis.responds.sh
         - name: config
@@ -1367,8 +1424,12 @@ spec:
           readOnlyRootFilesystem: true
       volumes:
       - name: config
-        configMap:
-          name: cache-sentinel-config-f61b9c3c66
+        projected:
+          sources:
+          - configMap:
+              name: cache-sentinel-config-d997f64759
+          - configMap:
+              name: cache-sentinel-config-programs-ac55618b4f
       - name: secret-etc-redis-tls
         secret:
           secretName: cache-tls

@@ -1,18 +1,19 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-c5d201d3fe
+  name: cache-config-programs-d701bd6b4f
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: cache-config
+    statefulstack.dev/base-name: cache-config-programs
     statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
 data:
   etc.redis.aof.sh: |
@@ -74,6 +75,30 @@ data:
     done
     rewrite_after_errors &
     exec "$@"
+  etc.redis.responds.sh: |
+    # shellcheck shell=sh
+    # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
+    # At maxclients, it closes the connection, with TLS even without a reply. The CLI then fails, or dies of SIGPIPE (141).
+    reply=$(timeout 8 redis-cli -h 127.0.0.1 -p "$1" ping 2>&1)
+    case $? in 0 | 1 | 141) ;; *) echo "${reply:-no reply within 8 s}" && exit 1 ;; esac
+    case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: cache-config-e03504fcb8
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: redis
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: cache-config
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
+data:
   etc.redis.redis.conf: |
     port 6379
     dir /data
@@ -83,13 +108,6 @@ data:
     maxmemory 663900652
     maxclients 10000
     shutdown-on-sigterm force
-  etc.redis.responds.sh: |
-    # shellcheck shell=sh
-    # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
-    # At maxclients, it closes the connection, with TLS even without a reply. The CLI then fails, or dies of SIGPIPE (141).
-    reply=$(timeout 8 redis-cli -h 127.0.0.1 -p "$1" ping 2>&1)
-    case $? in 0 | 1 | 141) ;; *) echo "${reply:-no reply within 8 s}" && exit 1 ;; esac
-    case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
 ---
 apiVersion: v1
 kind: Service
@@ -259,8 +277,12 @@ spec:
           timeoutSeconds: 5
       volumes:
       - name: config
-        configMap:
-          name: cache-config-c5d201d3fe
+        projected:
+          sources:
+          - configMap:
+              name: cache-config-e03504fcb8
+          - configMap:
+              name: cache-config-programs-d701bd6b4f
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch

@@ -1,18 +1,19 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-78402a4249
+  name: cache-config-programs-7751042483
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: cache-config
+    statefulstack.dev/base-name: cache-config-programs
     statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
     statefulstack.dev/secure: "true"
 data:
@@ -113,23 +114,6 @@ data:
       fi
     done <"/etc/redis/logins"
     exec "$@"
-  etc.redis.logins: |
-    orders
-  etc.redis.redis.conf: |
-    port 0
-    tls-port 6379
-    tls-cert-file /etc/redis/tls/tls.crt
-    tls-key-file /etc/redis/tls/tls.key
-    tls-ca-cert-file /etc/redis/tls/ca.crt
-    tls-auth-clients no
-    tls-replication yes
-    dir /data
-    protected-mode no
-    save ""
-    appendonly yes
-    maxmemory 663900652
-    maxclients 10000
-    shutdown-on-sigterm force
   etc.redis.reload.sh: |
     # shellcheck shell=sh
     # reload.sh ROLE SERVER...: runs a server that does not notice a renewed certificate, and makes it serve the new one.
@@ -171,9 +155,6 @@ data:
     requirepass '$REDISCLI_AUTH'
     masterauth '$REDISCLI_AUTH'
     END
-  etc.redis.users: |
-    /etc/statefulstack/logins/orders resetchannels ~orders:* &orders:* +@all -@admin -@dangerous +info +role +keys -function -script +script|load +script|exists
-    /etc/statefulstack/monitoring resetchannels +ping +info +client|setname +slowlog|len +latency|latest +latency|histogram
   etc.redis.users.sh: |
     # shellcheck shell=sh
     # users.sh SERVER...: runs its arguments with the "user" directives in ACL_USERS.
@@ -207,6 +188,44 @@ data:
     )
     export ACL_USERS
     exec "$@"
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: cache-config-c5a8ced295
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: redis
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: cache-config
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
+    statefulstack.dev/secure: "true"
+data:
+  etc.redis.logins: |
+    orders
+  etc.redis.redis.conf: |
+    port 0
+    tls-port 6379
+    tls-cert-file /etc/redis/tls/tls.crt
+    tls-key-file /etc/redis/tls/tls.key
+    tls-ca-cert-file /etc/redis/tls/ca.crt
+    tls-auth-clients no
+    tls-replication yes
+    dir /data
+    protected-mode no
+    save ""
+    appendonly yes
+    maxmemory 663900652
+    maxclients 10000
+    shutdown-on-sigterm force
+  etc.redis.users: |
+    /etc/statefulstack/logins/orders resetchannels ~orders:* &orders:* +@all -@admin -@dangerous +info +role +keys -function -script +script|load +script|exists
+    /etc/statefulstack/monitoring resetchannels +ping +info +client|setname +slowlog|len +latency|latest +latency|histogram
 ---
 apiVersion: v1
 kind: Service
@@ -419,8 +438,12 @@ spec:
           timeoutSeconds: 5
       volumes:
       - name: config
-        configMap:
-          name: cache-config-78402a4249
+        projected:
+          sources:
+          - configMap:
+              name: cache-config-c5a8ced295
+          - configMap:
+              name: cache-config-programs-7751042483
       - name: secret-etc-redis-tls
         secret:
           secretName: cache-tls

@@ -1,18 +1,19 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-56f1e835bf
+  name: cache-config-programs-9745b26f26
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: cache-config
+    statefulstack.dev/base-name: cache-config-programs
     statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
 data:
   etc.redis.alive.sh: |
@@ -169,6 +170,7 @@ data:
     # gate.sh PID: tells the other servers that this one is empty, until the server with that PID is the primary or has copied one.
     # The answer comes from a second server on a port of its own, because the image may have no other program that listens.
     . /etc/redis/lib.sh
+    . /etc/redis/settings.sh
 
     redis-server - <<END &
     port 24680
@@ -182,7 +184,7 @@ data:
 
     while kill -0 "$1" 2>/dev/null; do
       if ask 127.0.0.1 6379 info replication | grep -qE '^(role:master|master_link_status:up)' &&
-        ask 127.0.0.1 6379 config set replica-priority 100 >/dev/null; then
+        ask 127.0.0.1 6379 config set replica-priority "$replica_priority" >/dev/null; then
         rm -f "${marker:?}"
         echo "bootstrap gate: this member has joined"
         break
@@ -276,20 +278,6 @@ data:
       fail "its lag behind the primary $(own master_host) is unknown"
     fi
     [ $((written - applied)) -le 1048576 ] || behind $((written - applied)) "it is applying the primary's writes"
-  etc.redis.redis.conf: |
-    port 6379
-    dir /data
-    protected-mode no
-    save ""
-    appendonly yes
-    maxmemory 663900652
-    maxclients 10000
-    client-output-buffer-limit replica 268435456 0 0
-    repl-backlog-size 16777216
-    shutdown-on-sigterm force
-    repl-diskless-sync-delay 0
-    min-replicas-to-write 1
-    min-replicas-max-lag 5
   etc.redis.responds.sh: |
     # shellcheck shell=sh
     # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
@@ -302,9 +290,10 @@ data:
     # An empty server becomes the primary only after all others have answered that they are empty: it would delete their data.
     set -eu
     . /etc/redis/lib.sh
+    . /etc/redis/settings.sh
     # The first process of a container gets no signal that it does not handle.
     trap 'exit 143' TERM
-    has_disk=true said=''
+    said=''
 
     exists() { [ -e "$1" ]; }
 
@@ -392,7 +381,7 @@ data:
     until sleep 1 && find_primary 2 && $may_start; do :; done
 
     echo "the primary is $primary"
-    [ "$primary" = "$SELF" ] || ! true || prepare_old_primary
+    [ "$primary" = "$SELF" ] || ! $raises_buffer || prepare_old_primary
     [ "$primary" = "$SELF" ] || set -- --replicaof "$primary" 6379
     [ -z "$priority" ] || set -- "$@" --replica-priority "$priority"
     sh /etc/redis/candidate.sh $$ &
@@ -433,6 +422,41 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
+  name: cache-config-a6209c4f7b
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: redis
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: cache-config
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
+data:
+  etc.redis.redis.conf: |
+    port 6379
+    dir /data
+    protected-mode no
+    save ""
+    appendonly yes
+    maxmemory 663900652
+    maxclients 10000
+    client-output-buffer-limit replica 268435456 0 0
+    repl-backlog-size 16777216
+    shutdown-on-sigterm force
+    repl-diskless-sync-delay 0
+    min-replicas-to-write 1
+    min-replicas-max-lag 5
+  etc.redis.settings.sh: |
+    has_disk='true'
+    raises_buffer='true'
+    replica_priority='100'
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
   name: cache-members
   namespace: production
   labels:
@@ -450,18 +474,19 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-749a419543
+  name: cache-sentinel-config-programs-060e03a086
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: cache-sentinel-config
+    statefulstack.dev/base-name: cache-sentinel-config-programs
     statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
 data:
   etc.redis.alive.sh: |
@@ -527,6 +552,7 @@ data:
     # Starts a Sentinel. It writes what it learns into its own configuration file, so that file is on the volume.
     set -eu
     . /etc/redis/lib.sh
+    . /etc/redis/settings.sh
 
     file=/data/sentinel.conf
     if [ ! -s $file ]; then
@@ -550,7 +576,7 @@ data:
     exec redis-server $file --sentinel - <<END
     port 26379
     dir /data
-    maxclients 10649
+    maxclients $maxclients
     sentinel resolve-hostnames yes
     sentinel announce-hostnames yes
     requirepass '$REDISCLI_AUTH'
@@ -560,6 +586,25 @@ data:
     sentinel down-after-milliseconds cache 5000
     sentinel failover-timeout cache 10000
     END
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: cache-sentinel-config-6786f7ca74
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: redis
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: cache-sentinel-config
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
+data:
+  etc.redis.settings.sh: |
+    maxclients='10649'
 ---
 apiVersion: v1
 kind: Service
@@ -671,7 +716,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: "56f1e835bfcb43e6d697d5d8de5e12aabcfaadb0da646f451b9c9748289a7f25"
+        statefulstack.dev/config-checksum: "3dc6670f17041ce8461e43ad2781699798c9a5cf2fb42b73b1cdd231d0206558"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -732,6 +777,10 @@ spec:
           readOnly: true
           mountPath: /etc/redis/start.sh
           subPath: etc.redis.start.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/redis/settings.sh
+          subPath: etc.redis.settings.sh
         - name: config
           readOnly: true
           mountPath: /etc/redis/gate.sh
@@ -809,8 +858,12 @@ spec:
           timeoutSeconds: 15
       volumes:
       - name: config
-        configMap:
-          name: cache-config-56f1e835bf
+        projected:
+          sources:
+          - configMap:
+              name: cache-config-a6209c4f7b
+          - configMap:
+              name: cache-config-programs-9745b26f26
       - name: members
         configMap:
           name: cache-members
@@ -889,7 +942,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: "749a419543567b078bd98390fd450e74e85c3f248c8c057248740e46c2a88903"
+        statefulstack.dev/config-checksum: "990f4628ad63ab4174298bdbdca96aff9e48c4c30194ba43487731fb62bbdba7"
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -937,6 +990,10 @@ spec:
           subPath: etc.redis.sentinel.sh
         - name: config
           readOnly: true
+          mountPath: /etc/redis/settings.sh
+          subPath: etc.redis.settings.sh
+        - name: config
+          readOnly: true
           mountPath: /etc/redis/responds.sh
           subPath: etc.redis.responds.sh
         - name: config
@@ -972,8 +1029,12 @@ spec:
           readOnlyRootFilesystem: true
       volumes:
       - name: config
-        configMap:
-          name: cache-sentinel-config-749a419543
+        projected:
+          sources:
+          - configMap:
+              name: cache-sentinel-config-6786f7ca74
+          - configMap:
+              name: cache-sentinel-config-programs-060e03a086
       - name: members
         configMap:
           name: cache-members

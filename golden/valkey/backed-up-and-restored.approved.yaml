@@ -1,18 +1,19 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-ecb5c5f351
+  name: cache-config-programs-6c7f6f2223
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: cache-config
+    statefulstack.dev/base-name: cache-config-programs
     statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 data:
   etc.valkey.alive.sh: |
@@ -169,6 +170,7 @@ data:
     # gate.sh PID: tells the other servers that this one is empty, until the server with that PID is the primary or has copied one.
     # The answer comes from a second server on a port of its own, because the image may have no other program that listens.
     . /etc/valkey/lib.sh
+    . /etc/valkey/settings.sh
 
     valkey-server - <<END &
     port 24680
@@ -182,7 +184,7 @@ data:
 
     while kill -0 "$1" 2>/dev/null; do
       if ask 127.0.0.1 6379 info replication | grep -qE '^(role:master|master_link_status:up)' &&
-        ask 127.0.0.1 6379 config set replica-priority 100 >/dev/null; then
+        ask 127.0.0.1 6379 config set replica-priority "$replica_priority" >/dev/null; then
         rm -f "${marker:?}"
         echo "bootstrap gate: this member has joined"
         break
@@ -288,9 +290,10 @@ data:
     # An empty server becomes the primary only after all others have answered that they are empty: it would delete their data.
     set -eu
     . /etc/valkey/lib.sh
+    . /etc/valkey/settings.sh
     # The first process of a container gets no signal that it does not handle.
     trap 'exit 143' TERM
-    has_disk=true said=''
+    said=''
 
     exists() { [ -e "$1" ]; }
 
@@ -378,7 +381,7 @@ data:
     until sleep 1 && find_primary 2 && $may_start; do :; done
 
     echo "the primary is $primary"
-    [ "$primary" = "$SELF" ] || ! true || prepare_old_primary
+    [ "$primary" = "$SELF" ] || ! $raises_buffer || prepare_old_primary
     [ "$primary" = "$SELF" ] || set -- --replicaof "$primary" 6379
     [ -z "$priority" ] || set -- "$@" --replica-priority "$priority"
     sh /etc/valkey/candidate.sh $$ &
@@ -415,6 +418,27 @@ data:
       fi
     done
     exit 1
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: cache-config-dfdc32eca7
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: cache-config
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
+data:
+  etc.valkey.settings.sh: |
+    has_disk='true'
+    raises_buffer='true'
+    replica_priority='100'
   etc.valkey.valkey.conf: |
     port 6379
     dir /data
@@ -450,18 +474,19 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-809a89f15d
+  name: cache-sentinel-config-programs-70ede11e64
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: cache-sentinel-config
+    statefulstack.dev/base-name: cache-sentinel-config-programs
     statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 data:
   etc.valkey.alive.sh: |
@@ -527,6 +552,7 @@ data:
     # Starts a Sentinel. It writes what it learns into its own configuration file, so that file is on the volume.
     set -eu
     . /etc/valkey/lib.sh
+    . /etc/valkey/settings.sh
 
     file=/data/sentinel.conf
     if [ ! -s $file ]; then
@@ -550,7 +576,7 @@ data:
     exec valkey-server $file --sentinel - <<END
     port 26379
     dir /data
-    maxclients 10649
+    maxclients $maxclients
     sentinel resolve-hostnames yes
     sentinel announce-hostnames yes
     requirepass '$REDISCLI_AUTH'
@@ -564,12 +590,32 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-backup
+  name: cache-sentinel-config-f2e345d4e7
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: cache-sentinel-config
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
+data:
+  etc.valkey.settings.sh: |
+    maxclients='10649'
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: cache-backup-programs
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
@@ -1226,53 +1272,10 @@ data:
         *) fail "cannot tell whether the bucket $bucket exists, because $url does not answer: $(echo "$said" | head -n 1)" ;;
       esac
     }
-  settings.sh: |
-    system='valkey'
-    restore_option='restoredFrom'
-    members='cache-0.cache-headless.production.svc.cluster.local cache-1.cache-headless.production.svc.cluster.local cache-2.cache-headless.production.svc.cluster.local'
-    dump='/opt/statefulstack/backup/dump'
-    has_source='yes'
-    agent_key_file='/etc/statefulstack/backup-store/passphrase/passphrase'
-    keep='14'
-    keep_days='0'
-    is_differential=''
-    test_seconds='14400'
-    version='9.1'
-    store_settings() {
-      kind='s3'
-      endpoint='https://s3.example.com'
-      root='s3://'
-      bucket='backups'
-      path='eu1/production/cache'
-      secret='s3-keys'
-      passphrase_file='/etc/statefulstack/backup-store/passphrase/passphrase'
-      ca_file='/etc/statefulstack/backup-store/ca/ca.crt'
-      key_file='/etc/statefulstack/backup-store/access-key-id/access-key-id'
-      secret_key_file='/etc/statefulstack/backup-store/secret-access-key/secret-access-key'
-      region='us-east-1'
-      uri_style='path'
-    }
-    wanted_time='2026-12-26T07:44:13Z'
-    wanted_history=''
-    source_settings() {
-      kind='s3'
-      endpoint='https://s3.example.com'
-      root='s3://'
-      bucket='backups'
-      path='eu1/production/old'
-      secret='s3-keys'
-      passphrase_file='/etc/statefulstack/restore-source/passphrase/passphrase'
-      ca_file='/etc/statefulstack/restore-source/ca/ca.crt'
-      key_file='/etc/statefulstack/restore-source/access-key-id/access-key-id'
-      secret_key_file='/etc/statefulstack/restore-source/secret-access-key/secret-access-key'
-      region='us-east-1'
-      uri_style='path'
-    }
   system.sh: |
     # shellcheck shell=dash disable=SC2034,SC2154
     # A backup is an RDB file, from a replica if one is in sync. The first server restores it.
     volume=/data program=valkey
-    append_only=true file='appendonly.aof' data=/data/'appendonlydir'
 
     cli() {
       local host="$1"
@@ -1343,6 +1346,68 @@ data:
       . /etc/valkey/lib.sh
       if is_empty "$server"; then echo empty; elif ask "$server" 6379 ping >/dev/null; then echo data; fi
     )
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: cache-backup-e3b0c44298
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: cache-backup
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
+data:
+  settings.sh: |
+    append_only='true'
+    file='appendonly.aof'
+    data='/data/appendonlydir'
+    system='valkey'
+    restore_option='restoredFrom'
+    members='cache-0.cache-headless.production.svc.cluster.local cache-1.cache-headless.production.svc.cluster.local cache-2.cache-headless.production.svc.cluster.local'
+    dump='/opt/statefulstack/backup/dump'
+    has_source='yes'
+    agent_key_file='/etc/statefulstack/backup-store/passphrase/passphrase'
+    keep='14'
+    keep_days='0'
+    is_differential=''
+    test_seconds='14400'
+    version='9.1'
+    store_settings() {
+      kind='s3'
+      endpoint='https://s3.example.com'
+      root='s3://'
+      bucket='backups'
+      path='eu1/production/cache'
+      secret='s3-keys'
+      passphrase_file='/etc/statefulstack/backup-store/passphrase/passphrase'
+      ca_file='/etc/statefulstack/backup-store/ca/ca.crt'
+      key_file='/etc/statefulstack/backup-store/access-key-id/access-key-id'
+      secret_key_file='/etc/statefulstack/backup-store/secret-access-key/secret-access-key'
+      region='us-east-1'
+      uri_style='path'
+    }
+    wanted_time='2026-12-26T07:44:13Z'
+    wanted_history=''
+    source_settings() {
+      kind='s3'
+      endpoint='https://s3.example.com'
+      root='s3://'
+      bucket='backups'
+      path='eu1/production/old'
+      secret='s3-keys'
+      passphrase_file='/etc/statefulstack/restore-source/passphrase/passphrase'
+      ca_file='/etc/statefulstack/restore-source/ca/ca.crt'
+      key_file='/etc/statefulstack/restore-source/access-key-id/access-key-id'
+      secret_key_file='/etc/statefulstack/restore-source/secret-access-key/secret-access-key'
+      region='us-east-1'
+      uri_style='path'
+    }
   test.conf: ""
 ---
 apiVersion: v1
@@ -1455,7 +1520,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: ecb5c5f3515a035ead8d2d03e4afe4eaa26417289d6e4f3e93c34374b7c19110
+        statefulstack.dev/config-checksum: "7989858de3fc21ef1c9d95de8696875739f88908ed6b6205a24a2503eb73baff"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1566,6 +1631,10 @@ spec:
           readOnly: true
           mountPath: /etc/valkey/start.sh
           subPath: etc.valkey.start.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/valkey/settings.sh
+          subPath: etc.valkey.settings.sh
         - name: config
           readOnly: true
           mountPath: /etc/valkey/gate.sh
@@ -1682,6 +1751,10 @@ spec:
           subPath: etc.valkey.start.sh
         - name: config
           readOnly: true
+          mountPath: /etc/valkey/settings.sh
+          subPath: etc.valkey.settings.sh
+        - name: config
+          readOnly: true
           mountPath: /etc/valkey/gate.sh
           subPath: etc.valkey.gate.sh
         - name: config
@@ -1781,14 +1854,22 @@ spec:
         emptyDir:
           sizeLimit: 64Mi
       - name: config
-        configMap:
-          name: cache-config-ecb5c5f351
+        projected:
+          sources:
+          - configMap:
+              name: cache-config-dfdc32eca7
+          - configMap:
+              name: cache-config-programs-6c7f6f2223
       - name: members
         configMap:
           name: cache-members
       - name: backup-scripts
-        configMap:
-          name: cache-backup
+        projected:
+          sources:
+          - configMap:
+              name: cache-backup-e3b0c44298
+          - configMap:
+              name: cache-backup-programs
       - name: restore-passphrase
         secret:
           items:
@@ -1888,7 +1969,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "809a89f15d78c4392a19e53fbc204de4583b72861c14493c8922081a6ab8e76b"
+        statefulstack.dev/config-checksum: e738cc09a36f839da40a5c86bf5fe12dcecb0f281d3d378f53171ef68e984e3f
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1936,6 +2017,10 @@ spec:
           subPath: etc.valkey.sentinel.sh
         - name: config
           readOnly: true
+          mountPath: /etc/valkey/settings.sh
+          subPath: etc.valkey.settings.sh
+        - name: config
+          readOnly: true
           mountPath: /etc/valkey/responds.sh
           subPath: etc.valkey.responds.sh
         - name: config
@@ -1971,8 +2056,12 @@ spec:
           readOnlyRootFilesystem: true
       volumes:
       - name: config
-        configMap:
-          name: cache-sentinel-config-809a89f15d
+        projected:
+          sources:
+          - configMap:
+              name: cache-sentinel-config-f2e345d4e7
+          - configMap:
+              name: cache-sentinel-config-programs-70ede11e64
       - name: members
         configMap:
           name: cache-members
@@ -2026,7 +2115,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: cache-first-backup-768f1fdc
+  name: cache-first-backup-192190f2
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -2175,8 +2264,12 @@ spec:
         emptyDir:
           sizeLimit: 64Mi
       - name: backup-scripts
-        configMap:
-          name: cache-backup
+        projected:
+          sources:
+          - configMap:
+              name: cache-backup-e3b0c44298
+          - configMap:
+              name: cache-backup-programs
       - name: backup-passphrase
         secret:
           items:
@@ -2367,8 +2460,12 @@ spec:
             emptyDir:
               sizeLimit: 64Mi
           - name: backup-scripts
-            configMap:
-              name: cache-backup
+            projected:
+              sources:
+              - configMap:
+                  name: cache-backup-e3b0c44298
+              - configMap:
+                  name: cache-backup-programs
           - name: backup-passphrase
             secret:
               items:
@@ -2559,8 +2656,12 @@ spec:
             emptyDir:
               sizeLimit: 64Mi
           - name: backup-scripts
-            configMap:
-              name: cache-backup
+            projected:
+              sources:
+              - configMap:
+                  name: cache-backup-e3b0c44298
+              - configMap:
+                  name: cache-backup-programs
           - name: backup-passphrase
             secret:
               items:
@@ -2733,5 +2834,30 @@ spec:
       app.kubernetes.io/component: sentinel
       app.kubernetes.io/instance: cache
       app.kubernetes.io/name: valkey
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: cache.jobs
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+  annotations:
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
+spec:
+  podSelector:
+    matchExpressions:
+    - key: app.kubernetes.io/name
+      operator: In
+      values:
+      - valkey-first-backup
+      - valkey-backup
+      - valkey-restore-test
+    matchLabels:
+      app.kubernetes.io/instance: cache
   policyTypes:
   - Ingress

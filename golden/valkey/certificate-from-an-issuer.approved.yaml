@@ -1,18 +1,19 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-0965f4adf1
+  name: cache-config-programs-feea5bd7da
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: cache-config
+    statefulstack.dev/base-name: cache-config-programs
     statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 data:
   etc.valkey.alive.sh: |
@@ -169,6 +170,7 @@ data:
     # gate.sh PID: tells the other servers that this one is empty, until the server with that PID is the primary or has copied one.
     # The answer comes from a second server on a port of its own, because the image may have no other program that listens.
     . /etc/valkey/lib.sh
+    . /etc/valkey/settings.sh
 
     valkey-server - <<END &
     port 0
@@ -189,7 +191,7 @@ data:
 
     while kill -0 "$1" 2>/dev/null; do
       if ask 127.0.0.1 6379 info replication | grep -qE '^(role:master|master_link_status:up)' &&
-        ask 127.0.0.1 6379 config set replica-priority 100 >/dev/null; then
+        ask 127.0.0.1 6379 config set replica-priority "$replica_priority" >/dev/null; then
         rm -f "${marker:?}"
         echo "bootstrap gate: this member has joined"
         break
@@ -295,9 +297,10 @@ data:
     # An empty server becomes the primary only after all others have answered that they are empty: it would delete their data.
     set -eu
     . /etc/valkey/lib.sh
+    . /etc/valkey/settings.sh
     # The first process of a container gets no signal that it does not handle.
     trap 'exit 143' TERM
-    has_disk=true said=''
+    said=''
 
     exists() { [ -e "$1" ]; }
 
@@ -385,7 +388,7 @@ data:
     until sleep 1 && find_primary 2 && $may_start; do :; done
 
     echo "the primary is $primary"
-    [ "$primary" = "$SELF" ] || ! true || prepare_old_primary
+    [ "$primary" = "$SELF" ] || ! $raises_buffer || prepare_old_primary
     [ "$primary" = "$SELF" ] || set -- --replicaof "$primary" 6379
     [ -z "$priority" ] || set -- "$@" --replica-priority "$priority"
     sh /etc/valkey/candidate.sh $$ &
@@ -422,6 +425,27 @@ data:
       fi
     done
     exit 1
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: cache-config-ed9ff2e0b0
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: cache-config
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
+data:
+  etc.valkey.settings.sh: |
+    has_disk='true'
+    raises_buffer='true'
+    replica_priority='100'
   etc.valkey.valkey.conf: |
     port 0
     tls-port 6379
@@ -464,18 +488,19 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-0171f1f227
+  name: cache-sentinel-config-programs-b748b58b79
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: cache-sentinel-config
+    statefulstack.dev/base-name: cache-sentinel-config-programs
     statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 data:
   etc.valkey.alive.sh: |
@@ -541,6 +566,7 @@ data:
     # Starts a Sentinel. It writes what it learns into its own configuration file, so that file is on the volume.
     set -eu
     . /etc/valkey/lib.sh
+    . /etc/valkey/settings.sh
 
     file=/data/sentinel.conf
     if [ ! -s $file ]; then
@@ -571,7 +597,7 @@ data:
     tls-replication yes
     tls-auto-reload-interval 3600
     dir /data
-    maxclients 2218
+    maxclients $maxclients
     sentinel resolve-hostnames yes
     sentinel announce-hostnames yes
     requirepass '$REDISCLI_AUTH'
@@ -581,6 +607,25 @@ data:
     sentinel down-after-milliseconds cache 5000
     sentinel failover-timeout cache 10000
     END
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: cache-sentinel-config-dadb0a8d48
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: cache-sentinel-config
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
+data:
+  etc.valkey.settings.sh: |
+    maxclients='2218'
 ---
 apiVersion: cert-manager.io/v1
 kind: Certificate
@@ -733,7 +778,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "0965f4adf165ac96a30eb1f1d48d72b996e650a31312ebfff82db69cd88d5f93"
+        statefulstack.dev/config-checksum: e1e255a700d73166dcc8ed4ca09b8ee5af0296c704bbdc7aa7d00297e744bfc2
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -794,6 +839,10 @@ spec:
           readOnly: true
           mountPath: /etc/valkey/start.sh
           subPath: etc.valkey.start.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/valkey/settings.sh
+          subPath: etc.valkey.settings.sh
         - name: config
           readOnly: true
           mountPath: /etc/valkey/gate.sh
@@ -874,8 +923,12 @@ spec:
           timeoutSeconds: 15
       volumes:
       - name: config
-        configMap:
-          name: cache-config-0965f4adf1
+        projected:
+          sources:
+          - configMap:
+              name: cache-config-ed9ff2e0b0
+          - configMap:
+              name: cache-config-programs-feea5bd7da
       - name: secret-etc-valkey-tls
         secret:
           secretName: cache-tls
@@ -957,7 +1010,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "0171f1f22794ce8a213a7dba8c349ea3a3e4be30fbd29a42881e66b30f926793"
+        statefulstack.dev/config-checksum: "64f4b8db178c78f1c8941a317f59705c91e93ff4724307b19bff8cc6cab18e7a"
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1005,6 +1058,10 @@ spec:
           subPath: etc.valkey.sentinel.sh
         - name: config
           readOnly: true
+          mountPath: /etc/valkey/settings.sh
+          subPath: etc.valkey.settings.sh
+        - name: config
+          readOnly: true
           mountPath: /etc/valkey/responds.sh
           subPath: etc.valkey.responds.sh
         - name: config
@@ -1043,8 +1100,12 @@ spec:
           readOnlyRootFilesystem: true
       volumes:
       - name: config
-        configMap:
-          name: cache-sentinel-config-0171f1f227
+        projected:
+          sources:
+          - configMap:
+              name: cache-sentinel-config-dadb0a8d48
+          - configMap:
+              name: cache-sentinel-config-programs-b748b58b79
       - name: secret-etc-valkey-tls
         secret:
           secretName: cache-tls

@@ -1,18 +1,19 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-35c3ee3e2b
+  name: cache-config-programs-f09dadbcf0
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: cache-config
+    statefulstack.dev/base-name: cache-config-programs
     statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 data:
   etc.valkey.aof.sh: |
@@ -81,6 +82,23 @@ data:
     reply=$(timeout 8 valkey-cli -h 127.0.0.1 -p "$1" ping 2>&1)
     case $? in 0 | 1 | 141) ;; *) echo "${reply:-no reply within 8 s}" && exit 1 ;; esac
     case $reply in *refused* | *ertificate*) echo "$reply" && exit 1 ;; esac
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: cache-config-fe989293cd
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: cache-config
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
+data:
   etc.valkey.valkey.conf: |
     port 6379
     dir /data
@@ -259,8 +277,12 @@ spec:
           timeoutSeconds: 5
       volumes:
       - name: config
-        configMap:
-          name: cache-config-35c3ee3e2b
+        projected:
+          sources:
+          - configMap:
+              name: cache-config-fe989293cd
+          - configMap:
+              name: cache-config-programs-f09dadbcf0
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch

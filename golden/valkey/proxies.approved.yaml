@@ -1,18 +1,19 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-ecb5c5f351
+  name: cache-config-programs-6c7f6f2223
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: cache-config
+    statefulstack.dev/base-name: cache-config-programs
     statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 data:
   etc.valkey.alive.sh: |
@@ -169,6 +170,7 @@ data:
     # gate.sh PID: tells the other servers that this one is empty, until the server with that PID is the primary or has copied one.
     # The answer comes from a second server on a port of its own, because the image may have no other program that listens.
     . /etc/valkey/lib.sh
+    . /etc/valkey/settings.sh
 
     valkey-server - <<END &
     port 24680
@@ -182,7 +184,7 @@ data:
 
     while kill -0 "$1" 2>/dev/null; do
       if ask 127.0.0.1 6379 info replication | grep -qE '^(role:master|master_link_status:up)' &&
-        ask 127.0.0.1 6379 config set replica-priority 100 >/dev/null; then
+        ask 127.0.0.1 6379 config set replica-priority "$replica_priority" >/dev/null; then
         rm -f "${marker:?}"
         echo "bootstrap gate: this member has joined"
         break
@@ -288,9 +290,10 @@ data:
     # An empty server becomes the primary only after all others have answered that they are empty: it would delete their data.
     set -eu
     . /etc/valkey/lib.sh
+    . /etc/valkey/settings.sh
     # The first process of a container gets no signal that it does not handle.
     trap 'exit 143' TERM
-    has_disk=true said=''
+    said=''
 
     exists() { [ -e "$1" ]; }
 
@@ -378,7 +381,7 @@ data:
     until sleep 1 && find_primary 2 && $may_start; do :; done
 
     echo "the primary is $primary"
-    [ "$primary" = "$SELF" ] || ! true || prepare_old_primary
+    [ "$primary" = "$SELF" ] || ! $raises_buffer || prepare_old_primary
     [ "$primary" = "$SELF" ] || set -- --replicaof "$primary" 6379
     [ -z "$priority" ] || set -- "$@" --replica-priority "$priority"
     sh /etc/valkey/candidate.sh $$ &
@@ -415,6 +418,27 @@ data:
       fi
     done
     exit 1
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: cache-config-dfdc32eca7
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: cache-config
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
+data:
+  etc.valkey.settings.sh: |
+    has_disk='true'
+    raises_buffer='true'
+    replica_priority='100'
   etc.valkey.valkey.conf: |
     port 6379
     dir /data
@@ -515,18 +539,19 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-809a89f15d
+  name: cache-sentinel-config-programs-70ede11e64
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: cache-sentinel-config
+    statefulstack.dev/base-name: cache-sentinel-config-programs
     statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 data:
   etc.valkey.alive.sh: |
@@ -592,6 +617,7 @@ data:
     # Starts a Sentinel. It writes what it learns into its own configuration file, so that file is on the volume.
     set -eu
     . /etc/valkey/lib.sh
+    . /etc/valkey/settings.sh
 
     file=/data/sentinel.conf
     if [ ! -s $file ]; then
@@ -615,7 +641,7 @@ data:
     exec valkey-server $file --sentinel - <<END
     port 26379
     dir /data
-    maxclients 10649
+    maxclients $maxclients
     sentinel resolve-hostnames yes
     sentinel announce-hostnames yes
     requirepass '$REDISCLI_AUTH'
@@ -625,6 +651,25 @@ data:
     sentinel down-after-milliseconds cache 5000
     sentinel failover-timeout cache 10000
     END
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: cache-sentinel-config-f2e345d4e7
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: cache-sentinel-config
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
+data:
+  etc.valkey.settings.sh: |
+    maxclients='10649'
 ---
 apiVersion: v1
 kind: Service
@@ -761,7 +806,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: ecb5c5f3515a035ead8d2d03e4afe4eaa26417289d6e4f3e93c34374b7c19110
+        statefulstack.dev/config-checksum: "7989858de3fc21ef1c9d95de8696875739f88908ed6b6205a24a2503eb73baff"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -822,6 +867,10 @@ spec:
           readOnly: true
           mountPath: /etc/valkey/start.sh
           subPath: etc.valkey.start.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/valkey/settings.sh
+          subPath: etc.valkey.settings.sh
         - name: config
           readOnly: true
           mountPath: /etc/valkey/gate.sh
@@ -899,8 +948,12 @@ spec:
           timeoutSeconds: 15
       volumes:
       - name: config
-        configMap:
-          name: cache-config-ecb5c5f351
+        projected:
+          sources:
+          - configMap:
+              name: cache-config-dfdc32eca7
+          - configMap:
+              name: cache-config-programs-6c7f6f2223
       - name: members
         configMap:
           name: cache-members
@@ -1101,7 +1154,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "809a89f15d78c4392a19e53fbc204de4583b72861c14493c8922081a6ab8e76b"
+        statefulstack.dev/config-checksum: e738cc09a36f839da40a5c86bf5fe12dcecb0f281d3d378f53171ef68e984e3f
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1149,6 +1202,10 @@ spec:
           subPath: etc.valkey.sentinel.sh
         - name: config
           readOnly: true
+          mountPath: /etc/valkey/settings.sh
+          subPath: etc.valkey.settings.sh
+        - name: config
+          readOnly: true
           mountPath: /etc/valkey/responds.sh
           subPath: etc.valkey.responds.sh
         - name: config
@@ -1184,8 +1241,12 @@ spec:
           readOnlyRootFilesystem: true
       volumes:
       - name: config
-        configMap:
-          name: cache-sentinel-config-809a89f15d
+        projected:
+          sources:
+          - configMap:
+              name: cache-sentinel-config-f2e345d4e7
+          - configMap:
+              name: cache-sentinel-config-programs-70ede11e64
       - name: members
         configMap:
           name: cache-members

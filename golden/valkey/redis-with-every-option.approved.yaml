@@ -1,18 +1,19 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: sessions-config-b97a79f0f5
+  name: sessions-config-programs-75cf5a1487
   namespace: platform
   labels:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: sessions-config
+    statefulstack.dev/base-name: sessions-config-programs
     statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform
 data:
   etc.valkey.alive.sh: |
@@ -169,6 +170,7 @@ data:
     # gate.sh PID: tells the other servers that this one is empty, until the server with that PID is the primary or has copied one.
     # The answer comes from a second server on a port of its own, because the image may have no other program that listens.
     . /etc/valkey/lib.sh
+    . /etc/valkey/settings.sh
 
     redis-server - <<END &
     port 0
@@ -188,7 +190,7 @@ data:
 
     while kill -0 "$1" 2>/dev/null; do
       if ask 127.0.0.1 6379 info replication | grep -qE '^(role:master|master_link_status:up)' &&
-        ask 127.0.0.1 6379 config set replica-priority 100 >/dev/null; then
+        ask 127.0.0.1 6379 config set replica-priority "$replica_priority" >/dev/null; then
         rm -f "${marker:?}"
         echo "bootstrap gate: this member has joined"
         break
@@ -294,9 +296,10 @@ data:
     # An empty server becomes the primary only after all others have answered that they are empty: it would delete their data.
     set -eu
     . /etc/valkey/lib.sh
+    . /etc/valkey/settings.sh
     # The first process of a container gets no signal that it does not handle.
     trap 'exit 143' TERM
-    has_disk=true said=''
+    said=''
 
     exists() { [ -e "$1" ]; }
 
@@ -384,7 +387,7 @@ data:
     until sleep 1 && find_primary 2 && $may_start; do :; done
 
     echo "the primary is $primary"
-    [ "$primary" = "$SELF" ] || ! true || prepare_old_primary
+    [ "$primary" = "$SELF" ] || ! $raises_buffer || prepare_old_primary
     [ "$primary" = "$SELF" ] || set -- --replicaof "$primary" 6379
     [ -z "$priority" ] || set -- "$@" --replica-priority "$priority"
     sh /etc/valkey/candidate.sh $$ &
@@ -421,6 +424,27 @@ data:
       fi
     done
     exit 1
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: sessions-config-54220eb664
+  namespace: platform
+  labels:
+    app.kubernetes.io/instance: sessions
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: sessions-config
+    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform
+data:
+  etc.valkey.settings.sh: |
+    has_disk='true'
+    raises_buffer='true'
+    replica_priority='100'
   etc.valkey.valkey.conf: |
     port 0
     tls-port 6379
@@ -529,18 +553,19 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: sessions-sentinel-config-3c2dffa26b
+  name: sessions-sentinel-config-programs-672e19ebba
   namespace: platform
   labels:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: sessions-sentinel-config
+    statefulstack.dev/base-name: sessions-sentinel-config-programs
     statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform
 data:
   etc.valkey.alive.sh: |
@@ -606,6 +631,7 @@ data:
     # Starts a Sentinel. It writes what it learns into its own configuration file, so that file is on the volume.
     set -eu
     . /etc/valkey/lib.sh
+    . /etc/valkey/settings.sh
 
     file=/data/sentinel.conf
     if [ ! -s $file ]; then
@@ -635,7 +661,7 @@ data:
     tls-auth-clients no
     tls-replication yes
     dir /data
-    maxclients 2218
+    maxclients $maxclients
     sentinel resolve-hostnames yes
     sentinel announce-hostnames yes
     requirepass '$REDISCLI_AUTH'
@@ -645,6 +671,25 @@ data:
     sentinel down-after-milliseconds sessions 5000
     sentinel failover-timeout sessions 10000
     END
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: sessions-sentinel-config-dadb0a8d48
+  namespace: platform
+  labels:
+    app.kubernetes.io/instance: sessions
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: sessions-sentinel-config
+    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform
+data:
+  etc.valkey.settings.sh: |
+    maxclients='2218'
 ---
 apiVersion: v1
 kind: Service
@@ -809,7 +854,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: b97a79f0f5b5c44a02280272484584db2d6fcc7bd21afeff8eeecaaf87e36a08
+        statefulstack.dev/config-checksum: d23d588600f0d7b276f75fe33e437ae0f49eba812f1d73c0ada71c6a2f29a601
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -870,6 +915,10 @@ spec:
           readOnly: true
           mountPath: /etc/valkey/start.sh
           subPath: etc.valkey.start.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/valkey/settings.sh
+          subPath: etc.valkey.settings.sh
         - name: config
           readOnly: true
           mountPath: /etc/valkey/gate.sh
@@ -950,8 +999,12 @@ spec:
           timeoutSeconds: 15
       volumes:
       - name: config
-        configMap:
-          name: sessions-config-b97a79f0f5
+        projected:
+          sources:
+          - configMap:
+              name: sessions-config-54220eb664
+          - configMap:
+              name: sessions-config-programs-75cf5a1487
       - name: secret-etc-valkey-tls
         secret:
           secretName: sessions-tls
@@ -1284,7 +1337,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "3c2dffa26bff6ed972da23e4488795e4302ae86df7df78f976bb87350bffc220"
+        statefulstack.dev/config-checksum: a3a1ac8f60b10cd3a847c646f6133ca114cac53eb816fa6114b4c488469e0a6d
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1332,6 +1385,10 @@ spec:
           subPath: etc.valkey.sentinel.sh
         - name: config
           readOnly: true
+          mountPath: /etc/valkey/settings.sh
+          subPath: etc.valkey.settings.sh
+        - name: config
+          readOnly: true
           mountPath: /etc/valkey/responds.sh
           subPath: etc.valkey.responds.sh
         - name: config
@@ -1370,8 +1427,12 @@ spec:
           readOnlyRootFilesystem: true
       volumes:
       - name: config
-        configMap:
-          name: sessions-sentinel-config-3c2dffa26b
+        projected:
+          sources:
+          - configMap:
+              name: sessions-sentinel-config-dadb0a8d48
+          - configMap:
+              name: sessions-sentinel-config-programs-672e19ebba
       - name: secret-etc-valkey-tls
         secret:
           secretName: sessions-tls

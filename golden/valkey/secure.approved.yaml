@@ -1,18 +1,19 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-9475a2703d
+  name: cache-config-programs-91ac92fe1e
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: cache-config
+    statefulstack.dev/base-name: cache-config-programs
     statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
     statefulstack.dev/secure: "true"
 data:
@@ -208,6 +209,7 @@ data:
     # gate.sh PID: tells the other servers that this one is empty, until the server with that PID is the primary or has copied one.
     # The answer comes from a second server on a port of its own, because the image may have no other program that listens.
     . /etc/valkey/lib.sh
+    . /etc/valkey/settings.sh
 
     valkey-server - <<END &
     port 0
@@ -228,7 +230,7 @@ data:
 
     while kill -0 "$1" 2>/dev/null; do
       if ask 127.0.0.1 6379 info replication | grep -qE '^(role:master|master_link_status:up)' &&
-        ask 127.0.0.1 6379 config set replica-priority 100 >/dev/null; then
+        ask 127.0.0.1 6379 config set replica-priority "$replica_priority" >/dev/null; then
         rm -f "${marker:?}"
         echo "bootstrap gate: this member has joined"
         break
@@ -286,9 +288,6 @@ data:
 
     # is_empty HOST: whether its bootstrap gate answers. A stale DNS record may lead to that of another pod.
     is_empty() { ask "$1" 24680 config get dbfilename | grep -qxF "empty-${1%%.*}"; }
-  etc.valkey.logins: |
-    mailer
-    orders
   etc.valkey.ready.sh: |
     # shellcheck shell=sh
     # Succeeds if the server has caught up: it has loaded its data, and is the primary or has the primary's writes.
@@ -337,9 +336,10 @@ data:
     # An empty server becomes the primary only after all others have answered that they are empty: it would delete their data.
     set -eu
     . /etc/valkey/lib.sh
+    . /etc/valkey/settings.sh
     # The first process of a container gets no signal that it does not handle.
     trap 'exit 143' TERM
-    has_disk=true said=''
+    said=''
 
     exists() { [ -e "$1" ]; }
 
@@ -427,7 +427,7 @@ data:
     until sleep 1 && find_primary 2 && $may_start; do :; done
 
     echo "the primary is $primary"
-    [ "$primary" = "$SELF" ] || ! true || prepare_old_primary
+    [ "$primary" = "$SELF" ] || ! $raises_buffer || prepare_old_primary
     [ "$primary" = "$SELF" ] || set -- --replicaof "$primary" 6379
     [ -z "$priority" ] || set -- "$@" --replica-priority "$priority"
     sh /etc/valkey/candidate.sh $$ &
@@ -465,10 +465,6 @@ data:
       fi
     done
     exit 1
-  etc.valkey.users: |
-    /etc/statefulstack/logins/mailer resetchannels ~mailer:* &mailer:* %R~orders:* +@all -@admin -@dangerous +info +role +keys -function -script +script|load +script|exists (resetchannels &mailer:* &orders:* +subscribe +psubscribe +ssubscribe)
-    /etc/statefulstack/logins/orders resetchannels ~orders:* &orders:* +@all -@admin -@dangerous +info +role +keys -function -script +script|load +script|exists
-    /etc/statefulstack/monitoring resetchannels +ping +info +client|setname +slowlog|len +latency|latest +latency|histogram
   etc.valkey.users.sh: |
     # shellcheck shell=sh
     # users.sh SERVER...: runs its arguments with the "user" directives in ACL_USERS.
@@ -502,6 +498,35 @@ data:
     )
     export ACL_USERS
     exec "$@"
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: cache-config-03333b4e08
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: cache-config
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
+    statefulstack.dev/secure: "true"
+data:
+  etc.valkey.logins: |
+    mailer
+    orders
+  etc.valkey.settings.sh: |
+    has_disk='true'
+    raises_buffer='true'
+    replica_priority='100'
+  etc.valkey.users: |
+    /etc/statefulstack/logins/mailer resetchannels ~mailer:* &mailer:* %R~orders:* +@all -@admin -@dangerous +info +role +keys -function -script +script|load +script|exists (resetchannels &mailer:* &orders:* +subscribe +psubscribe +ssubscribe)
+    /etc/statefulstack/logins/orders resetchannels ~orders:* &orders:* +@all -@admin -@dangerous +info +role +keys -function -script +script|load +script|exists
+    /etc/statefulstack/monitoring resetchannels +ping +info +client|setname +slowlog|len +latency|latest +latency|histogram
   etc.valkey.valkey.conf: |
     port 0
     tls-port 6379
@@ -611,18 +636,19 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-86b5d0289b
+  name: cache-sentinel-config-programs-394d6899a6
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: cache-sentinel-config
+    statefulstack.dev/base-name: cache-sentinel-config-programs
     statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
     statefulstack.dev/secure: "true"
 data:
@@ -716,9 +742,6 @@ data:
 
     # is_empty HOST: whether its bootstrap gate answers. A stale DNS record may lead to that of another pod.
     is_empty() { ask "$1" 24680 config get dbfilename | grep -qxF "empty-${1%%.*}"; }
-  etc.valkey.logins: |
-    mailer
-    orders
   etc.valkey.responds.sh: |
     # shellcheck shell=sh
     # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
@@ -730,6 +753,7 @@ data:
     # Starts a Sentinel. It writes what it learns into its own configuration file, so that file is on the volume.
     set -eu
     . /etc/valkey/lib.sh
+    . /etc/valkey/settings.sh
 
     file=/data/sentinel.conf
     if [ ! -s $file ]; then
@@ -760,7 +784,7 @@ data:
     tls-replication yes
     tls-auto-reload-interval 15
     dir /data
-    maxclients 2218
+    maxclients $maxclients
     sentinel resolve-hostnames yes
     sentinel announce-hostnames yes
     $ACL_USERS
@@ -771,9 +795,6 @@ data:
     sentinel down-after-milliseconds cache 5000
     sentinel failover-timeout cache 10000
     END
-  etc.valkey.users: |
-    /etc/statefulstack/logins/mailer allchannels +@connection -@dangerous +info +role +subscribe +unsubscribe +psubscribe +punsubscribe +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|get-primary-addr-by-name +sentinel|primary +sentinel|primaries
-    /etc/statefulstack/logins/orders allchannels +@connection -@dangerous +info +role +subscribe +unsubscribe +psubscribe +punsubscribe +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|get-primary-addr-by-name +sentinel|primary +sentinel|primaries
   etc.valkey.users.sh: |
     # shellcheck shell=sh
     # users.sh SERVER...: runs its arguments with the "user" directives in ACL_USERS.
@@ -807,6 +828,32 @@ data:
     )
     export ACL_USERS
     exec "$@"
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: cache-sentinel-config-0d06917a6f
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: cache-sentinel-config
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
+    statefulstack.dev/secure: "true"
+data:
+  etc.valkey.logins: |
+    mailer
+    orders
+  etc.valkey.settings.sh: |
+    maxclients='2218'
+  etc.valkey.users: |
+    /etc/statefulstack/logins/mailer allchannels +@connection -@dangerous +info +role +subscribe +unsubscribe +psubscribe +punsubscribe +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|get-primary-addr-by-name +sentinel|primary +sentinel|primaries
+    /etc/statefulstack/logins/orders allchannels +@connection -@dangerous +info +role +subscribe +unsubscribe +psubscribe +punsubscribe +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|get-primary-addr-by-name +sentinel|primary +sentinel|primaries
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -1044,7 +1091,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "9475a2703d14715f06127cd0dc40f1ddfabd4889314aacdf3f43c9675171e717"
+        statefulstack.dev/config-checksum: "2f7164b17f5246d0faf768e3c6b24a345faf0090f13e13a7f413384e0b3f48f1"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1109,6 +1156,10 @@ spec:
           readOnly: true
           mountPath: /etc/valkey/start.sh
           subPath: etc.valkey.start.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/valkey/settings.sh
+          subPath: etc.valkey.settings.sh
         - name: config
           readOnly: true
           mountPath: /etc/valkey/gate.sh
@@ -1217,8 +1268,12 @@ spec:
           timeoutSeconds: 15
       volumes:
       - name: config
-        configMap:
-          name: cache-config-9475a2703d
+        projected:
+          sources:
+          - configMap:
+              name: cache-config-03333b4e08
+          - configMap:
+              name: cache-config-programs-91ac92fe1e
       - name: secret-etc-valkey-tls
         secret:
           secretName: cache-tls
@@ -1575,7 +1630,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "86b5d0289b41e351caa33484c3e6bbae99a06f5d8c2d33a3bfa85576c0d8db28"
+        statefulstack.dev/config-checksum: "9c7bb5984ab2953f6ea14e4b719990532ea17149d4238840629017a7f692e66e"
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1625,6 +1680,10 @@ spec:
           readOnly: true
           mountPath: /etc/valkey/sentinel.sh
           subPath: etc.valkey.sentinel.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/valkey/settings.sh
+          subPath: etc.valkey.settings.sh
         - name: config
           readOnly: true
           mountPath: /etc/valkey/responds.sh
@@ -1690,8 +1749,12 @@ spec:
           readOnlyRootFilesystem: true
       volumes:
       - name: config
-        configMap:
-          name: cache-sentinel-config-86b5d0289b
+        projected:
+          sources:
+          - configMap:
+              name: cache-sentinel-config-0d06917a6f
+          - configMap:
+              name: cache-sentinel-config-programs-394d6899a6
       - name: secret-etc-valkey-tls
         secret:
           secretName: cache-tls

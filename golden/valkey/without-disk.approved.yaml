@@ -1,18 +1,19 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-730781b28e
+  name: cache-config-programs-0673b410f3
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: cache-config
+    statefulstack.dev/base-name: cache-config-programs
     statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 data:
   etc.valkey.alive.sh: |
@@ -110,6 +111,7 @@ data:
     # gate.sh PID: tells the other servers that this one is empty, until the server with that PID is the primary or has copied one.
     # The answer comes from a second server on a port of its own, because the image may have no other program that listens.
     . /etc/valkey/lib.sh
+    . /etc/valkey/settings.sh
 
     valkey-server - <<END &
     port 24680
@@ -123,7 +125,7 @@ data:
 
     while kill -0 "$1" 2>/dev/null; do
       if ask 127.0.0.1 6379 info replication | grep -qE '^(role:master|master_link_status:up)' &&
-        ask 127.0.0.1 6379 config set replica-priority 100 >/dev/null; then
+        ask 127.0.0.1 6379 config set replica-priority "$replica_priority" >/dev/null; then
         rm -f "${marker:?}"
         echo "bootstrap gate: this member has joined"
         break
@@ -229,9 +231,10 @@ data:
     # An empty server becomes the primary only after all others have answered that they are empty: it would delete their data.
     set -eu
     . /etc/valkey/lib.sh
+    . /etc/valkey/settings.sh
     # The first process of a container gets no signal that it does not handle.
     trap 'exit 143' TERM
-    has_disk=false said=''
+    said=''
 
     exists() { [ -e "$1" ]; }
 
@@ -319,7 +322,7 @@ data:
     until sleep 1 && find_primary 2 && $may_start; do :; done
 
     echo "the primary is $primary"
-    [ "$primary" = "$SELF" ] || ! true || prepare_old_primary
+    [ "$primary" = "$SELF" ] || ! $raises_buffer || prepare_old_primary
     [ "$primary" = "$SELF" ] || set -- --replicaof "$primary" 6379
     [ -z "$priority" ] || set -- "$@" --replica-priority "$priority"
     sh /etc/valkey/candidate.sh $$ &
@@ -356,6 +359,27 @@ data:
       fi
     done
     exit 1
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: cache-config-b6c32afb9f
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: cache-config
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
+data:
+  etc.valkey.settings.sh: |
+    has_disk='false'
+    raises_buffer='true'
+    replica_priority='100'
   etc.valkey.valkey.conf: |
     port 6379
     dir /data
@@ -390,18 +414,19 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-809a89f15d
+  name: cache-sentinel-config-programs-70ede11e64
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
+    statefulstack.dev/content: programs
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/base-name: cache-sentinel-config
+    statefulstack.dev/base-name: cache-sentinel-config-programs
     statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 data:
   etc.valkey.alive.sh: |
@@ -467,6 +492,7 @@ data:
     # Starts a Sentinel. It writes what it learns into its own configuration file, so that file is on the volume.
     set -eu
     . /etc/valkey/lib.sh
+    . /etc/valkey/settings.sh
 
     file=/data/sentinel.conf
     if [ ! -s $file ]; then
@@ -490,7 +516,7 @@ data:
     exec valkey-server $file --sentinel - <<END
     port 26379
     dir /data
-    maxclients 10649
+    maxclients $maxclients
     sentinel resolve-hostnames yes
     sentinel announce-hostnames yes
     requirepass '$REDISCLI_AUTH'
@@ -500,6 +526,25 @@ data:
     sentinel down-after-milliseconds cache 5000
     sentinel failover-timeout cache 10000
     END
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: cache-sentinel-config-f2e345d4e7
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: valkey
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: cache-sentinel-config
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
+data:
+  etc.valkey.settings.sh: |
+    maxclients='10649'
 ---
 apiVersion: v1
 kind: Service
@@ -611,7 +656,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "730781b28ecf984e3e2a39249c4076345189ab23c415e88c4b962d65026401b3"
+        statefulstack.dev/config-checksum: "82b3bc2bed2a81562041f65bdf9dd794d6beaf7bbb6a85af7d2c27677d846080"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -669,6 +714,10 @@ spec:
           readOnly: true
           mountPath: /etc/valkey/start.sh
           subPath: etc.valkey.start.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/valkey/settings.sh
+          subPath: etc.valkey.settings.sh
         - name: config
           readOnly: true
           mountPath: /etc/valkey/gate.sh
@@ -749,8 +798,12 @@ spec:
         emptyDir:
           sizeLimit: 2Gi
       - name: config
-        configMap:
-          name: cache-config-730781b28e
+        projected:
+          sources:
+          - configMap:
+              name: cache-config-b6c32afb9f
+          - configMap:
+              name: cache-config-programs-0673b410f3
       - name: members
         configMap:
           name: cache-members
@@ -818,7 +871,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "809a89f15d78c4392a19e53fbc204de4583b72861c14493c8922081a6ab8e76b"
+        statefulstack.dev/config-checksum: e738cc09a36f839da40a5c86bf5fe12dcecb0f281d3d378f53171ef68e984e3f
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -867,6 +920,10 @@ spec:
           subPath: etc.valkey.sentinel.sh
         - name: config
           readOnly: true
+          mountPath: /etc/valkey/settings.sh
+          subPath: etc.valkey.settings.sh
+        - name: config
+          readOnly: true
           mountPath: /etc/valkey/responds.sh
           subPath: etc.valkey.responds.sh
         - name: config
@@ -905,8 +962,12 @@ spec:
         emptyDir:
           sizeLimit: 1Gi
       - name: config
-        configMap:
-          name: cache-sentinel-config-809a89f15d
+        projected:
+          sources:
+          - configMap:
+              name: cache-sentinel-config-f2e345d4e7
+          - configMap:
+              name: cache-sentinel-config-programs-70ede11e64
       - name: members
         configMap:
           name: cache-members

@@ -7,6 +7,7 @@ metadata:
     app.kubernetes.io/instance: zookeeper
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
@@ -232,12 +233,13 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: zookeeper-backup
+  name: zookeeper-backup-programs
   namespace: production
   labels:
     app.kubernetes.io/instance: zookeeper
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
@@ -894,48 +896,6 @@ data:
         *) fail "cannot tell whether the bucket $bucket exists, because $url does not answer: $(echo "$said" | head -n 1)" ;;
       esac
     }
-  settings.sh: |
-    system='zookeeper'
-    restore_option='restoredFrom'
-    members='zookeeper-0.zookeeper-headless.production.svc.cluster.local zookeeper-1.zookeeper-headless.production.svc.cluster.local zookeeper-2.zookeeper-headless.production.svc.cluster.local'
-    dump=''
-    has_source='yes'
-    agent_key_file='/etc/statefulstack/backup-store/passphrase/passphrase'
-    keep='14'
-    keep_days='0'
-    is_differential=''
-    test_seconds='14400'
-    version='3.9'
-    store_settings() {
-      kind='s3'
-      endpoint='https://s3.example.com'
-      root='s3://'
-      bucket='backups'
-      path='eu1/production/zookeeper'
-      secret='s3-keys'
-      passphrase_file='/etc/statefulstack/backup-store/passphrase/passphrase'
-      ca_file='/etc/statefulstack/backup-store/ca/ca.crt'
-      key_file='/etc/statefulstack/backup-store/access-key-id/access-key-id'
-      secret_key_file='/etc/statefulstack/backup-store/secret-access-key/secret-access-key'
-      region='us-east-1'
-      uri_style='path'
-    }
-    wanted_time='2026-12-26T07:44:13Z'
-    wanted_history=''
-    source_settings() {
-      kind='s3'
-      endpoint='https://s3.example.com'
-      root='s3://'
-      bucket='backups'
-      path='eu1/production/old'
-      secret='s3-keys'
-      passphrase_file='/etc/statefulstack/restore-source/passphrase/passphrase'
-      ca_file='/etc/statefulstack/restore-source/ca/ca.crt'
-      key_file='/etc/statefulstack/restore-source/access-key-id/access-key-id'
-      secret_key_file='/etc/statefulstack/restore-source/secret-access-key/secret-access-key'
-      region='us-east-1'
-      uri_style='path'
-    }
   system.sh: |
     # shellcheck shell=dash disable=SC2034,SC2154
     # A backup is the leader's newest snapshots with the transaction logs that follow them. The first server restores it.
@@ -1004,7 +964,7 @@ data:
       cp /conf/* "$staging/conf" 2>/dev/null || true
       printf '%s\n' "dataDir=$1/data" "dataLogDir=$1/log" clientPort=2181 clientPortAddress=127.0.0.1 admin.enableServer=false \
         >"$staging/conf/zoo.cfg"
-      start_server ZOOCFGDIR="$staging/conf" ZOO_LOG_DIR="$staging" ZK_SERVER_HEAP=1024 JMXDISABLE=true zkServer.sh start-foreground
+      start_server ZOOCFGDIR="$staging/conf" ZOO_LOG_DIR="$staging" ZK_SERVER_HEAP="$test_heap" JMXDISABLE=true zkServer.sh start-foreground
       await_server is_serving
       wanted=$(cat "$staging/backup/zxid")
       found=$(status_of 2181 Zxid)
@@ -1030,6 +990,66 @@ data:
       elif timeout 3 bash -c ": <>/dev/tcp/$1/2181"; then
         echo data
       fi
+    }
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: zookeeper-backup-e3b0c44298
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: zookeeper
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: zookeeper
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/base-name: zookeeper-backup
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
+data:
+  settings.sh: |
+    test_heap='1024'
+    system='zookeeper'
+    restore_option='restoredFrom'
+    members='zookeeper-0.zookeeper-headless.production.svc.cluster.local zookeeper-1.zookeeper-headless.production.svc.cluster.local zookeeper-2.zookeeper-headless.production.svc.cluster.local'
+    dump=''
+    has_source='yes'
+    agent_key_file='/etc/statefulstack/backup-store/passphrase/passphrase'
+    keep='14'
+    keep_days='0'
+    is_differential=''
+    test_seconds='14400'
+    version='3.9'
+    store_settings() {
+      kind='s3'
+      endpoint='https://s3.example.com'
+      root='s3://'
+      bucket='backups'
+      path='eu1/production/zookeeper'
+      secret='s3-keys'
+      passphrase_file='/etc/statefulstack/backup-store/passphrase/passphrase'
+      ca_file='/etc/statefulstack/backup-store/ca/ca.crt'
+      key_file='/etc/statefulstack/backup-store/access-key-id/access-key-id'
+      secret_key_file='/etc/statefulstack/backup-store/secret-access-key/secret-access-key'
+      region='us-east-1'
+      uri_style='path'
+    }
+    wanted_time='2026-12-26T07:44:13Z'
+    wanted_history=''
+    source_settings() {
+      kind='s3'
+      endpoint='https://s3.example.com'
+      root='s3://'
+      bucket='backups'
+      path='eu1/production/old'
+      secret='s3-keys'
+      passphrase_file='/etc/statefulstack/restore-source/passphrase/passphrase'
+      ca_file='/etc/statefulstack/restore-source/ca/ca.crt'
+      key_file='/etc/statefulstack/restore-source/access-key-id/access-key-id'
+      secret_key_file='/etc/statefulstack/restore-source/secret-access-key/secret-access-key'
+      region='us-east-1'
+      uri_style='path'
     }
 ---
 apiVersion: v1
@@ -1491,8 +1511,12 @@ spec:
         configMap:
           name: zookeeper-gate
       - name: backup-scripts
-        configMap:
-          name: zookeeper-backup
+        projected:
+          sources:
+          - configMap:
+              name: zookeeper-backup-e3b0c44298
+          - configMap:
+              name: zookeeper-backup-programs
       - name: backup-passphrase
         secret:
           items:
@@ -1589,7 +1613,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: zookeeper-first-backup-172a8728
+  name: zookeeper-first-backup-a55937c6
   namespace: production
   labels:
     app.kubernetes.io/instance: zookeeper
@@ -1735,8 +1759,12 @@ spec:
         emptyDir:
           sizeLimit: 64Mi
       - name: backup-scripts
-        configMap:
-          name: zookeeper-backup
+        projected:
+          sources:
+          - configMap:
+              name: zookeeper-backup-e3b0c44298
+          - configMap:
+              name: zookeeper-backup-programs
       - name: backup-passphrase
         secret:
           items:
@@ -1924,8 +1952,12 @@ spec:
             emptyDir:
               sizeLimit: 64Mi
           - name: backup-scripts
-            configMap:
-              name: zookeeper-backup
+            projected:
+              sources:
+              - configMap:
+                  name: zookeeper-backup-e3b0c44298
+              - configMap:
+                  name: zookeeper-backup-programs
           - name: backup-passphrase
             secret:
               items:
@@ -2118,8 +2150,12 @@ spec:
             emptyDir:
               sizeLimit: 64Mi
           - name: backup-scripts
-            configMap:
-              name: zookeeper-backup
+            projected:
+              sources:
+              - configMap:
+                  name: zookeeper-backup-e3b0c44298
+              - configMap:
+                  name: zookeeper-backup-programs
           - name: backup-passphrase
             secret:
               items:
@@ -2249,5 +2285,30 @@ spec:
     matchLabels:
       app.kubernetes.io/instance: zookeeper
       app.kubernetes.io/name: zookeeper
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: zookeeper.jobs
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: zookeeper
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: zookeeper
+  annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
+spec:
+  podSelector:
+    matchExpressions:
+    - key: app.kubernetes.io/name
+      operator: In
+      values:
+      - zookeeper-first-backup
+      - zookeeper-backup
+      - zookeeper-restore-test
+    matchLabels:
+      app.kubernetes.io/instance: zookeeper
   policyTypes:
   - Ingress

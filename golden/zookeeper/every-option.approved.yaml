@@ -7,6 +7,7 @@ metadata:
     app.kubernetes.io/instance: coordination
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=coordination system=zookeeper namespace=platform

@@ -7,6 +7,7 @@ metadata:
     app.kubernetes.io/instance: zookeeper
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
@@ -233,12 +234,13 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: zookeeper-reconcile
+  name: zookeeper-reconcile-programs
   namespace: production
   labels:
     app.kubernetes.io/instance: zookeeper
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
+    statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
     statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
@@ -282,13 +284,6 @@ data:
       fi
     done <"/etc/statefulstack/desired-state/logins"
     exec "$@"
-  declared: |
-    mailer mailer cdrwa
-    orders mailer r
-    orders orders cdrwa
-  logins: |
-    mailer
-    orders
   reconcile.sh: |
     # Creates the znode of each login, and sets the ACLs of the file "declared". It never deletes a znode.
     # The znode /statefulstack lists the ACL entries that it has set. It removes no others, except the clients' default: everything for anyone.
@@ -437,6 +432,27 @@ data:
     done
     ((status != 0)) || echo "znodes and ACLs are as declared"
     exit "$status"
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: zookeeper-reconcile
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: zookeeper
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: zookeeper
+  annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
+    statefulstack.dev/secure: "true"
+data:
+  declared: |
+    mailer mailer cdrwa
+    orders mailer r
+    orders orders cdrwa
+  logins: |
+    mailer
+    orders
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -777,7 +793,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: zookeeper-reconcile-8f45e686
+  name: zookeeper-reconcile-b9a7a6b8
   namespace: production
   labels:
     app.kubernetes.io/instance: zookeeper
@@ -859,8 +875,12 @@ spec:
         secret:
           secretName: zookeeper-admin
       - name: desired-state
-        configMap:
-          name: zookeeper-reconcile
+        projected:
+          sources:
+          - configMap:
+              name: zookeeper-reconcile
+          - configMap:
+              name: zookeeper-reconcile-programs
       - name: login-mailer
         secret:
           secretName: zookeeper-login-mailer
@@ -960,8 +980,12 @@ spec:
             secret:
               secretName: zookeeper-admin
           - name: desired-state
-            configMap:
-              name: zookeeper-reconcile
+            projected:
+              sources:
+              - configMap:
+                  name: zookeeper-reconcile
+              - configMap:
+                  name: zookeeper-reconcile-programs
           - name: login-mailer
             secret:
               secretName: zookeeper-login-mailer
@@ -1067,6 +1091,31 @@ spec:
     matchLabels:
       app.kubernetes.io/instance: zookeeper
       app.kubernetes.io/name: zookeeper
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: zookeeper.jobs
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: zookeeper
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: zookeeper
+  annotations:
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
+    statefulstack.dev/secure: "true"
+spec:
+  podSelector:
+    matchExpressions:
+    - key: app.kubernetes.io/name
+      operator: In
+      values:
+      - zookeeper-reconcile
+      - zookeeper-resync
+    matchLabels:
+      app.kubernetes.io/instance: zookeeper
   policyTypes:
   - Ingress
 ---

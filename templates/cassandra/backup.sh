@@ -2,7 +2,7 @@
 # A backup has a part for each node: its SSTables and its tokens. Without the tokens, a restored ring starts and misses rows.
 volume=/var/lib/cassandra data=/var/lib/cassandra/data
 # DATACENTER.RACK.ORDINAL of each node.
-parts=@{parts} part_plural=nodes
+parts=$node_parts part_plural=nodes
 # Each part has a repository of its own, because restic keeps a repository's whole index in memory. Format 1 has them in the catalog.
 format=2
 . "$here/sample.sh"

@@ -1,6 +1,6 @@
 # shellcheck shell=dash disable=SC2034,SC2154
 # The WAL archive: how files get there and back, and its gaps. pgBackRest's workers copy several files ahead of PostgreSQL's calls.
-archivers=@{archivers}
+
 # This file exists from a gap until a backup has closed it. It has the newest WAL file to drop. PostgreSQL ignores it in this
 # directory, which status and the exporter can list.
 gap=$data/pg_wal/archive_status/gap.open

@@ -2,7 +2,7 @@
 # pgBackRest stores the backups and the WAL. Each history is a stanza: the system identifier, or the name that a restore has
 # written into the data directory. So a restored copy never archives into the stanza of its source.
 volume=@{volume} data=@{volume}/data spool=$tmp/spool
-processes=${PGBACKREST_PROCESS_MAX:-@{processes}}
+processes=${PGBACKREST_PROCESS_MAX:-$processes}
 # pgBackRest's session is idle while it copies the files.
 PGOPTIONS=$(@{no-timeouts})
 export PGUSER=postgres PGOPTIONS

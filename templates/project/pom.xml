@@ -26,6 +26,7 @@
         <version>${statefulstack.version}</version>
         <configuration>
           <outputDirectory>${project.basedir}/manifests</outputDirectory>
+          <layout>split</layout>
         </configuration>
         <executions>
           <execution>

@@ -1,7 +1,6 @@
 # shellcheck shell=dash disable=SC2034,SC2154
 # A backup is an RDB file, from a replica if one is in sync. The first server restores it.
 volume=/data program=@{program}
-append_only=@{append-only} file=@{file} data=/data/@{data}
 
 cli() {
   local host="$1"

@@ -1,6 +1,7 @@
 # Starts a Sentinel. It writes what it learns into its own configuration file, so that file is on the volume.
 set -eu
 . @{folder}lib.sh
+. @{folder}settings.sh
 
 file=/data/sentinel.conf
 if [ ! -s $file ]; then
@@ -23,7 +24,7 @@ sed -i '/^sentinel /!d' $file
 
 exec @{program}-server $file --sentinel - <<END
 @{tls}dir /data
-maxclients @{maxclients}
+maxclients $maxclients
 sentinel resolve-hostnames yes
 sentinel announce-hostnames yes
 @{users}requirepass '$REDISCLI_AUTH'

@@ -2,9 +2,10 @@
 # An empty server becomes the primary only after all others have answered that they are empty: it would delete their data.
 set -eu
 . @{folder}lib.sh
+. @{folder}settings.sh
 # The first process of a container gets no signal that it does not handle.
 trap 'exit 143' TERM
-has_disk=@{has-disk} said=''
+said=''
 
 exists() { [ -e "$1" ]; }
 
@@ -92,7 +93,7 @@ fi
 until sleep 1 && find_primary 2 && $may_start; do :; done
 
 echo "the primary is $primary"
-[ "$primary" = "$SELF" ] || ! @{raises-buffer} || prepare_old_primary
+[ "$primary" = "$SELF" ] || ! $raises_buffer || prepare_old_primary
 [ "$primary" = "$SELF" ] || set -- --replicaof "$primary" 6379
 [ -z "$priority" ] || set -- "$@" --replica-priority "$priority"
 sh @{folder}candidate.sh $$ &

@@ -65,7 +65,7 @@ check() {
   cp /conf/* "$staging/conf" 2>/dev/null || true
   printf '%s\n' "dataDir=$1/data" "dataLogDir=$1/log" clientPort=2181 clientPortAddress=127.0.0.1 admin.enableServer=false \
     >"$staging/conf/zoo.cfg"
-  start_server ZOOCFGDIR="$staging/conf" ZOO_LOG_DIR="$staging" ZK_SERVER_HEAP=@{heap} JMXDISABLE=true zkServer.sh start-foreground
+  start_server ZOOCFGDIR="$staging/conf" ZOO_LOG_DIR="$staging" ZK_SERVER_HEAP="$test_heap" JMXDISABLE=true zkServer.sh start-foreground
   await_server is_serving
   wanted=$(cat "$staging/backup/zxid")
   found=$(status_of 2181 Zxid)

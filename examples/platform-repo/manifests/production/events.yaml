@@ -8,6 +8,7 @@ metadata:
     app.kubernetes.io/instance: events
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+    statefulstack.dev/content: programs
     team: platform
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
@@ -172,6 +173,7 @@ metadata:
     app.kubernetes.io/instance: events
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
+    statefulstack.dev/content: programs
     team: platform
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled

@@ -52,6 +52,7 @@ metadata:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
+    statefulstack.dev/content: programs
     team: shop
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled

@@ -46,15 +46,10 @@ final class CassandraBackup {
             }
         }
         String script = Template.load("cassandra/backup.sh")
-                .fill(
-                        "parts",
-                        BackupMethod.quoted(parts.toString()),
-                        "password",
-                        SecurePaths.ADMIN_PASSWORD,
-                        "ca",
-                        SecurePaths.CA + "/ca.crt");
+                .fill("password", SecurePaths.ADMIN_PASSWORD, "ca", SecurePaths.CA + "/ca.crt");
         Map<String, String> scripts = new TreeMap<>();
         scripts.put(BackupMethod.SCRIPT, script);
+        scripts.put(BackupPaths.SETTINGS, BackupMethod.setting("node_parts", parts));
         scripts.put(
                 RESTORE,
                 Template.load("cassandra/" + RESTORE)

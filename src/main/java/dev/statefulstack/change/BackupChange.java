@@ -106,8 +106,7 @@ final class BackupChange {
     }
 
     private void checkSettings(Document cronJob) {
-        String name = Nodes.text(
-                Nodes.named(new Workload(cronJob).volumes(), BackupPaths.SCRIPTS_VOLUME), "configMap", "name");
+        String name = BackupSettingsFile.configMapOf(new Workload(cronJob));
         for (Document scripts : versions.after().named(cronJob.namespace(), name)) {
             Pair pair = versions.pairOf(scripts);
             if (pair.kind().equals("ConfigMap") && pair.before() != null) {

@@ -82,7 +82,7 @@ final class RemovalRisks {
         }
     }
 
-    /** A policy with expressions counts as selecting no pod, so it never excuses a deletion. Stacks generate none. */
+    /** A policy with expressions counts as selecting no pod, so it never excuses a deletion. Stacks have such a policy only for Jobs. */
     private static boolean selects(Document policy, Workload workload) {
         return policy.kind().equals("NetworkPolicy")
                 && Nodes.items(policy.root(), "spec", "podSelector", "matchExpressions")

@@ -22,7 +22,8 @@ public abstract class FolderMojoBase extends StacksMojoBase {
 
     /**
      * How manifests are split into files: "stack" writes one file per stack (kafka.yaml), and "resource" one per object
-     * (kafka/kafka.statefulset.yaml). In both layouts, each environment has a subdirectory.
+     * (kafka/kafka.statefulset.yaml). "split" is like "stack", with the library's programs in kafka.programs.yaml.
+     * Each environment has a subdirectory.
      */
     @Parameter(property = "statefulstack.layout", defaultValue = "stack")
     private String layout;

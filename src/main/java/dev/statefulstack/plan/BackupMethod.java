@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param format names what can restore these backups
  * @param client for the Jobs
- * @param files {@link #SCRIPT}, and what it needs
+ * @param files {@link #SCRIPT}, and what it needs. The lines of {@link BackupPaths#SETTINGS} are added to the shared ones
  * @param members the groups that have the data
  * @param agentMemory that of the sidecar through which Jobs reach the members' files; null if the client port is enough
  * @param dumpSize the room for the files that the backup Job writes; null if they are small
@@ -75,5 +75,10 @@ public record BackupMethod(
     /** Quotes a string as one word of a shell script. */
     public static String quoted(String text) {
         return "'" + text.replace("'", "'\\''") + "'";
+    }
+
+    /** Returns a line of {@link BackupPaths#SETTINGS}. */
+    public static String setting(String name, Object value) {
+        return name + "=" + quoted(value.toString()) + "\n";
     }
 }

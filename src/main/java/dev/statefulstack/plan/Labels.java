@@ -96,6 +96,12 @@ public record Labels(
     /** The annotation of a ConfigMap that is named by its content: its name without the hash. */
     public static final String BASE_NAME = PREFIX + "base-name";
 
+    /** The label of a ConfigMap that has only {@link #PROGRAMS}. */
+    public static final String CONTENT = PREFIX + "content";
+
+    /** The library's own programs, as opposed to the user's settings and declarations. */
+    public static final String PROGRAMS = "programs";
+
     /** With the value {@code disabled}, this annotation exempts an object from Flux's post-build substitution. */
     public static final String FLUX_SUBSTITUTE = "kustomize.toolkit.fluxcd.io/substitute";
 

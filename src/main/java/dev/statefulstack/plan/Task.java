@@ -41,6 +41,12 @@ public record Task(
         this(purpose, container, storage, reaches, schedule, false, schedule == null ? null : SCHEDULED_SECONDS);
     }
 
+    /** Returns whether it reconciles or backs up a server. A user's own Job may accept connections. */
+    public boolean isOfLibrary() {
+        return !reaches.isEmpty()
+                || storage.files().stream().anyMatch(files -> files.name().equals(BackupPaths.SCRIPTS_VOLUME));
+    }
+
     public Task withContainer(Container other) {
         return new Task(purpose, other, storage, reaches, schedule, isBackup, deadline);
     }

@@ -52,8 +52,6 @@ final class PostgreSqlBackup {
                                 Patroni.VOLUME,
                                 "socket",
                                 PostgreSqlConfig.RUN,
-                                "processes",
-                                Long.toString(sizing.backupProcesses()),
                                 "worker-memory",
                                 Long.toString(PostgreSqlSizing.WORKER_MIB),
                                 "mark",
@@ -63,9 +61,10 @@ final class PostgreSqlBackup {
                                 "members-ca",
                                 PostgreSqlConfig.MEMBERS_CA));
         files.put(
-                "archive.sh",
-                Template.load("postgresql/archive.sh").fill("archivers", Long.toString(sizing.archivers())));
-        for (String script : List.of("archive_end.py", "member_state.py")) {
+                BackupPaths.SETTINGS,
+                BackupMethod.setting("archivers", sizing.archivers())
+                        + BackupMethod.setting("processes", sizing.backupProcesses()));
+        for (String script : List.of("archive.sh", "archive_end.py", "member_state.py")) {
             files.put(script, Template.load("postgresql/" + script).fill());
         }
         files.put("recovery.conf", recoveryConfig(settings));

@@ -1,5 +1,7 @@
 package dev.statefulstack.stack;
 
+import static dev.statefulstack.plan.BackupMethod.setting;
+
 import dev.statefulstack.plan.BackupMethod;
 import dev.statefulstack.plan.BackupPaths;
 import dev.statefulstack.plan.BackupSettings;
@@ -74,7 +76,7 @@ record BackupFiles(BackupMethod method, Settings settings, String option) {
         files.put(
                 "agent.sh",
                 Template.load("backup/agent.sh").fill("port", Integer.toString(BackupPaths.AGENT_PORT.number())));
-        files.put(BackupPaths.SETTINGS, variables());
+        files.merge(BackupPaths.SETTINGS, variables(), String::concat);
         return new ConfigData(configMap(), files).inPlace();
     }
 
@@ -104,23 +106,23 @@ record BackupFiles(BackupMethod method, Settings settings, String option) {
             group.identity().members(settings.dns()).forEach(member -> hosts.add(member.host()));
         }
         StringBuilder text = new StringBuilder()
-                .append(line("system", method.format()))
-                .append(line("restore_option", option))
-                .append(line("members", hosts.toString()))
-                .append(line("dump", method.dumpSize() == null ? "" : DUMP))
-                .append(line("has_source", restore == null ? "" : "yes"))
-                .append(line(
+                .append(setting("system", method.format()))
+                .append(setting("restore_option", option))
+                .append(setting("members", hosts.toString()))
+                .append(setting("dump", method.dumpSize() == null ? "" : DUMP))
+                .append(setting("has_source", restore == null ? "" : "yes"))
+                .append(setting(
                         "agent_key_file",
                         BackupPaths.passphraseIn(backup == null ? BackupPaths.SOURCE : BackupPaths.STORE) + "/"
                                 + BackupStore.PASSPHRASE));
         if (backup != null) {
-            text.append(line("keep", Integer.toString(backup.retention().count())))
-                    .append(line(
+            text.append(setting("keep", Integer.toString(backup.retention().count())))
+                    .append(setting(
                             "keep_days", Integer.toString(backup.retention().days())))
-                    .append(line("is_differential", backup.isDifferential() ? "yes" : ""))
-                    .append(line(
+                    .append(setting("is_differential", backup.isDifferential() ? "yes" : ""))
+                    .append(setting(
                             "test_seconds", Integer.toString(backup.schedule().sampleSeconds())))
-                    .append(line("version", series()))
+                    .append(setting("version", series()))
                     .append(function(
                             "store",
                             backup.store(),
@@ -129,9 +131,9 @@ record BackupFiles(BackupMethod method, Settings settings, String option) {
                             settings.name()));
         }
         if (restore != null) {
-            text.append(line("wanted_time", Objects.requireNonNullElse(restore.time(), "")))
-                    .append(line("wanted_history", Objects.requireNonNullElse(restore.history(), "")))
-                    .append(restore.ignoresChecksums() ? line("ignores_checksums", "yes") : "")
+            text.append(setting("wanted_time", Objects.requireNonNullElse(restore.time(), "")))
+                    .append(setting("wanted_history", Objects.requireNonNullElse(restore.history(), "")))
+                    .append(restore.ignoresChecksums() ? setting("ignores_checksums", "yes") : "")
                     .append(function(
                             "source", restore.store(), BackupPaths.SOURCE, restore.namespace(), restore.name()));
         }
@@ -147,22 +149,18 @@ record BackupFiles(BackupMethod method, Settings settings, String option) {
 
     private static String function(String name, BackupStore store, String directory, String namespace, String stack) {
         Env.SecretKey ca = store.options().ca();
-        StringBuilder body = new StringBuilder(line("kind", store.kind())
-                + line("endpoint", store.endpointUrl())
-                + line("root", store.root())
-                + line("bucket", store.bucket())
-                + line("path", store.path(namespace, stack))
-                + line("secret", store.options().secret())
-                + line("passphrase_file", file(store, store.passphrase(), directory))
-                + line("ca_file", ca == null ? PUBLIC_CAS + "/" + BUNDLE : file(store, ca, directory))
-                + (store.hasKeys() ? "" : line("key_file", "")));
-        store.keys().forEach(key -> body.append(line(key.variable, file(store, store.inSecret(key), directory))));
-        store.variables().forEach((variable, value) -> body.append(line(variable, value)));
+        StringBuilder body = new StringBuilder(setting("kind", store.kind())
+                + setting("endpoint", store.endpointUrl())
+                + setting("root", store.root())
+                + setting("bucket", store.bucket())
+                + setting("path", store.path(namespace, stack))
+                + setting("secret", store.options().secret())
+                + setting("passphrase_file", file(store, store.passphrase(), directory))
+                + setting("ca_file", ca == null ? PUBLIC_CAS + "/" + BUNDLE : file(store, ca, directory))
+                + (store.hasKeys() ? "" : setting("key_file", "")));
+        store.keys().forEach(key -> body.append(setting(key.variable, file(store, store.inSecret(key), directory))));
+        store.variables().forEach((variable, value) -> body.append(setting(variable, value)));
         return name + "_settings() {\n" + body.toString().indent(2) + "}\n";
-    }
-
-    private static String line(String name, String value) {
-        return name + "=" + BackupMethod.quoted(value) + "\n";
     }
 
     private static String nameOf(BackupStore store, Env.SecretKey key) {

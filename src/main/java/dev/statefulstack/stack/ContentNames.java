@@ -7,6 +7,7 @@ import dev.statefulstack.internal.model.manifest.Pruning;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.model.resources.ConfigReferences;
 import dev.statefulstack.internal.model.resources.ResourceFactory;
+import dev.statefulstack.plan.BackupPaths;
 import dev.statefulstack.plan.ConfigData;
 import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.Plan;
@@ -32,19 +33,48 @@ final class ContentNames {
     /** By base name. */
     private final Map<String, String> names = new TreeMap<>();
 
-    /** Renames the ConfigMaps among the edited resources, and adds the copies that others read. */
-    ContentNames(Settings settings, Plan plan, List<HasMetadata> resources, Edits edits, Report report) {
+    private final Plan plan;
+    private final Edits edits;
+
+    /**
+     * Renames the ConfigMaps among the edited resources, adds the copies that others read, and separates the {@link Programs}.
+     *
+     * @param hasPrograms false where all files are the user's
+     */
+    ContentNames(
+            Settings settings,
+            Plan plan,
+            List<HasMetadata> resources,
+            Edits edits,
+            FluxSubstitution flux,
+            boolean hasPrograms,
+            Report report) {
+        this.plan = plan;
+        this.edits = edits;
         for (ConfigData config : plan.parts().configMaps()) {
             // Skip a ConfigMap that an edit renamed: the user controls its name.
-            int index = config.changesInPlace() ? -1 : indexOf(config.name(), resources);
-            if (index >= 0) {
-                ConfigMap map = (ConfigMap) resources.get(index);
-                if (isKept(config.name(), settings.options())) {
-                    resources.add(index, edits.replay(ResourceFactory.configMap(plan, config)));
+            int index = indexOf(config.name(), resources);
+            if (index < 0) {
+                continue;
+            }
+            ConfigMap map = (ConfigMap) resources.get(index);
+            if ((!config.changesInPlace() || isOfBackups(config)) && isKept(config.name(), settings.options())) {
+                resources.add(index, edits.replay(ResourceFactory.configMap(plan, config)));
+            }
+            Programs programs = new Programs(config, map);
+            if (hasPrograms && programs.areMixed()) {
+                if (programs.otherFiles().anyMatch(text -> text.contains("${") || text.contains("$$"))) {
+                    // Such data has always been protected, together with the programs beside it.
+                    flux.protect(map);
                 }
-                boolean isAllRolling = config.rolling().equals(config.data());
-                ConfigData rolling = new ConfigData(config.name(), config.rolling(), config.labels());
-                rename(map, checksum(isAllRolling ? map : edits.replay(ResourceFactory.configMap(plan, rolling))));
+                rename(config, map, programs, programs.moveOut(resources));
+                continue;
+            }
+            if (hasPrograms) {
+                programs.labelIfAlone();
+            }
+            if (!config.changesInPlace()) {
+                rename(map, checksum(rollingPart(config, map)));
             }
         }
         for (Setting<String> kept : settings.options().given(CommonOptions.KEEP_CONFIG_MAP)) {
@@ -56,6 +86,32 @@ final class ContentNames {
                         names.isEmpty() ? "remove the call" : "use one of " + String.join(", ", names.keySet())));
             }
         }
+    }
+
+    private void rename(ConfigData config, ConfigMap data, Programs programs, ConfigMap moved) {
+        if (!config.changesInPlace()) {
+            ConfigMap rolling = rollingPart(config, data);
+            programs.removeFrom(rolling);
+            rename(data, checksum(rolling));
+            rename(moved, programs.checksum());
+        } else if (isOfBackups(config)) {
+            // Servers of older manifests run their programs from the plain name until they restart, so that ConfigMap
+            // must
+            // stay whole. This one has a constant hash, because it changes in place.
+            rename(data, checksum(new ConfigMap()));
+        }
+    }
+
+    private static boolean isOfBackups(ConfigData config) {
+        return config.data().containsKey(BackupPaths.SETTINGS);
+    }
+
+    /** Returns the edited ConfigMap without the content that changes in place. */
+    private ConfigMap rollingPart(ConfigData config, ConfigMap edited) {
+        return config.rolling().equals(config.data())
+                ? edited
+                : edits.replay(ResourceFactory.configMap(
+                        plan, new ConfigData(config.name(), config.rolling(), config.labels())));
     }
 
     private static int indexOf(String name, List<HasMetadata> resources) {

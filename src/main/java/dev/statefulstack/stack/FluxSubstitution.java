@@ -96,6 +96,14 @@ final class FluxSubstitution {
         return ModelWalker.walk(resource);
     }
 
+    /** Gives the object the opt-out annotation where it needs one. */
+    void protect(HasMetadata resource) {
+        MapNode root = edits.walk(resource);
+        if (root != null) {
+            protect(root, resource);
+        }
+    }
+
     private void warn(String name, @Nullable Setting<?> setting, HasMetadata resource) {
         Finding finding = settings.finding(
                 NOT_SUBSTITUTED,

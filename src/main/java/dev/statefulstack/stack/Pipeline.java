@@ -77,7 +77,8 @@ record Pipeline(
         edits.apply(resources);
         Stop.applyTo(resources, settings, report);
         Images.applyMirrors(resources, plan.target().registries());
-        ContentNames names = new ContentNames(settings, plan, resources, edits, report);
+        ContentNames names =
+                new ContentNames(settings, plan, resources, edits, flux, stack instanceof BuiltInBase, report);
         List<Document> documents = new ArrayList<>(resources.size());
         for (HasMetadata resource : resources) {
             descriptions.addTo(resource);

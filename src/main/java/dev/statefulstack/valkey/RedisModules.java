@@ -1,5 +1,6 @@
 package dev.statefulstack.valkey;
 
+import dev.statefulstack.internal.model.manifest.ConfigNames;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.systems.adopt.Calls;
@@ -7,7 +8,6 @@ import dev.statefulstack.internal.systems.adopt.Input;
 import dev.statefulstack.internal.systems.adopt.Member;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Version;
-import dev.statefulstack.tree.MapNode;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -67,8 +67,8 @@ final class RedisModules {
 
     private static List<String> configured(Member server, Input input) {
         StringBuilder text = new StringBuilder(server.command("command") + " " + server.command("args"));
-        for (MapNode volume : server.set().volumes()) {
-            Document files = input.inNamespaceOf(server.set(), "ConfigMap", Nodes.text(volume, "configMap", "name"));
+        for (String configMap : ConfigNames.in(server.set().template())) {
+            Document files = input.inNamespaceOf(server.set(), "ConfigMap", configMap);
             if (files != null) {
                 Nodes.strings(files.root(), "data").forEach((name, content) -> {
                     if (name.endsWith(".conf")) {

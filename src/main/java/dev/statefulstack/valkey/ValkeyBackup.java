@@ -2,6 +2,7 @@ package dev.statefulstack.valkey;
 
 import dev.statefulstack.plan.AdminClient;
 import dev.statefulstack.plan.BackupMethod;
+import dev.statefulstack.plan.BackupPaths;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Group;
 import dev.statefulstack.plan.Port;
@@ -36,6 +37,14 @@ final class ValkeyBackup {
         Security security = settings.security();
         boolean hasTls = ValkeySecurityMode.of(security).hasTls();
         Map<String, String> scripts = new TreeMap<>();
+        String data = isAppendOnly
+                ? config.getOrDefault("appenddirname", "appendonlydir")
+                : config.getOrDefault("dbfilename", "dump.rdb");
+        scripts.put(
+                BackupPaths.SETTINGS,
+                BackupMethod.setting("append_only", isAppendOnly)
+                        + BackupMethod.setting("file", config.getOrDefault("appendfilename", "appendonly.aof"))
+                        + BackupMethod.setting("data", "/data/" + data));
         scripts.put("test.conf", forTest.toString());
         scripts.put(
                 BackupMethod.SCRIPT,
@@ -43,15 +52,6 @@ final class ValkeyBackup {
                         .fill(
                                 "program",
                                 files.program,
-                                "append-only",
-                                Boolean.toString(isAppendOnly),
-                                "file",
-                                BackupMethod.quoted(config.getOrDefault("appendfilename", "appendonly.aof")),
-                                "data",
-                                BackupMethod.quoted(
-                                        isAppendOnly
-                                                ? config.getOrDefault("appenddirname", "appendonlydir")
-                                                : config.getOrDefault("dbfilename", "dump.rdb")),
                                 "tls",
                                 hasTls ? " --tls --cacert " + SecurePaths.CA + ValkeyFiles.CA_FILE : "",
                                 "library",

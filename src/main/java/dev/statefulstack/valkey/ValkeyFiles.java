@@ -2,6 +2,7 @@ package dev.statefulstack.valkey;
 
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.plan.BackupMethod;
 import dev.statefulstack.plan.CatchUp;
 import dev.statefulstack.plan.Dns;
 import dev.statefulstack.plan.Identity;
@@ -139,19 +140,7 @@ final class ValkeyFiles {
 
     String start() {
         return Template.load("valkey/start.sh")
-                .fill(
-                        "folder",
-                        folder,
-                        "system",
-                        system,
-                        "program",
-                        program,
-                        "raises-buffer",
-                        Boolean.toString(new ValkeySizing(settings).customBuffer() == null),
-                        "has-disk",
-                        Boolean.toString(hasDisk),
-                        "users",
-                        users());
+                .fill("folder", folder, "system", system, "program", program, "users", users());
     }
 
     /** The line of a here-document that has the directives of users.sh. */
@@ -205,19 +194,28 @@ final class ValkeyFiles {
         return mode.rotatesLive() && !readsNewCertificates;
     }
 
-    String gate() {
+    /** Returns what the scripts need from the stack's options. */
+    String variables(Role role) {
+        ValkeySizing sizing = new ValkeySizing(settings);
+        if (role != Role.SERVER) {
+            return BackupMethod.setting("maxclients", sizing.sentinelClients());
+        }
         String priority = "100";
         for (KeyValue line : settings.options().values(ValkeyStack.CONFIG)) {
             priority = line.key().matches("(?i)(replica|slave)-priority") ? line.value() : priority;
         }
+        return BackupMethod.setting("has_disk", hasDisk)
+                + BackupMethod.setting("raises_buffer", sizing.customBuffer() == null)
+                + BackupMethod.setting("replica_priority", priority.replaceAll("[\"'\\s]", ""));
+    }
+
+    String gate() {
         return Template.load("valkey/gate.sh")
                 .fill(
                         "folder",
                         folder,
                         "program",
                         program,
-                        "priority",
-                        priority,
                         "listening",
                         mode.hasTls() ? listening(GATE_PORT) : "port " + GATE_PORT);
     }
@@ -256,8 +254,6 @@ final class ValkeyFiles {
                         settings.name(),
                         "users",
                         users(),
-                        "maxclients",
-                        Long.toString(new ValkeySizing(settings).sentinelClients()),
                         "first",
                         host(settings.name(), 0),
                         "tls",

@@ -382,6 +382,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
         }
         server = withSentinelSupport(server, settings)
                 .file(files.path("start.sh"), files.start())
+                .file(files.path("settings.sh"), files.variables(ValkeyFiles.Role.SERVER))
                 .port("bootstrap-gate", ValkeyFiles.GATE_PORT, Port.Role.PEER)
                 .file(files.path("gate.sh"), files.gate())
                 .file(files.path("candidate.sh"), files.script("candidate.sh"))
@@ -481,6 +482,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
                 .memory(new ValkeySizing(settings).sentinelMemory())
                 .port("sentinel", 26379)
                 .file(files.path("sentinel.sh"), files.sentinel())
+                .file(files.path("settings.sh"), files.variables(ValkeyFiles.Role.SENTINEL))
                 .file(files.path(ValkeyFiles.RESPONDS), files.responds())
                 .file(files.path("alive.sh"), files.script("sentinel-alive.sh"))
                 .readiness(pong.every(20).failures(2))

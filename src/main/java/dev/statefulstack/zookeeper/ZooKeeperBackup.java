@@ -1,14 +1,16 @@
 package dev.statefulstack.zookeeper;
 
 import dev.statefulstack.plan.BackupMethod;
+import dev.statefulstack.plan.BackupPaths;
 import dev.statefulstack.plan.BootstrapGate;
 import dev.statefulstack.plan.Group;
 import dev.statefulstack.plan.Storage;
 import dev.statefulstack.plan.Template;
 import dev.statefulstack.stack.Settings;
-import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Backs up ZooKeeper with {@code templates/zookeeper/backup.sh}. */
 final class ZooKeeperBackup {
@@ -21,14 +23,15 @@ final class ZooKeeperBackup {
                         "port",
                         Integer.toString(new ZooKeeperTls(settings.security()).probePort()),
                         "gate-port",
-                        Integer.toString(BootstrapGate.PORT.number()),
-                        "heap",
-                        Long.toString(new ZooKeeperSizing(settings).knownHeap()));
+                        Integer.toString(BootstrapGate.PORT.number()));
+        Map<String, String> files = new TreeMap<>();
+        files.put(BackupMethod.SCRIPT, script);
+        files.put(BackupPaths.SETTINGS, BackupMethod.setting("test_heap", new ZooKeeperSizing(settings).knownHeap()));
         Storage tmp = new Storage(List.of(), List.of(new Storage.Scratch("tmp", "/tmp", "64Mi", false)));
         return new BackupMethod(
                 "zookeeper",
                 BackupMethod.clientOf(servers, new ZooKeeperConfig(settings).variablesOfRestoreTest(), tmp, List.of()),
-                Collections.singletonMap(BackupMethod.SCRIPT, script),
+                files,
                 List.of(servers),
                 "256Mi",
                 null,

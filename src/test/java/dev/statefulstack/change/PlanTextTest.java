@@ -125,7 +125,9 @@ class PlanTextTest {
                 .doesNotContain("NetworkPolicy");
         assertThat(new PlanText(change, true).forPlan(""))
                 .contains("\n    allows port 24681 from pods .../instance=db,.../name=postgresql-backup\n")
-                .doesNotContain("podSelector", "no longer allows");
+                .containsOnlyOnce("podSelector")
+                .contains("NetworkPolicy shop/db.jobs\n  in place  spec.podSelector")
+                .doesNotContain("no longer allows");
     }
 
     @Test

@@ -89,7 +89,7 @@ class PruningTest {
         Change change = part(DB.yaml(), file(DB.podAnnotation("a", "b"), "db.statefulset.yaml"));
 
         assertThat(change.verdicts()).extracting(Verdict::id).containsExactly("sts-rolls");
-        assertThat(change.hint()).contains("only a part of the stack shop/db", "Service db-headless", "add --prune");
+        assertThat(change.hint()).contains("only a part of the stack shop/db", "RoleBinding db", "add --prune");
     }
 
     @Test

@@ -81,7 +81,7 @@ final class LocalConnect {
         for (Object resource : environment.stacks().stream()
                 .flatMap(stack -> stack.resources().stream())
                 .toList()) {
-            if (resource instanceof ConfigMap map && map.getMetadata().getName().matches("connect-.*|db-reconcile")) {
+            if (resource instanceof ConfigMap map && map.getMetadata().getName().matches("connect-.*|db-reconcile.*")) {
                 for (Map.Entry<String, String> file : map.getData().entrySet()) {
                     String text = file.getValue();
                     for (Map.Entry<String, String> each : replacements.entrySet()) {

@@ -211,10 +211,10 @@ class BackupOptionsTest {
 
     @Test
     void parallelismAndTheAgentsMemoryFollowTheCores() {
-        assertThat(DB.backup(STORE).yaml()).contains("PROCESS_MAX:-1}", "archivers=4");
-        assertThat(DB.backup(STORE).memory("512Mi").yaml()).contains("archivers=1");
+        assertThat(DB.backup(STORE).yaml()).contains("processes='1'", "archivers='4'");
+        assertThat(DB.backup(STORE).memory("512Mi").yaml()).contains("archivers='1'");
         assertThat(DB.backup(STORE).cpu("6").memory("16Gi").yaml())
-                .contains("PROCESS_MAX:-6}", "archivers=6", "memory: 496Mi");
+                .contains("processes='6'", "archivers='6'", "memory: 496Mi");
     }
 
     static Stream<Object[]> stores() {

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.tree.MapNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /** Runs the functions of a stack's backup scripts in a folder. A script stands in for restic and pgBackRest. */
 record BackupScripts(Path folder) {
@@ -20,15 +20,15 @@ record BackupScripts(Path folder) {
      * @param client the script that runs in place of both programs
      */
     String run(String yaml, String client, String commands) throws IOException, InterruptedException {
-        Document scripts = Snapshot.ofText("db.yaml", yaml).documents().stream()
-                .filter(document ->
-                        document.kind().equals("ConfigMap") && document.name().endsWith("-backup"))
-                .findFirst()
-                .orElseThrow();
-        for (MapNode.Entry file : ((MapNode) Nodes.find(scripts.root(), "data")).entries()) {
-            Files.writeString(folder.resolve(file.key().text()), Nodes.text(file.value()));
+        for (Document map : Snapshot.ofText("db.yaml", yaml).documents()) {
+            if (map.kind().equals("ConfigMap") && map.name().contains("-backup-")) {
+                for (Map.Entry<String, String> file :
+                        Nodes.strings(map.root(), "data").entrySet()) {
+                    Files.writeString(folder.resolve(file.getKey()), file.getValue());
+                }
+            }
         }
-        String main = Nodes.text(scripts.root(), "data", "backup.sh");
+        String main = Files.readString(folder.resolve("backup.sh"));
         String text = "set -eu -o pipefail; tmp=$PWD here=$PWD\npostgres() { echo 'postgres (PostgreSQL) 18.6'; }\n"
                 + main.substring(main.indexOf("say() {"), main.indexOf("account=''"));
         for (String program : List.of("restic", "pgbackrest")) {

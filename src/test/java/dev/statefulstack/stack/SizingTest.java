@@ -267,7 +267,7 @@ class SizingTest {
     @Test
     void otherLimitsFollowTheSizeUnlessTheUserSetsThem() {
         assertThat(VALKEY.secure().helperResources("sentinel", "1", "264Mi").yaml())
-                .contains("maxclients 5120");
+                .contains("maxclients='5120'");
         assertThat(StatefulStack.zookeeper("db").memory("16Gi").yaml())
                 .containsPattern("ZK_SERVER_HEAP\\s+value: .8192");
         assertThat(StatefulStack.zookeeper("db").env("ZK_SERVER_HEAP", "700").yaml())

@@ -77,9 +77,10 @@ class TenantTest {
                         quota("pods: 7, count/pods: 7"),
                         "quota-exceeded: the manifests use 9 of count/pods.* to 23,.*"),
                 arguments(quota("count/pods: 23"), ""),
-                // Three in the manifests, four of Patroni, and the namespace's CA bundle.
-                arguments(quota("configmaps: 2"), "quota-exceeded: the manifests use 8 of .*; \\D*"),
-                arguments(quota("count/configmaps: 8"), "quota-without-headroom: .*records of apply need 1 more; \\D*"),
+                // Five in the manifests, four of Patroni, and the namespace's CA bundle.
+                arguments(quota("configmaps: 2"), "quota-exceeded: the manifests use 10 of .*; \\D*"),
+                arguments(
+                        quota("count/configmaps: 10"), "quota-without-headroom: .*records of apply need 1 more; \\D*"),
                 arguments(quota("secrets: 1"), "quota-exceeded: the manifests use 2 of secrets.*; \\D*"),
                 arguments(quota("count/secrets: 2"), "quota-without-headroom: .*records of apply.*"),
                 arguments(quota("request.memory: 1Gi"), "quota-key-unknown: .*; write requests.memory"),

@@ -49,8 +49,8 @@ final class Risks {
         String folder = target.folder().toString();
         String list = Snapshot.texts(folder, List.of(WrittenFiles.LIST)).getOrDefault(WrittenFiles.LIST, "");
         WrittenFiles.byEnvironment(list, List.of()).forEach((environment, files) -> {
-            // With one file per object, a comparison also needs the unchanged files.
-            List<String> read = target.layout() == Layout.RESOURCE && !Collections.disjoint(files, changing)
+            // With several files per stack, a comparison also needs the unchanged files.
+            List<String> read = target.layout() != Layout.STACK && !Collections.disjoint(files, changing)
                     ? files
                     : files.stream().filter(changing::contains).toList();
             if (!read.isEmpty()) {

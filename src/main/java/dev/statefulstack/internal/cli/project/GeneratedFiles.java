@@ -100,10 +100,11 @@ public final class GeneratedFiles {
         return text;
     }
 
-    /** In {@link Layout#STACK} a file is a whole stack. In {@link Layout#RESOURCE}, all files of its folder are. */
+    /** A file is a whole stack, together with that of its programs. In {@link Layout#RESOURCE}, all files of its folder are. */
     private static boolean isWhole(Listed file, Document workload, Set<Path> read) {
         if (!file.name().endsWith("." + workload.kind().toLowerCase(Locale.ROOT) + ".yaml")) {
-            return true;
+            String programs = file.name().replaceFirst("\\.yaml$", Layout.PROGRAMS);
+            return !file.all().contains(programs) || read.contains(file.folder().resolve(FileNames.path(programs)));
         }
         String stack = file.name().substring(0, file.name().lastIndexOf('/') + 1);
         return file.all().stream()

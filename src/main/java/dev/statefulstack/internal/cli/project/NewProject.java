@@ -41,7 +41,8 @@ public record NewProject(String system, List<String> staging, List<String> produ
     public Map<String, String> files() {
         Map<String, String> files = new LinkedHashMap<>();
         // Otherwise Git on Windows converts line endings, and the manifests no longer match.
-        files.put(".gitattributes", "* text=auto eol=lf\n");
+        files.put(
+                ".gitattributes", "* text=auto eol=lf\n*" + Layout.PROGRAMS + " linguist-generated gitlab-generated\n");
         files.put(".gitignore", "target/\n");
         files.put("pom.xml", Template.load("project/pom.xml").fill());
         files.put(SOURCE, source());
@@ -84,7 +85,7 @@ public record NewProject(String system, List<String> staging, List<String> produ
             // Findings about the example, such as its single node in staging, are reported after the first change.
             PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
             new Project(sources, nowhere, false, Progress.NONE)
-                    .generate(new Project.Target(folder.resolve(MANIFESTS), Layout.STACK, false, OWNER, List.of()));
+                    .generate(new Project.Target(folder.resolve(MANIFESTS), Layout.SPLIT, false, OWNER, List.of()));
         } finally {
             delete(classes);
         }

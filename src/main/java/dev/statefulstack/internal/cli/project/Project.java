@@ -283,7 +283,7 @@ public final class Project {
             List<Planned> stacks =
                     Objects.requireNonNull(planned.get(environment.getKey())).stacks();
             Map<Planned, String> names = Layout.names(stacks);
-            Layout.validateNames(names);
+            layout.validateNames(names);
             Folder folder = Objects.requireNonNull(all.get(environment.getKey()));
             List<StackGroup.Member> members = environment.getValue().members();
             for (int i = 0; i < members.size(); i++) {
@@ -375,7 +375,7 @@ public final class Project {
         remarks.print(err);
         refuse(errors.all());
         for (Map<Planned, String> names : allNames) {
-            Layout.validateNames(names);
+            target.layout().validateNames(names);
         }
         output.refuseClashes();
         return output;

@@ -22,6 +22,13 @@ public record BackupSettingsFile(String text) {
         return new BackupSettingsFile(Nodes.text(configMap.root(), "data", BackupPaths.SETTINGS));
     }
 
+    /** Returns the name of the ConfigMap from which a workload gets the file; empty for none. */
+    public static String configMapOf(Workload workload) {
+        return ConfigNames.ofVolume(Nodes.named(workload.volumes(), BackupPaths.SCRIPTS_VOLUME)).stream()
+                .findFirst()
+                .orElse("");
+    }
+
     /** Whether the scripts back up to this location. They do not if an overlay or an edit has replaced the file. */
     boolean names(BackupLocation location) {
         String store = store();

@@ -8,10 +8,12 @@ import dev.statefulstack.tree.Node;
 import dev.statefulstack.tree.ScalarNode;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** ConfigMaps that are named by their content: {@code shop-config-0123456789} has the base name {@code shop-config}. */
 @Internal
@@ -51,6 +53,20 @@ public final class ConfigNames {
 
     private static String annotation(Document document) {
         return Nodes.text(document.root(), "metadata", "annotations", Labels.BASE_NAME);
+    }
+
+    /** Returns the ConfigMaps of a volume, which may be projected. A stack's data comes before its programs. */
+    public static List<String> ofVolume(@Nullable Node volume) {
+        Set<String> names = new LinkedHashSet<>();
+        if (volume != null) {
+            collect(volume, names);
+        }
+        return List.copyOf(names);
+    }
+
+    /** Returns whether it is a ConfigMap with only the library's programs. */
+    public static boolean hasPrograms(Document document) {
+        return Nodes.text(document.root(), "metadata", "labels", Labels.CONTENT).equals(Labels.PROGRAMS);
     }
 
     /** The ConfigMaps that the pods below the node refer to, optional ones too. */

@@ -46,10 +46,8 @@ public record Egress(Kind kind, String name, String port, String namespace, List
         if (Nodes.text(workload.pod("automountServiceAccountToken")).equals("true")) {
             found.add(new Egress(Kind.API_SERVER, "the Kubernetes API server", ""));
         }
-        Document scripts = all.configuration(
-                "ConfigMap",
-                workload.namespace(),
-                Nodes.text(Nodes.named(workload.volumes(), BackupPaths.SCRIPTS_VOLUME), "configMap", "name"));
+        Document scripts =
+                all.configuration("ConfigMap", workload.namespace(), BackupSettingsFile.configMapOf(workload));
         if (scripts != null) {
             found.addAll(stores(workload, BackupSettingsFile.in(scripts)));
         }

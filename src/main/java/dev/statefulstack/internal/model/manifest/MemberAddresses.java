@@ -160,7 +160,7 @@ public final class MemberAddresses {
             }
         }
         for (MapNode volume : workload.volumes()) {
-            configMaps.add(Nodes.text(volume, "configMap", "name"));
+            configMaps.addAll(ConfigNames.ofVolume(volume));
         }
         for (String name : configMaps) {
             Document configMap = name.isEmpty() ? null : all.configuration("ConfigMap", workload.namespace(), name);

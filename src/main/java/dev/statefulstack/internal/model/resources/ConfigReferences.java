@@ -9,12 +9,17 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvFromSource;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.KeyToPath;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.ProjectedVolumeSource;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeProjection;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +38,66 @@ public final class ConfigReferences {
                 present(pod.getContainers()).forEach(container -> rename(container, rename));
             }
         }
+    }
+
+    /**
+     * Makes the volumes of a ConfigMap also have the files that have moved out of it. It replaces them, because an edit may have shared
+     * them between stacks.
+     */
+    public static void project(
+            List<HasMetadata> resources, Predicate<String> isSource, String target, Set<String> moved) {
+        for (HasMetadata resource : resources) {
+            PodTemplateSpec template = Images.template(resource);
+            PodSpec pod = template == null ? null : template.getSpec();
+            if (pod != null && pod.getVolumes() != null) {
+                List<Volume> volumes = new ArrayList<>(pod.getVolumes());
+                volumes.replaceAll(volume -> volume == null ? volume : projected(volume, isSource, target, moved));
+                pod.setVolumes(volumes);
+            }
+        }
+    }
+
+    private static Volume projected(Volume volume, Predicate<String> isSource, String target, Set<String> moved) {
+        ConfigMapVolumeSource whole = volume.getConfigMap();
+        ProjectedVolumeSource before = whole == null
+                ? volume.getProjected()
+                : new ProjectedVolumeSource(
+                        whole.getDefaultMode(),
+                        whole.getDefaultUser(),
+                        List.of(source(whole.getName(), present(whole.getItems()), whole.getOptional())));
+        if (before == null) {
+            return volume;
+        }
+        List<VolumeProjection> sources = new ArrayList<>();
+        for (VolumeProjection source : present(before.getSources())) {
+            ConfigMapProjection part = source.getConfigMap();
+            if (part == null || part.getName() == null || !isSource.test(part.getName())) {
+                sources.add(source);
+                continue;
+            }
+            List<KeyToPath> items = present(part.getItems());
+            for (String name : List.of(part.getName(), target)) {
+                List<KeyToPath> own = items.stream()
+                        .filter(item -> moved.contains(String.valueOf(item.getKey())) == name.equals(target))
+                        .toList();
+                if (items.isEmpty() || !own.isEmpty()) {
+                    sources.add(source(name, own, part.getOptional()));
+                }
+            }
+        }
+        if (sources.equals(present(before.getSources()))) {
+            return volume;
+        }
+        Volume joined = new Volume();
+        joined.setName(volume.getName());
+        joined.setProjected(new ProjectedVolumeSource(before.getDefaultMode(), before.getDefaultUser(), sources));
+        return joined;
+    }
+
+    private static VolumeProjection source(String name, List<KeyToPath> items, @Nullable Boolean isOptional) {
+        VolumeProjection source = new VolumeProjection();
+        source.setConfigMap(new ConfigMapProjection(new ArrayList<>(items), name, isOptional));
+        return source;
     }
 
     private static void rename(Volume volume, UnaryOperator<String> rename) {

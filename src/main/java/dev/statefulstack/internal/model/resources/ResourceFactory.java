@@ -73,6 +73,7 @@ public final class ResourceFactory {
         for (Safeguards guard : plan.parts().safeguards()) {
             guards.addTo(resources, guard);
         }
+        guards.closeJobs(resources);
         for (Monitor monitor : plan.parts().monitors()) {
             new Monitors(this, plan).addTo(resources, monitor);
         }

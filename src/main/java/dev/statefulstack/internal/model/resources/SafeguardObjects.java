@@ -2,6 +2,7 @@ package dev.statefulstack.internal.model.resources;
 
 import dev.statefulstack.plan.Client;
 import dev.statefulstack.plan.Exporter;
+import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.Monitor;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.PodRole;
@@ -13,6 +14,7 @@ import dev.statefulstack.plan.Task;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.networking.v1.IPBlock;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -112,6 +114,21 @@ final class SafeguardObjects {
             }
         }
         return policy(factory.metadata(guard.name(), guard.role()), factory.selector(guard.role()), rules);
+    }
+
+    /** Closes the pods of the library's Jobs, which serve nobody. The dot keeps the name apart from those of other stacks. */
+    void closeJobs(List<HasMetadata> resources) {
+        List<String> names = plan.parts().tasks().stream()
+                .filter(Task::isOfLibrary)
+                .map(task -> Task.name(plan.labels().system(), task.purpose()))
+                .toList();
+        if (names.isEmpty() || !plan.protection().networkPolicies()) {
+            return;
+        }
+        LabelSelector pods = new LabelSelector();
+        pods.getMatchLabels().put(Labels.INSTANCE, plan.labels().instance());
+        pods.getMatchExpressions().add(new LabelSelectorRequirement(Labels.NAME, "In", new ArrayList<>(names)));
+        resources.add(policy(factory.metadata(plan.labels().stack() + ".jobs", PodRole.ALL), pods, new ArrayList<>()));
     }
 
     /** Only Prometheus reaches an exporter. */

@@ -10,6 +10,7 @@ import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.action.Selection;
 import dev.statefulstack.internal.model.action.Wait;
 import dev.statefulstack.internal.model.action.Write;
+import dev.statefulstack.internal.model.manifest.ConfigNames;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -205,8 +206,8 @@ final class Execution {
         return set.isStatefulSet()
                 && set.initContainers().stream()
                         .flatMap(container -> Nodes.maps(container, "volumeMounts").stream())
-                        .map(mount ->
-                                Nodes.text(Nodes.named(set.volumes(), Nodes.text(mount, "name")), "configMap", "name"))
+                        .flatMap(mount ->
+                                ConfigNames.ofVolume(Nodes.named(set.volumes(), Nodes.text(mount, "name"))).stream())
                         .anyMatch(name -> applied.stream()
                                 .anyMatch(each -> each.kind().equals("ConfigMap")
                                         && each.name().equals(name)

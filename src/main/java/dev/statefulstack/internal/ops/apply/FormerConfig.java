@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.ops.apply;
 
 import dev.statefulstack.change.AppliedManifest;
+import dev.statefulstack.internal.model.manifest.ConfigNames;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -30,11 +31,11 @@ final class FormerConfig {
                 continue;
             }
             Document former = AppliedManifest.asManifest(live);
-            for (MapNode volume : new Workload(former).volumes()) {
+            for (String name : ConfigNames.ofVolume(new Workload(former).pod("volumes"))) {
                 baseline.stream()
                         .filter(each -> each.kind().equals("ConfigMap")
                                 && each.stackId().equals(live.stackId())
-                                && each.name().equals(Nodes.text(volume, "configMap", "name")))
+                                && each.name().equals(name))
                         .filter(each -> Footprint.find(manifests, each).isEmpty()
                                 && Footprint.find(result, each).isEmpty())
                         .findFirst()

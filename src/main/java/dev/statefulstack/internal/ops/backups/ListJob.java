@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.ops.backups;
 
 import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.internal.model.manifest.ConfigNames;
 import dev.statefulstack.internal.model.manifest.DerivedPods;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -74,11 +75,7 @@ record ListJob(MapNode job, MapNode scripts) {
     static ListJob of(Workload reader, Store store, List<Document> documents, String name) {
         MapNode pod = DerivedPods.spec(reader);
         MapNode scripts = Objects.requireNonNull(Nodes.named(reader.volumes(), BackupPaths.SCRIPTS_VOLUME));
-        Document configMap = find(documents, "ConfigMap", reader.namespace(), Nodes.text(scripts, "configMap", "name"));
-        if (configMap == null) {
-            throw new UnusableInputException("the manifests lack the ConfigMap of " + reader.document()
-                    + "\n  fix: name all manifests of the stack");
-        }
+
         MapNode original = reader.mainContainer();
         List<Node> mounts = Nodes.items(original, "volumeMounts").stream()
                 .filter(store::needs)
@@ -86,7 +83,9 @@ record ListJob(MapNode job, MapNode scripts) {
         List<Node> volumes = new ArrayList<>(reader.volumes());
         volumes.removeIf(volume ->
                 mounts.stream().noneMatch(mount -> Nodes.text(mount, "name").equals(Nodes.text(volume, "name"))));
-        volumes.set(volumes.indexOf(scripts), scripts.with("configMap", map("name", text(name))));
+        volumes.set(
+                volumes.indexOf(scripts),
+                map("name", text(BackupPaths.SCRIPTS_VOLUME), "configMap", map("name", text(name))));
         MapNode resources = resources(original);
         MapNode container = DerivedPods.standaloneContainer(original)
                 .withEntry(
@@ -118,7 +117,31 @@ record ListJob(MapNode job, MapNode scripts) {
                 reader.template().with("spec", pod).with("metadata", podMetadata(reader)));
         return new ListJob(
                 map("apiVersion", text("batch/v1"), "kind", text("Job"), "metadata", metadata, "spec", spec),
-                configMap.root());
+                map(
+                        "apiVersion",
+                        text("v1"),
+                        "kind",
+                        text("ConfigMap"),
+                        "metadata",
+                        metadata,
+                        "data",
+                        files(scripts, reader, documents)));
+    }
+
+    /** Returns the files of all ConfigMaps of a volume. */
+    private static MapNode files(MapNode volume, Workload reader, List<Document> documents) {
+        List<MapNode.Entry> files = new ArrayList<>();
+        for (String name : ConfigNames.ofVolume(volume)) {
+            Document configMap = find(documents, "ConfigMap", reader.namespace(), name);
+            if (configMap == null) {
+                throw new UnusableInputException("the manifests lack the ConfigMap of " + reader.document()
+                        + "\n  fix: name all manifests of the stack");
+            }
+            if (configMap.root().get("data") instanceof MapNode data) {
+                files.addAll(data.entries());
+            }
+        }
+        return new MapNode(files);
     }
 
     /** Otherwise, the ServiceAccount is the identity. */

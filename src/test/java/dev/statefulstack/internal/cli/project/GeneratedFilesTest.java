@@ -31,7 +31,7 @@ public class GeneratedFilesTest {
             return List.of(
                     Environment.only(StatefulStack.etcd("root")).context("kind"),
                     Environment.of("eu/production", StatefulStack.etcd("db")).context("arn:aws:eks/prod"),
-                    Environment.of("staging", StatefulStack.etcd("db")));
+                    Environment.of("staging", StatefulStack.etcd("db").secure()));
         }
     }
 
@@ -64,6 +64,9 @@ public class GeneratedFilesTest {
         "STACK, eu/production/db.yaml, true arn:aws:eks/prod",
         "STACK, root.yaml, true kind",
         "STACK, staging, true",
+        "SPLIT, staging, true",
+        "SPLIT, staging/db.yaml, false",
+        "SPLIT, root.yaml, true kind",
         "RESOURCE, eu/production, true arn:aws:eks/prod",
         "RESOURCE, staging/db, true",
         "RESOURCE, eu/production/db/db.statefulset.yaml, false arn:aws:eks/prod"

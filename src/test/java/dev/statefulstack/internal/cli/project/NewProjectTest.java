@@ -67,7 +67,14 @@ class NewProjectTest {
                 .as(err())
                 .isZero();
 
+        assertThat(folder.resolve(".gitattributes"))
+                .content()
+                .contains("*.programs.yaml linguist-generated gitlab-generated\n");
+        assertThat(folder.resolve("manifests/production/orders.yaml"))
+                .content()
+                .doesNotContainPattern("(?<!settings)\\.sh: ");
         assertThat(files())
+                .filteredOn(file -> !file.endsWith("/orders.programs.yaml"))
                 .containsExactly(
                         "my platform/.gitattributes",
                         "my platform/.gitignore",

@@ -1,0 +1,120 @@
+package dev.statefulstack.stack;
+
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.model.manifest.ConfigNames;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.resources.ConfigReferences;
+import dev.statefulstack.internal.text.yaml.YamlWriter;
+import dev.statefulstack.plan.ConfigData;
+import dev.statefulstack.plan.Labels;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves the library's programs out of a ConfigMap with the user's data, so that a reviewer can skip them. A projected volume joins both
+ * again. It runs after the edits, which find all files in one ConfigMap. A program that an edit has changed stays with the user's data.
+ */
+@Internal
+public final class Programs {
+    /** Scripts take the stack's settings from a file {@code settings.sh}. Logging configurations are fixed, like programs. */
+    private static final Pattern FILE =
+            Pattern.compile(".*(?<!settings)\\.(sh|py|java|sql|erl|escript)|.*log4j2?\\.\\w+");
+
+    private final ConfigData generated;
+    private final ConfigMap edited;
+    private final Map<String, String> files = new TreeMap<>();
+
+    Programs(ConfigData generated, ConfigMap edited) {
+        this.generated = generated;
+        this.edited = edited;
+        generated.data().forEach((key, text) -> {
+            if (FILE.matcher(key).matches()
+                    && edited.getData() != null
+                    && text.equals(edited.getData().get(key))) {
+                files.put(key, text);
+            }
+        });
+    }
+
+    /** Returns the YAML of the programs' ConfigMaps, or else of all other objects; empty for none. */
+    public static String yaml(Manifests manifests, boolean ofPrograms) {
+        return YamlWriter.write(manifests.documents().stream()
+                .filter(each -> ConfigNames.hasPrograms(each) == ofPrograms)
+                .map(Document::root)
+                .toList());
+    }
+
+    /** Returns whether the generator has put programs beside other files. */
+    boolean areMixed() {
+        return !files.isEmpty() && !generated.data().keySet().stream().allMatch(FILE.asMatchPredicate());
+    }
+
+    /** Returns the texts of the files that stay. */
+    Stream<String> otherFiles() {
+        return copy(edited.getData()).entrySet().stream()
+                .filter(file -> !files.containsKey(String.valueOf(file.getKey())))
+                .map(file -> String.valueOf(file.getValue()));
+    }
+
+    /** Labels a ConfigMap that has nothing but programs. */
+    void labelIfAlone() {
+        if (!files.isEmpty()
+                && files.equals(edited.getData())
+                && copy(edited.getBinaryData()).isEmpty()) {
+            edited.getMetadata().setLabels(labels());
+        }
+    }
+
+    /** Adds the programs' ConfigMap to the resources and their volumes, and returns it. */
+    ConfigMap moveOut(List<HasMetadata> resources) {
+        ObjectMeta metadata = new ObjectMeta();
+        metadata.setName(generated.name() + "-" + Labels.PROGRAMS);
+        metadata.setNamespace(edited.getMetadata().getNamespace());
+        metadata.setLabels(labels());
+        metadata.setAnnotations(copy(edited.getMetadata().getAnnotations()));
+        ConfigMap programs = new ConfigMap();
+        programs.setMetadata(metadata);
+        programs.setData(copy(files));
+        // First, so that an old program never gets new declarations.
+        resources.add(resources.indexOf(edited), programs);
+        removeFrom(edited);
+        ConfigReferences.project(
+                resources,
+                name -> ConfigNames.withoutHash(name).equals(generated.name()),
+                metadata.getName(),
+                files.keySet());
+        return programs;
+    }
+
+    void removeFrom(ConfigMap map) {
+        Map<String, String> data = copy(map.getData());
+        data.keySet().removeAll(files.keySet());
+        map.setData(data);
+    }
+
+    /** Returns the checksum of those parts of the programs whose change restarts pods. */
+    String checksum() {
+        Map<String, String> rolling = new TreeMap<>(generated.rolling());
+        rolling.keySet().retainAll(files.keySet());
+        return new ConfigData("", rolling).checksum();
+    }
+
+    private Map<String, String> labels() {
+        Map<String, String> labels = copy(edited.getMetadata().getLabels());
+        labels.put(Labels.CONTENT, Labels.PROGRAMS);
+        return labels;
+    }
+
+    /** An edit may have left a null, or an immutable map. */
+    private static Map<String, String> copy(@Nullable Map<String, String> map) {
+        return map == null ? new LinkedHashMap<>() : new LinkedHashMap<>(map);
+    }
+}
