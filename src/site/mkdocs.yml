@@ -69,6 +69,7 @@ nav:
       - Placement, resources and pod rules: pods.md
       - Connect applications: applications.md
       - External applications: external-applications.md
+      - Frameworks: frameworks.md
       - Secure a stack: security.md
       - Load balancers: load-balancers.md
       - Secure a running cluster: secure-running-cluster.md
@@ -105,6 +106,7 @@ nav:
       - PostgreSQL: postgresql.md
       - "PostgreSQL: major upgrade": postgresql-upgrade.md
       - "PostgreSQL: undo a mistake": postgresql-recovery.md
+      - "PostgreSQL: import a database": postgresql-import.md
       - RabbitMQ: rabbitmq.md
       - Valkey and Redis: valkey.md
       - Cassandra: cassandra.md

@@ -23,7 +23,7 @@ SYSTEMS = {
     "valkey": "valkey|redis",
     "zookeeper": "zookeeper",
 }
-SHARED_IMAGES = {"applications", "backup", "busybox", "client", "monitoring"}
+SHARED_IMAGES = {"applications", "backup", "busybox", "client", "frameworks", "monitoring"}
 SORTED_BY_SYSTEM = re.compile(
     r"(golden(/monitoring)?|templates|src/main/java/dev/statefulstack|src/main/texts/settings(/types)?"
     r"|src/nodes(/images/files|/images|/servers)?|src/test/charts)/"

@@ -41,7 +41,7 @@ public final class Pages {
                 .orElseThrow(() -> new AssertionError(page + ".md has no block after: " + opening));
     }
 
-    private static String text(String page) {
+    static String text(String page) {
         try {
             return Files.readString(Path.of("src/doc", page + ".md"));
         } catch (IOException e) {

@@ -1,0 +1,7 @@
+databaseChangeLog:
+  - changeSet:
+      id: notes
+      author: test
+      changes:
+        - sql:
+            sql: CREATE TABLE notes (note text)
