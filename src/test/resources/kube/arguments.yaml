@@ -6,6 +6,7 @@ headlessDeployment.name: [grpc-service, b, some-name-that-has-54-characters-the-
 namespace: [production, a, "9to5", "123", "null", "on", "1e3", "0x1f", a-namespace-whose-name-has-63-characters-which-is-as-many-as-can-b]
 domain: [cluster.local, k8s.example.com, local, "1.2"]
 version: ["1.27", "1.28", "1.29", "1.30", "1.31", "1.32", "1.33", "1.34", "1.35", "1.36", v1.37.3]
+version.version: ["17", "4.3", "4.3.2", "5.0", "9.1", "3.9", "3.6", "7.2"]
 apache.version: [4.4.0, 3.9.1, 3.7.0]
 confluent.version: [7.6.0, 8.1.0]
 official.version: [5.0.8, 4.1.9, 9.2.4, 8.19.0]

@@ -17,6 +17,7 @@ import dev.statefulstack.plan.DesiredState;
 import dev.statefulstack.plan.Encryption;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
+import dev.statefulstack.plan.Releases;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
@@ -320,6 +321,11 @@ public final class CassandraStack extends ServerBase<CassandraStack> implements 
     @Override
     public CassandraStack restoredFrom(BackupSource source) {
         return restoredFrom("restoredFrom", source);
+    }
+
+    @Override
+    protected List<Releases> releases() {
+        return List.of(CassandraImage.RELEASES);
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.DesiredState;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.Plan;
+import dev.statefulstack.plan.Releases;
 import dev.statefulstack.postgresql.PostgreSqlStack;
 import dev.statefulstack.stack.Connections;
 import dev.statefulstack.stack.DevelopmentShape;
@@ -187,6 +188,11 @@ public final class KafkaConnectStack extends WorkerBase<KafkaConnectStack> {
     /** A missing array becomes a null argument, which a finding reports. */
     private static <T> List<T> listOf(T[] values) {
         return values == null ? Collections.singletonList(null) : Arrays.asList(values.clone());
+    }
+
+    @Override
+    protected List<Releases> releases() {
+        return Kafka.SPEC.releases();
     }
 
     @Override

@@ -61,6 +61,11 @@ public abstract class SystemStackBase<S extends SystemStackBase<S>> extends Serv
     protected abstract CustomStack members(CustomStack members, Settings settings);
 
     @Override
+    protected List<Releases> releases() {
+        return system.releases();
+    }
+
+    @Override
     protected final Plan plan(Settings settings) {
         CustomStack members = new CustomStack(withoutEnv(), system.name(), role(settings), List.of());
         return complete(planOf(members(members, settings)), settings);

@@ -24,6 +24,7 @@ import dev.statefulstack.plan.NodePool;
 import dev.statefulstack.plan.PermissionBase;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
+import dev.statefulstack.plan.Releases;
 import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.Advisories;
 import dev.statefulstack.stack.BackupGap;
@@ -393,6 +394,11 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
     @Override
     protected ConfigContract configContract(Settings settings) {
         return ElasticsearchContract.of(settings);
+    }
+
+    @Override
+    protected List<Releases> releases() {
+        return List.of(ElasticsearchImage.RELEASES);
     }
 
     @Override

@@ -21,6 +21,7 @@ import dev.statefulstack.plan.NodePool;
 import dev.statefulstack.plan.PermissionBase;
 import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
+import dev.statefulstack.plan.Releases;
 import dev.statefulstack.stack.BackupGap;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
@@ -744,6 +745,11 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
         return KafkaEnvironment.SERVER_ARGUMENTS.equals(name)
                 ? unset(KafkaOptions.ARGUMENTS, name, "withoutEnv")
                 : super.withoutEnv(name);
+    }
+
+    @Override
+    protected List<Releases> releases() {
+        return List.of(KafkaImage.RELEASES);
     }
 
     @Override

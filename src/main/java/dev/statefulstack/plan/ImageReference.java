@@ -32,6 +32,11 @@ public record ImageReference(
         return legal ? new ImageReference(rest, tag, digest) : null;
     }
 
+    /** Returns the reference as manifests spell it. */
+    public String text() {
+        return repository + (tag == null ? "" : ":" + tag) + (digest == null ? "" : "@" + digest);
+    }
+
     /** The {@code kafka} of {@code registry.example.com/mirror/apache/kafka}. */
     public String lastSegment() {
         return repository.substring(repository.lastIndexOf('/') + 1);

@@ -115,6 +115,23 @@ public record Releases(
         return null;
     }
 
+    /** Returns the image tag of a series' latest release, or of an exact release in a listed series; null if it is unknown. */
+    public @Nullable String tagOf(String wanted) {
+        Version exact = Version.parse(wanted);
+        for (Series each : series) {
+            String newest = each.newest().text();
+            String tag = each.image().substring(each.image().lastIndexOf(':') + 1);
+            if (wanted.equals(each.toString())) {
+                return tag;
+            }
+            if (exact != null && exact.text().equals(wanted) && wanted.startsWith(each + ".")) {
+                // A tag with a second version, such as an extension's, cannot be derived.
+                return tag.replace(newest, "").matches("\\D*") ? tag.replace(newest, wanted) : null;
+            }
+        }
+        return null;
+    }
+
     /** Returns the fix for an unsupported upgrade; empty if the upgrade is supported. */
     public String unsupportedUpgradeFix(Version was, Version is) {
         Version stop = intermediateVersion(was, is);

@@ -139,6 +139,8 @@ final class Problems {
                 .append(snippet instanceof MethodSnippet ? "()" : "");
         if (missing.length() > 0) {
             text.append(" refers to undefined symbols: ").append(missing);
+            jshell.unresolvedDependencies(snippet)
+                    .forEach(symbol -> text.append(Suggestions.forUnresolved(symbol, snippet.source())));
         } else {
             text.append(" cannot be used");
         }

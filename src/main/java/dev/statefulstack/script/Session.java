@@ -42,7 +42,11 @@ final class Session implements Evaluation, AutoCloseable {
         this.warnings = warnings;
         this.execution = execution;
         this.recording = recording;
-        jshell = JShell.builder().executionEngine(execution, Map.of()).build();
+        jshell = JShell.builder()
+                // Otherwise the message about a wrong argument does not name the method.
+                .compilerOptions("-Xdiags:verbose")
+                .executionEngine(execution, Map.of())
+                .build();
         jshell.addToClasspath(ClassPath.ofThisLibrary());
         analysis = analysisOf(jshell);
         problems = new Problems(script, jshell);

@@ -3,10 +3,12 @@ package dev.statefulstack.stack;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.plan.Group;
 import dev.statefulstack.plan.Probe;
+import dev.statefulstack.plan.Releases;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options for the start, the stop and the helpers of all built-in systems, including Kafka Connect.
+ * The options for the version, the start, the stop and the helpers of all built-in systems, including Kafka Connect.
  *
  * @param <S> the concrete stack type, which each option returns
  */
@@ -20,6 +22,19 @@ public abstract class BuiltInBase<S extends BuiltInBase<S>> extends StackBase<S>
     /** Returns the name of a group of helpers, such as {@code sentinel}; null for members. */
     protected @Nullable String helperName(Settings settings, Group group) {
         return null;
+    }
+
+    /** Returns the release series of each of the system's images. */
+    protected List<Releases> releases() {
+        return List.of();
+    }
+
+    /**
+     * Sets the image's tag from a server version. A series, such as {@code "17"} for PostgreSQL or {@code "4.3"} for Kafka, selects the
+     * latest patch release that this library knows. An exact release, such as Kafka's {@code "4.3.2"}, stays fixed.
+     */
+    public S version(String version) {
+        return record(VersionOption.OPTION, version == null ? null : VersionOption.image(this, version), version);
     }
 
     /** Replaces the members' startup probe, which restarts a member that has not started in time. */

@@ -90,10 +90,11 @@ final class CommonOptions {
     static final Option<Consumer<? super PodTemplateSpec>> EDIT_PODS = Option.of("editPods");
     static final Option<KeyValue> ALLOW = Option.of("allow");
 
-    /** This option and the next three exist only on environments. */
     static final Option<String> STORAGE_CLASS = Option.of("storageClass");
 
+    /** This option and the next three exist only on environments. */
     static final Option<String> REGISTRY = Option.of("registry");
+
     static final Option<KeyValue> SINGLE_REGISTRY = Option.of("registry");
     static final Option<Boolean> EXTERNAL_SECRETS = Option.of("externalSecrets");
     static final Option<Boolean> OPEN_SHIFT = Option.of("openShift");

@@ -135,6 +135,19 @@ public final class Environment {
         return put(CommonOptions.SINGLE_REGISTRY, StackBase.entry(host, mirror), host, mirror);
     }
 
+    /**
+     * Pins or replaces any image of the stacks, also those of helpers and of the Jobs that commands create. Each line of the list is
+     * {@code NAME:TAG@DIGEST} or {@code OLD NEW}.
+     *
+     * <p>{@code OLD} without a tag matches every tag, and {@code NEW} without a tag keeps it. Calls add up, and the last matching line wins.
+     * {@link #registry(String)} applies afterwards.
+     *
+     * @param list the lines, such as the content of a file; {@code #} starts a comment
+     */
+    public Environment images(String list) {
+        return with(ImageList.addTo(shared, list, CallSite.ofUser()));
+    }
+
     /** Adds an image pull Secret to all pods. The Secret must exist in the namespace of each stack. */
     public Environment pullSecret(String secret) {
         return put(CommonOptions.PULL_SECRET, secret, secret);

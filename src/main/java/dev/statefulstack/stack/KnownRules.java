@@ -40,6 +40,7 @@ public final class KnownRules {
                 ReleaseValidator.class,
                 ExtraEnv.class,
                 ImageVersions.class,
+                ImageListValidator.class,
                 Advisories.class,
                 Edits.class,
                 PodValidator.class,
@@ -59,7 +60,7 @@ public final class KnownRules {
                 PeerRules.class,
                 PortRules.class));
         if (stack instanceof BuiltInBase) {
-            rules.addAll(Rule.in(ProbeValidator.class));
+            rules.addAll(Rule.in(ProbeValidator.class, VersionOption.class));
         }
         rules.addAll(stack.rules());
         for (ManifestCheck check : stack.checks()) {

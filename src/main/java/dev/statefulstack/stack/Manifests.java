@@ -128,10 +128,10 @@ public final class Manifests {
     public SortedMap<String, String> images() {
         Map<String, String> sources = new HashMap<>();
         for (StackBase<?> stack : stacks) {
-            Registries registries = new Settings(stack.options()).target().registries();
-            if (!registries.isEmpty()) {
-                for (String image : images(stack.withoutRegistries().manifests().documents)) {
-                    sources.put(registries.mirrored(image), Registries.normalize(image));
+            ImageList list = new ImageList(new Settings(stack.options()));
+            if (!list.isEmpty()) {
+                for (String image : stack.declaredImages()) {
+                    sources.put(list.pulled(image), Registries.normalize(list.upstream(image)));
                 }
             }
         }

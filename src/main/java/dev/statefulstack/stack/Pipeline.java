@@ -39,6 +39,8 @@ record Pipeline(
         Settings settings = new Settings(stack.options());
         Report report = new Report();
         OptionValidator.check(settings, stack, report);
+        VersionOption.check(stack, settings, report);
+        ImageListValidator.checkLines(stack, settings, report);
         RepeatedCalls.check(settings, report);
         ReleaseValidator.check(settings, report);
         SecurityValidator.check(stack, settings, report);
@@ -71,12 +73,16 @@ record Pipeline(
         SecurityValidator.check(stack, settings, plan, report);
         List<HasMetadata> resources = ResourceFactory.build(plan);
         Autoscaled.applyTo(resources, settings);
+        new StorageClassValidator(settings, report).run(resources);
         Descriptions descriptions = new Descriptions(settings, plan, resources);
         Edits edits = new Edits(settings, report);
         FluxSubstitution flux = new FluxSubstitution(settings, resources, edits, report);
         edits.apply(resources);
         Stop.applyTo(resources, settings, report);
-        Images.applyMirrors(resources, plan.target().registries());
+        ImageList images = new ImageList(settings);
+        if (!images.isEmpty()) {
+            Images.rewrite(resources, images::pulled);
+        }
         ContentNames names =
                 new ContentNames(settings, plan, resources, edits, flux, stack instanceof BuiltInBase, report);
         List<Document> documents = new ArrayList<>(resources.size());
@@ -90,6 +96,7 @@ record Pipeline(
         }
         Inventory all = new Inventory(documents, settings.kubernetesVersion());
         GeneralChecks.run(all);
+        ImageListValidator.checkAllPinned(settings, documents, report);
         PodValidator.check(stack, settings, all.workloads(), report);
         if (allFindings
                 || stack.runsCustomImage()

@@ -116,7 +116,7 @@ public final class Settings {
         return options.find(CommonOptions.IPV6) != null;
     }
 
-    private Registries registries() {
+    Registries registries() {
         String all = options.find(CommonOptions.REGISTRY);
         Map<String, String> single = map(CommonOptions.SINGLE_REGISTRY);
         return all == null && single.isEmpty() ? Registries.NONE : new Registries(all == null ? "" : all, single);

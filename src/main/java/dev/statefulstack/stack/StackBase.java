@@ -30,6 +30,7 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -218,7 +219,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
     // ---- resources and environment variables
 
     /**
-     * Sets the size of each pod's PersistentVolumeClaim (PVC), in the default StorageClass.
+     * Sets the size of each pod's PersistentVolumeClaim (PVC).
      *
      * @param size a Kubernetes quantity such as {@code 100Gi}
      */
@@ -237,6 +238,16 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
                 size == null || storageClass == null ? null : new CommonOptions.Disk(size, storageClass),
                 size,
                 storageClass);
+    }
+
+    /** Sets the StorageClass of the PVCs for which no other option names one. Default: the environment's, or else the Kubernetes cluster's. */
+    public S storageClass(String name) {
+        return set(CommonOptions.STORAGE_CLASS, name);
+    }
+
+    /** Undoes {@link #storageClass}. */
+    public S withoutStorageClass() {
+        return unset(CommonOptions.STORAGE_CLASS);
     }
 
     /**
@@ -708,9 +719,12 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
                 : this;
     }
 
-    /** Returns a copy without registry mirrors. */
-    final S withoutRegistries() {
-        return copy(options.without(CommonOptions.REGISTRY).without(CommonOptions.SINGLE_REGISTRY));
+    /** Returns the images as the stack names them, without the environment's list and mirrors. */
+    final Set<String> declaredImages() {
+        Options plain = options.without(CommonOptions.REGISTRY)
+                .without(CommonOptions.SINGLE_REGISTRY)
+                .without(ImageList.OPTION);
+        return Manifests.images(Pipeline.of(copy(plain)).documents());
     }
 
     /** Returns the NetworkPolicy peer that selects the stack's pods. */

@@ -10,11 +10,12 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Finds environment options that name a registry or an alert that no stack uses, and adds the {@link UnusedEdits}.
+ * Finds environment options that name a registry, an image or an alert that no stack uses, and adds the {@link UnusedEdits}.
  *
  * <p>Environments often share their options but not all their stacks, so a name has to match in only one of them.
  */
@@ -30,6 +31,7 @@ final class UnmatchedNames {
 
     private final List<StackBase<?>> stacks = new ArrayList<>();
     private final Map<String, Call> hosts = new LinkedHashMap<>();
+    private final Map<ImageLine, Call> images = new LinkedHashMap<>();
     private final Map<String, Call> alerts = new LinkedHashMap<>();
     private final List<Finding> findings = new ArrayList<>();
 
@@ -43,6 +45,7 @@ final class UnmatchedNames {
             }
         }
         names.registries();
+        names.images();
         names.alerts();
         names.findings.addAll(UnusedEdits.check(subjects));
         return names.findings;
@@ -58,6 +61,9 @@ final class UnmatchedNames {
         }
         for (Setting<KeyValue> registry : options.given(CommonOptions.SINGLE_REGISTRY)) {
             hosts.putIfAbsent(registry.get().key(), new Call(registry, line));
+        }
+        for (Setting<String> image : options.given(ImageList.OPTION)) {
+            images.putIfAbsent(Objects.requireNonNull(ImageLine.parse(image.get())), new Call(image, line));
         }
         Settings settings = new Settings(options);
         Setting<?> monitoring = settings.monitoring();
@@ -76,9 +82,9 @@ final class UnmatchedNames {
             StackBase<?> stack = stacks.get(i);
             Registries registries = new Settings(stack.options()).target().registries();
             if (!registries.single().isEmpty()) {
-                for (String image :
-                        Manifests.images(stack.withoutRegistries().manifests().documents())) {
-                    used.add(registries.keyOf(image));
+                ImageList list = new ImageList(new Settings(stack.options()));
+                for (String image : stack.declaredImages()) {
+                    used.add(registries.keyOf(list.upstream(image)));
                 }
             }
         }
@@ -90,6 +96,20 @@ final class UnmatchedNames {
                                 "use one of " + String.join(", ", used) + ", or remove the call; images in .with(...)"
                                         + " are never rewritten"));
             }
+        }
+    }
+
+    private void images() {
+        for (int i = 0; i < stacks.size() && !images.isEmpty(); i++) {
+            ImageList list = new ImageList(new Settings(stacks.get(i).options()));
+            stacks.get(i).declaredImages().forEach(list::pulled);
+            images.keySet().removeAll(list.matched());
+        }
+        for (Call unused : images.values()) {
+            findings.add(
+                    unused.finding(
+                            "the line applies to no image of a stack",
+                            "correct or remove it: statefulstack images lists the names. A stack's own digest and the images in .with(...) stay as they are"));
         }
     }
 

@@ -66,7 +66,7 @@ class EveryOptionTest {
     private static final String NOT_UNDONE = String.join(
             "|",
             // The stack always has a value, which another call replaces.
-            "namespace|clusterDomain|kubernetesVersion|replicas|firstOrdinal|image|storage|cpu|memory|prefer.*Spread",
+            "namespace|clusterDomain|kubernetesVersion|replicas|firstOrdinal|image|version|storage|cpu|memory|prefer.*Spread",
             "clusterId|clusterIdFrom|clusterName|(client|internal|controller)Port|dataCenter/1|numTokens|repairInterval",
             "replicationPassword|cookie|history|user|grace|minReady|drain|login/1",
             // The state or the origin of one installation, which a shared stack does not have.

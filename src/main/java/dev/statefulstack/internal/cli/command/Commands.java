@@ -163,8 +163,26 @@ public final class Commands {
             }
         }
         ALL.forEach(line::addSubcommand);
-        line.addSubcommand(new CommandLine.HelpCommand())
-                .addSubcommand("completion", new AutoComplete.GenerateCompletion());
+        line.addSubcommand(new CommandLine.HelpCommand()).addSubcommand("completion", completion());
+    }
+
+    /** Accepts the shell's name, as kubectl and Helm do. One script serves both shells. */
+    private static CommandLine completion() {
+        CommandLine command = new CommandLine(new AutoComplete.GenerateCompletion());
+        command.getCommandSpec()
+                .addPositional(CommandLine.Model.PositionalParamSpec.builder()
+                        .paramLabel("bash|zsh")
+                        .index("0")
+                        .arity("0..1")
+                        .required(false)
+                        .type(Shell.class)
+                        .build());
+        return command;
+    }
+
+    enum Shell {
+        BASH,
+        ZSH
     }
 
     /**
@@ -191,10 +209,11 @@ public final class Commands {
         }
         PrintWriter err = command.getErr();
         err.println(wrong.getMessage());
-        if (command.getParent() == null && arguments.length > 0 && arguments[0].endsWith(".jsh")) {
-            err.println("Did you mean: statefulstack run " + arguments[0] + "?");
-        } else {
-            UnmatchedArgumentException.printSuggestions(wrong, err);
+        List<String> unknown = wrong instanceof UnmatchedArgumentException unmatched
+                ? unmatched.getUnmatched()
+                : command.getUnmatchedArguments();
+        if (!unknown.isEmpty()) {
+            UsageHints.of(command.getCommandSpec(), unknown.get(0)).ifPresent(err::println);
         }
         err.print(command.getHelp().fullSynopsis());
         if (command.getParent() == null) {

@@ -1,7 +1,6 @@
 package dev.statefulstack.internal.model.resources;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.plan.Registries;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -12,6 +11,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Rewrites the images in generated objects, including those that edits added. */
@@ -19,29 +19,26 @@ import org.jspecify.annotations.Nullable;
 public final class Images {
     private Images() {}
 
-    /** Replaces each image with its name in the registry mirror. */
-    public static void applyMirrors(List<HasMetadata> resources, Registries registries) {
-        if (registries.isEmpty()) {
-            return;
-        }
+    /** Replaces the image of each container. */
+    public static void rewrite(List<HasMetadata> resources, UnaryOperator<String> rename) {
         for (HasMetadata resource : resources) {
             PodTemplateSpec template = template(resource);
             PodSpec pod = template == null ? null : template.getSpec();
             if (pod != null) {
                 for (List<Container> containers : Arrays.asList(pod.getInitContainers(), pod.getContainers())) {
-                    placeAll(containers, registries);
+                    placeAll(containers, rename);
                 }
             }
         }
     }
 
-    private static void placeAll(@Nullable List<Container> containers, Registries registries) {
+    private static void placeAll(@Nullable List<Container> containers, UnaryOperator<String> rename) {
         if (containers == null) {
             return;
         }
         for (Container container : containers) {
             if (container != null && container.getImage() != null) {
-                container.setImage(registries.mirrored(container.getImage()));
+                container.setImage(rename.apply(container.getImage()));
             }
         }
     }

@@ -123,6 +123,7 @@ class EveryPodTest {
                 ofContainer("editPods", "env", "EDITED"),
                 ofContainer("editPods", "securityContext.privileged", "false"),
                 ofContainer("registry", "image", "harbor.example.com"),
+                ofContainer("images", "image", "@sha256:"),
                 ofContainer("defaultCpuLimit", "resources.limits", "cpu"),
                 ofContainer("cpu", "resources.limits.cpu", "7", HELPERS),
                 ofContainer("memory", "resources.requests.memory", "6Gi", HELPERS),
@@ -134,26 +135,28 @@ class EveryPodTest {
     }
 
     private static Snapshot manifests(List<StackBase<?>> stacks) {
-        return Snapshot.ofText(
-                "manifests",
-                Environment.only(stacks.stream().map(EveryPodTest::withOptions).toList())
-                        .secure()
-                        .backup(STORE)
-                        .monitoring(Prometheus.operator())
-                        .registry("harbor.example.com/hub")
-                        .openShift()
-                        .label(Labels.PART_OF, "company")
-                        .podAnnotation("of-environment", "yes")
-                        .pullSecret("hub")
-                        .priorityClass("high")
-                        .nodeSelector("disk", "ssd")
-                        .nodeSelectorIn("pool", "a", "b")
-                        .nodeSelectorExists("approved")
-                        .toleration("dedicated", Toleration.Effect.NO_SCHEDULE)
-                        .requireNodeSpread()
-                        .defaultCpuLimit("1")
-                        .editPods(EveryPodTest::edit)
-                        .yaml());
+        Environment environment = Environment.only(
+                        stacks.stream().map(EveryPodTest::withOptions).toList())
+                .secure()
+                .backup(STORE)
+                .monitoring(Prometheus.operator())
+                .registry("harbor.example.com/hub")
+                .openShift()
+                .label(Labels.PART_OF, "company")
+                .podAnnotation("of-environment", "yes")
+                .pullSecret("hub")
+                .priorityClass("high")
+                .nodeSelector("disk", "ssd")
+                .nodeSelectorIn("pool", "a", "b")
+                .nodeSelectorExists("approved")
+                .toleration("dedicated", Toleration.Effect.NO_SCHEDULE)
+                .requireNodeSpread()
+                .defaultCpuLimit("1")
+                .editPods(EveryPodTest::edit);
+        for (String image : environment.manifests().images().values()) {
+            environment = environment.images(image + "@sha256:" + "a".repeat(64));
+        }
+        return Snapshot.ofText("manifests", environment.yaml());
     }
 
     private static AnyStack withOptions(StackBase<?> stack) {
