@@ -71,6 +71,7 @@ nav:
       - External applications: external-applications.md
       - Frameworks: frameworks.md
       - Secure a stack: security.md
+      - Security scanners: scanners.md
       - Load balancers: load-balancers.md
       - Secure a running cluster: secure-running-cluster.md
       - Create Secrets: create-secrets.md
