@@ -19,6 +19,9 @@ record ApiMethods(List<Method> methods) {
         return new ApiMethods(types.flatMap(type -> Stream.of(type.getMethods()))
                 .filter(method ->
                         method.getDeclaringClass() != Object.class && !method.isAnnotationPresent(Deprecated.class))
+                // Users create stacks with the factory class.
+                .filter(method -> !Modifier.isStatic(method.getModifiers())
+                        || !AnyStack.class.isAssignableFrom(method.getDeclaringClass()))
                 .toList());
     }
 

@@ -78,8 +78,8 @@ final class MethodTerms {
                     "write the Ingress or the route as a custom object, and admit its controller with .clientsFrom(namespace)"),
             meaning(
                     "autoscale|autoscaler|autoscaling|hpa|horizontalPodAutoscaler|(min|max)Replicas",
-                    "with",
-                    "write the HorizontalPodAutoscaler as a custom object. It suits applications, but not servers"),
+                    "autoscaled",
+                    "it omits the replicas. Add the HorizontalPodAutoscaler as a custom object, with the environment's .with(yaml)"),
             meaning("extraDeploy|extraObject|extraManifest", "with"),
             meaning("pgbouncer|connectionPooler", "pooler"),
             meaning("pgHba", "hba"),
