@@ -236,7 +236,8 @@ public class PlanCommandTest {
         assertThat(planStacks()).isEqualTo(1);
         assertThat(out())
                 .contains(
-                        "== production\nThis change is not safe to apply.\n",
+                        "== production\nIn namespace production:\n~ kafka  6 -> 5 members",
+                        "\nThis change is not safe to apply.\n",
                         "\nDetails:\nStatefulSet production/kafka-broker  (" + lineOfPlatform() + ")\n",
                         manifests() + "/production/kafka.yaml:")
                 .contains("3 -> 2");
@@ -351,11 +352,11 @@ public class PlanCommandTest {
     }
 
     @Test
-    void aCommentSaysTheDecisionFirst() {
+    void aCommentSaysTheChangeAndTheDecisionFirst() {
         assertThat(row("claim-size", "--format", "markdown")).isEqualTo(1);
         assertThat(out())
-                .startsWith(
-                        "<!-- statefulstack plan -->\n### plan: 1 rejected\n\n**This change can be applied in 2 steps.")
+                .startsWith("<!-- statefulstack plan -->\n### plan: 1 rejected\n\n```diff\nIn namespace production:\n"
+                        + "~ db  storage 10Gi -> 20Gi\n```\n\n**This change can be applied in 2 steps.")
                 .contains("\n| | what | why |\n")
                 .contains("| **needs steps** | StatefulSet production/db<br>", "<details><summary>What to do: ")
                 .contains("   ```sh\n   kubectl -n production ");
@@ -371,11 +372,11 @@ public class PlanCommandTest {
                 folder.resolve("new.yaml"),
                 set.replaceFirst("(?m)^        image: .*$", java.util.regex.Matcher.quoteReplacement(image)));
         plan("--format", "markdown", old.toString(), now.toString());
-        String table = out().substring(0, out().indexOf("```text"));
-        assertThat(table).doesNotContain("</details>|", "[a](", "@all");
+        String outsideFences = out().replaceAll("(?s)```.*?```", "");
+        assertThat(outsideFences).doesNotContain("</details>|", "[a](", "@all");
         assertThat(out().split("```", -1))
-                .as("the fences of the steps and of the details")
-                .hasSize(5);
+                .as("the fences of the summary, the steps and the details")
+                .hasSize(7);
     }
 
     private void git(String... arguments) throws IOException, InterruptedException {

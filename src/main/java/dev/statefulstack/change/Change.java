@@ -26,6 +26,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The plan for a change: what Kubernetes will do when new manifests are applied over old ones, and how to apply them safely. */
 @CheckReturnValue
@@ -41,8 +42,10 @@ public final class Change {
     private final Redactor redactor;
     private final ShellLine shell;
 
-    /** Finds the lines of the stacks for some verdicts. Only the commands' text needs them. */
-    private final Function<List<Verdict>, List<StackLine>> stacks;
+    /** Summarizes the stacks for some verdicts. Only reports need that. */
+    private final Function<List<Verdict>, Summary> stacks;
+
+    private @Nullable Summary userChange;
 
     private Change(
             List<Verdict> verdicts,
@@ -54,7 +57,7 @@ public final class Change {
             List<SkippedFile.Compared> skipped,
             Redactor redactor,
             String context,
-            Function<List<Verdict>, List<StackLine>> stacks) {
+            Function<List<Verdict>, Summary> stacks) {
         this.stacks = stacks;
         this.redactor = redactor;
         shell = new ShellLine(context, redactor::message);
@@ -158,6 +161,7 @@ public final class Change {
         Overlays.check(applied, versions, systems, verdicts);
         List<Document> both = new ArrayList<>(before.documents());
         both.addAll(after.documents());
+        Redactor redactor = Document.redactor(both);
         return new Change(
                 types.over(cluster == null ? verdicts.all() : cluster.withLiveStatus(verdicts.all())),
                 applied,
@@ -166,9 +170,9 @@ public final class Change {
                 hint,
                 new Applier(Applier.Tool.KUBECTL, false),
                 skipped,
-                Document.redactor(both),
+                redactor,
                 "",
-                all -> StackLine.of(pairs, all, systems));
+                all -> Summary.of(pairs, all, systems, redactor));
     }
 
     /** Returns the plan for a tool such as Argo CD or Flux. The default is kubectl. */
@@ -503,14 +507,12 @@ public final class Change {
         return found;
     }
 
-    /** What happens to each stack that changes. */
-    List<StackLine> stacks() {
-        return stacks.apply(verdicts);
-    }
-
-    /** The string without the secrets of the manifests. */
-    String redacted(String text) {
-        return redactor.message(text);
+    /** Returns what happens to each stack that changes. */
+    synchronized Summary userChange() {
+        if (userChange == null) {
+            userChange = stacks.apply(verdicts);
+        }
+        return userChange;
     }
 
     /** The files of both versions that were not compared. */
@@ -534,7 +536,7 @@ public final class Change {
         return TextReport.summary(verdicts) + (open == 0 ? "" : ", " + open + " not compared");
     }
 
-    /** The text report: an overview, the steps, the details by object, and the {@link #summary} as the last line. */
+    /** The text report: what changes in each stack, an overview, the steps, the details by object, and the {@link #summary} as the last line. */
     public String text() {
         return TextReport.of(this);
     }

@@ -5,7 +5,9 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.tree.Position;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +26,18 @@ public final class JsonReport {
             steps.add(Json.object("title", step.title(), "commands", step.commands()));
         }
         Map<String, @Nullable Object> report = Json.object(
-                "summary", change.summary(), "applicable", change.isApplicable(), "steps", steps, "verdicts", verdicts);
+                "stacks",
+                stacks(List.of(change)),
+                "newImages",
+                newImages(List.of(change)),
+                "summary",
+                change.summary(),
+                "applicable",
+                change.isApplicable(),
+                "steps",
+                steps,
+                "verdicts",
+                verdicts);
         if (!change.skippedFiles().isEmpty()) {
             report.put("notCompared", skippedFiles(change));
         }
@@ -55,11 +68,53 @@ public final class JsonReport {
             isApplicable &= change.isApplicable();
         }
         return Json.object(
-                "summary", TextReport.summary(verdicts),
-                "applicable", isApplicable,
-                "steps", steps,
-                "verdicts", all,
-                "environments", each(changes));
+                "stacks",
+                stacks(changes.values()),
+                "newImages",
+                newImages(changes.values()),
+                "summary",
+                TextReport.summary(verdicts),
+                "applicable",
+                isApplicable,
+                "steps",
+                steps,
+                "verdicts",
+                all,
+                "environments",
+                each(changes));
+    }
+
+    private static List<Object> stacks(Collection<Change> changes) {
+        List<Object> stacks = new ArrayList<>();
+        for (Change change : changes) {
+            for (StackLine stack : change.userChange().stacks()) {
+                stacks.add(Json.object(
+                        "namespace", stack.namespace(),
+                        "name", stack.name(),
+                        "action", stack.verb().name().toLowerCase(Locale.ROOT),
+                        "text", stack.text(),
+                        "changes", stack.items().stream().map(JsonReport::item).toList()));
+            }
+        }
+        return stacks;
+    }
+
+    private static Object item(SummaryItem item) {
+        return Json.object(
+                "type", item.kind().name().toLowerCase(Locale.ROOT),
+                "subject", item.subject(),
+                "old", item.before(),
+                "new", item.after(),
+                "text", item.text(),
+                "derived", item.isDerived());
+    }
+
+    private static List<String> newImages(Collection<Change> changes) {
+        return changes.stream()
+                .flatMap(change -> change.userChange().newImages().stream())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     private static List<Object> skippedFiles(Change change) {

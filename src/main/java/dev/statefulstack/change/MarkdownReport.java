@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 
-/** The report of {@code plan} as a pull request comment: the overview, then the steps and the details, both collapsed. */
+/** The report of {@code plan} as a pull request comment: the summary and the overview, then the steps and the details, both collapsed. */
 final class MarkdownReport {
     /** CI jobs find their previous comment by this line. */
     private static final String MARK = "<!-- statefulstack plan -->\n";
@@ -30,10 +30,12 @@ final class MarkdownReport {
             }
             out.append("### ").append(environment.isEmpty() ? "plan" : text(environment));
             out.append(": ").append(text(change.summary())).append("\n\n");
+            summary(change, out);
             overview(change, out);
             risks(change, out);
             procedure(change, out);
-            String details = "```text\n" + fenced(TextReport.objects(change)) + "```\n";
+            String details = "```text\n" + fenced(SummaryText.others(change.userChange()) + TextReport.objects(change))
+                    + "```\n";
             boolean fits = out.length() + details.length() < MAX_LENGTH;
             if (!change.verdicts().isEmpty()) {
                 folded("Everything that changes", fits ? details : "It is too long for a comment: run `plan`.\n", out);
@@ -44,6 +46,17 @@ final class MarkdownReport {
             out.append("Nothing changes in ").append(same).append(".\n");
         }
         return Printable.text(out.toString());
+    }
+
+    private static void summary(Change change, StringBuilder out) {
+        String lines = SummaryText.of(change.userChange(), false);
+        // The risks and the steps need room too.
+        int room = Math.max(0, MAX_LENGTH - out.length()) / 4;
+        if (lines.length() > room) {
+            lines = lines.substring(0, lines.lastIndexOf('\n', room) + 1)
+                    + "The rest is too long for a comment: run plan.\n";
+        }
+        out.append(lines.isEmpty() ? "" : "```diff\n" + fenced(lines) + "```\n\n");
     }
 
     private static void overview(Change change, StringBuilder out) {

@@ -14,17 +14,19 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** The opening of the text and Markdown reports: whether a change can be applied, and what it restarts. */
+/** What follows the {@link Summary} in the text and Markdown reports: whether a change can be applied, and what it restarts. */
 final class Overview {
     /** Longer lists hide what matters. The details have every item. */
     static final int MAX_ITEMS = 10;
 
     private final Change change;
     private final List<Step> steps;
+    private final Reruns reruns;
 
     Overview(Change change) {
         this.change = change;
         steps = change.steps();
+        reruns = new Reruns(change.verdicts());
     }
 
     /** Whether the change can be applied, and in how many steps. */
@@ -69,6 +71,7 @@ final class Overview {
                 && stepsWith(Action.Impact.DELETES_DATA).isEmpty()
                 && stepsWith(Action.Impact.ENDS_ROLLBACK).isEmpty()
                 && change.verdicts().stream()
+                        .filter(verdict -> !reruns.supersedes(verdict))
                         .allMatch(verdict -> verdict.severity() == Severity.INFO
                                 && !Effect.FAILING.contains(verdict.effect())
                                 && verdict.remedy().before().stream().allMatch(RequiredSecrets::isCheck));
@@ -84,6 +87,7 @@ final class Overview {
             add(lines, "Downtime", downtime());
             add(lines, "Rolling restarts", rollouts.isEmpty() && disruptive.isEmpty() ? List.of("none") : rollouts);
             add(lines, "Stops, restarts or reconfigures members", disruptive);
+            add(lines, "Reruns", reruns());
             add(lines, "Deletes objects", deleted());
             add(lines, "Deletes data", stepsWith(Action.Impact.DELETES_DATA));
             add(lines, "No rollback after", stepsWith(Action.Impact.ENDS_ROLLBACK));
@@ -114,7 +118,7 @@ final class Overview {
 
     private List<String> deletedFromRemainingStacks() {
         Set<String> removed = new LinkedHashSet<>();
-        change.stacks().stream()
+        change.userChange().stacks().stream()
                 .filter(stack -> stack.verb() == StackLine.Verb.REMOVE)
                 .forEach(stack -> removed.add(stack.namespace() + "/" + stack.name()));
         return change.verdicts().stream()
@@ -147,9 +151,16 @@ final class Overview {
         return Counts.first(MAX_ITEMS, items);
     }
 
+    private List<String> reruns() {
+        return change.verdicts().stream()
+                .filter(reruns::isRerun)
+                .map(verdict -> "Job " + Reruns.baseName(verdict.spot().object().document()))
+                .toList();
+    }
+
     private List<String> deleted() {
         return change.verdicts().stream()
-                .filter(Verdict::isDeletion)
+                .filter(verdict -> verdict.isDeletion() && !reruns.supersedes(verdict))
                 .map(verdict -> verdict.spot().object().document().toString())
                 .toList();
     }

@@ -29,11 +29,7 @@ public final class PlanText {
     /** Scripts find the commands of the steps by it. No other line of the steps is indented so far. */
     private static final String COMMAND = "     ";
 
-    private static final int MOST_STACKS = 20;
     private static final int MOST_LINES_OF_RISK = 4;
-
-    /** A longer name pushes only its own text to the right. */
-    private static final int WIDEST_NAME = 24;
 
     private final Change change;
     private final boolean hasDetails;
@@ -45,7 +41,7 @@ public final class PlanText {
         this.change = change;
         this.hasDetails = hasDetails;
         steps = change.steps();
-        stacks = change.stacks();
+        stacks = change.userChange().stacks();
     }
 
     /**
@@ -162,45 +158,19 @@ public final class PlanText {
 
     private String text(int count, String procedure) {
         Overview overview = new Overview(change);
-        List<String> sections = new ArrayList<>(
-                List.of(Wrapping.lines("", 0, overview.headline(count)), stacks(), risks(overview), procedure));
+        List<String> sections = new ArrayList<>(List.of(
+                SummaryText.of(change.userChange(), hasDetails),
+                Wrapping.lines("", 0, overview.headline(count)),
+                risks(overview),
+                procedure));
         if (hasDetails) {
             sections.add("Details:\n" + TextReport.objects(change));
+            sections.add(SummaryText.others(change.userChange()));
         }
         sections.add(TextReport.skippedFiles(change));
         sections.add(totals() + (hasDetails ? "\n" + change.summary() + "\n" : " For more, add --details.\n"));
         sections.removeIf(String::isEmpty);
         return Printable.text(String.join("\n", sections));
-    }
-
-    private String stacks() {
-        Map<String, List<StackLine>> namespaces = new LinkedHashMap<>();
-        int shown = 0;
-        int width = 0;
-        for (StackLine stack : stacks) {
-            boolean isGone = stack.verb() == StackLine.Verb.REMOVE || stack.verb() == StackLine.Verb.STOP;
-            if (hasDetails || isGone || shown < MOST_STACKS) {
-                shown++;
-                width = Math.max(width, Math.min(WIDEST_NAME, stack.name().length()));
-                Groups.add(namespaces, stack.namespace(), stack);
-            }
-        }
-        StringBuilder out = new StringBuilder();
-        for (Map.Entry<String, List<StackLine>> namespace : namespaces.entrySet()) {
-            if (!namespace.getKey().isEmpty() || namespaces.size() > 1) {
-                out.append(
-                                namespace.getKey().isEmpty()
-                                        ? "Without a namespace:"
-                                        : Printable.line("In namespace " + namespace.getKey() + ":"))
-                        .append('\n');
-            }
-            for (StackLine stack : namespace.getValue()) {
-                String name = Printable.line(stack.name());
-                String start = stack.verb().sign + " " + name + " ".repeat(Math.max(0, width - name.length()) + 2);
-                out.append(Wrapping.lines(start, width + 4, change.redacted(stack.text())));
-            }
-        }
-        return out + (shown < stacks.size() ? "  and " + (stacks.size() - shown) + " more\n" : "");
     }
 
     /** The failing verdicts and the warnings, then what cannot be undone. */

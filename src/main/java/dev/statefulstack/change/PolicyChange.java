@@ -44,7 +44,7 @@ final class PolicyChange {
         return others;
     }
 
-    private static Set<String> traffic(Document policy, String direction) {
+    static Set<String> traffic(Document policy, String direction) {
         String preposition = direction.equals("ingress") ? "from" : "to";
         Set<String> traffic = new LinkedHashSet<>();
         for (MapNode rule : Nodes.maps(policy.root(), "spec", direction)) {

@@ -7,29 +7,40 @@ import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.plan.BackupPaths;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.SecureState;
+import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The objects of one stack in one version of the manifests, and the facts by which a person knows it. */
 final class StackVersion {
+    private static final Pattern ADDRESS = Pattern.compile("(\\w+)_ADDRESS");
+
     private final List<Document> documents;
     private final List<SystemComparison> systems;
 
     /** The StatefulSets; without any, the Deployments and DaemonSets. Exporters and proxies are no members. */
     private final List<Workload> members;
+
+    private final StackContent content;
+    private final boolean isBuiltIn;
 
     StackVersion(List<Document> documents, List<SystemComparison> systems) {
         this.documents = documents;
@@ -37,12 +48,64 @@ final class StackVersion {
         List<Workload> all =
                 Workload.in(documents.stream().filter(StackVersion::runsPods).toList());
         members = all.stream().anyMatch(Workload::isStatefulSet)
-                ? all.stream().filter(Workload::isStatefulSet).toList()
+                ? all.stream()
+                        .filter(each -> each.isStatefulSet() && !isExporter(each))
+                        .toList()
                 : all;
+        content = new StackContent(documents);
+        Optional<Consumer<StackContent>> reader = members.stream()
+                .flatMap(member -> systems.stream().flatMap(system -> system.contentReader(member).stream()))
+                .findFirst();
+        isBuiltIn = reader.isPresent();
+        if (reader.isPresent()) {
+            SharedContent.read(content);
+            reader.get().accept(content);
+        }
+    }
+
+    private static boolean isExporter(Workload set) {
+        return set.document().isGenerated() && set.name().equals(set.document().stack() + "-metrics");
     }
 
     static boolean runsPods(Document document) {
         return List.of("StatefulSet", "Deployment", "DaemonSet").contains(document.kind());
+    }
+
+    StackContent content() {
+        return content;
+    }
+
+    /** Returns whether the stack of a known system has generated it, so that its programs and Jobs are the library's. */
+    boolean isBuiltIn() {
+        return isBuiltIn;
+    }
+
+    boolean isEmpty() {
+        return documents.isEmpty();
+    }
+
+    boolean isMember(Document object) {
+        return members.stream().anyMatch(member -> member.document().key().equals(object.key()));
+    }
+
+    int workloads() {
+        return members.size();
+    }
+
+    /** Returns the addresses of the servers that it uses, by the prefix of their variables. */
+    Map<String, String> servers() {
+        Map<String, String> servers = new TreeMap<>();
+        for (Workload workload :
+                Workload.in(documents.stream().filter(Document::isGenerated).toList())) {
+            List<MapNode> env = Nodes.maps(workload.mainContainer(), "env");
+            for (MapNode variable : env) {
+                Matcher address = ADDRESS.matcher(Nodes.text(variable, "name"));
+                if (address.matches() && Nodes.named(env, address.group(1) + "_PROTOCOL") != null) {
+                    servers.put(address.group(1), Redactor.text(Nodes.text(variable, "value")));
+                }
+            }
+        }
+        return servers;
     }
 
     boolean exists() {
@@ -133,9 +196,11 @@ final class StackVersion {
 
     /** Some systems restore before a server starts, and others in a Job. */
     private boolean restores() {
-        return Workload.in(documents).stream()
-                .anyMatch(each -> Nodes.named(each.initContainers(), BackupPaths.RESTORE) != null
-                        || BackupJobs.purpose(each).equals(BackupPaths.RESTORE));
+        return content.entries().keySet().stream()
+                        .anyMatch(entry -> entry.owner().equals(BackupPaths.RESTORE))
+                || Workload.in(documents).stream()
+                        .anyMatch(each -> Nodes.named(each.initContainers(), BackupPaths.RESTORE) != null
+                                || BackupJobs.purpose(each).equals(BackupPaths.RESTORE));
     }
 
     /** The address for clients outside the cluster; empty for none. */

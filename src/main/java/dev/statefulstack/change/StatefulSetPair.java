@@ -60,7 +60,7 @@ public record StatefulSetPair(Pair pair, Workload before, Workload after) {
                 .filter(difference -> difference.startsWith("spec")
                         && !difference.path(0).endsWith("].image")
                         && !isOtherMemory(difference))
-                .map(StackDifferences::option)
+                .map(OptionNames::of)
                 .distinct()
                 .toList();
     }

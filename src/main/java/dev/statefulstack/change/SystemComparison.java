@@ -8,6 +8,8 @@ import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Version;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +63,11 @@ public interface SystemComparison extends CredentialSource {
     /** What the workload runs; null if it is not of this system. */
     default @Nullable Product product(Workload workload) {
         return null;
+    }
+
+    /** Returns what reads the declarations of the workload's stack; empty unless a system's stack has generated it. */
+    default Optional<Consumer<StackContent>> contentReader(Workload workload) {
+        return Optional.empty();
     }
 
     /** The version of the StatefulSet's servers; null if it is unknown, or not of this system. */

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The full text report of a change: the overview, the steps, the details by object, and a last line with the totals. */
+/** The full text report of a change: the summary, the overview, the steps, the details by object, and a last line with the totals. */
 final class TextReport {
     /** Repositories may have hundreds of other files. */
     private static final int MAX_SKIPPED_FILES = 10;
@@ -28,6 +28,7 @@ final class TextReport {
     static String of(Change change) {
         List<String> sections = new ArrayList<>();
         if (!change.verdicts().isEmpty()) {
+            sections.add(SummaryText.of(change.userChange(), true));
             sections.add(overview(change));
         }
         sections.add(procedure(change));
@@ -205,7 +206,11 @@ final class TextReport {
         return position.equals(Position.NONE) ? "" : position.file() + ":" + position.line();
     }
 
-    static String summary(List<Verdict> verdicts) {
+    static String summary(List<Verdict> all) {
+        Reruns reruns = new Reruns(all);
+        List<Verdict> verdicts = all.stream()
+                .filter(verdict -> !reruns.supersedes(verdict) && !reruns.isRerun(verdict))
+                .toList();
         List<String> parts = new ArrayList<>();
         int allowed = 0;
         for (Effect effect : Effect.values()) {
@@ -234,6 +239,10 @@ final class TextReport {
             if (Effect.FAILING.contains(verdict.effect()) && !verdict.allowed().isEmpty()) {
                 allowed++;
             }
+        }
+        long jobs = all.stream().filter(reruns::isRerun).count();
+        if (jobs > 0) {
+            parts.add(Counts.of(jobs, "rerun"));
         }
         if (parts.isEmpty()) {
             return "nothing changes";

@@ -103,7 +103,7 @@ final class Unlisted {
     }
 
     /** What all versions of a Job that is named by its content have in common; empty for other objects. */
-    private static String task(Document job) {
+    static String task(Document job) {
         int end = job.name().length() - Task.CHECKSUM;
         if (!job.kind().equals("Job") || end < 1 || !job.name().substring(end).matches("-[0-9a-f]+")) {
             return "";

@@ -16,6 +16,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Formats field values for reports: short, on one line, and without secrets. */
@@ -27,6 +29,9 @@ final class Values {
             "\u0430\u0435\u043E\u0440\u0441\u0443\u0445\u0456\u0410\u0412\u0415\u041A\u041C\u041D\u041E\u0420\u0421\u0422\u0425\u03BF\u0391\u0392\u0395\u039F";
 
     private static final String LETTERS = "aeopcyxiABEKMHOPCTXoABEO";
+
+    private static final Pattern WRAPPERS =
+            Pattern.compile(".*DuringExecution|nodeSelectorTerms|match[A-Z].*|podAffinityTerm");
 
     private Values() {}
 
@@ -159,7 +164,7 @@ final class Values {
     }
 
     /** Both strings; of long ones, the part that differs. */
-    private static String both(String old, String now) {
+    static String both(String old, String now) {
         int most = Math.min(old.length(), now.length());
         int first = 0;
         while (first < most && old.charAt(first) == now.charAt(first)) {
@@ -195,6 +200,30 @@ final class Values {
 
     private static String key(String item) {
         return item.substring(0, Math.max(0, item.indexOf('=')));
+    }
+
+    /** Returns a value without brackets, defaulted fields, label selectors, and long keys that only wrap a structure. */
+    static String brief(Node node) {
+        if (node instanceof ListNode list) {
+            return list.items().stream().map(Values::brief).collect(Collectors.joining(", "));
+        }
+        if (!(node instanceof MapNode map)) {
+            return lines(Nodes.text(node)).strip();
+        }
+        if (map.get("alert") instanceof ScalarNode alert) {
+            return alert.text();
+        }
+        return map.entries().stream()
+                .filter(entry -> !KindDefaults.isDefaulted(entry.value())
+                        && !entry.key().text().equals("labelSelector"))
+                .map(entry -> {
+                    String key = entry.key().text();
+                    String value = brief(entry.value());
+                    return entry.value() instanceof ScalarNode
+                            ? key + "=" + value
+                            : WRAPPERS.matcher(key).matches() ? value : (key + " " + value).strip();
+                })
+                .collect(Collectors.joining(" "));
     }
 
     static String show(Node node) {
@@ -238,7 +267,7 @@ final class Values {
         return lines > 1 ? "(" + lines + " lines)" : text;
     }
 
-    private static String cut(String text) {
+    static String cut(String text) {
         return text.length() <= LONGEST ? text : text.substring(0, LONGEST - 3) + "...";
     }
 }

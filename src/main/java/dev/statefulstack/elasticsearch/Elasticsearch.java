@@ -26,6 +26,7 @@ public final class Elasticsearch {
     }
 
     public static final SystemSpec SPEC = SystemSpec.of("elasticsearch")
+            .content(ElasticsearchContent::read)
             .titles("Elasticsearch")
             .releases(ElasticsearchImage.RELEASES)
             .ports(9200)

@@ -23,16 +23,16 @@ final class ElasticsearchUsers {
     static final String ADMINISTRATOR = "elastic";
 
     private static final String SCRIPT = "users.sh";
-    private static final String ROLES = "roles";
+    static final String ROLES = "roles";
 
     /** Clients ask for the version when they connect, and frameworks for the health. */
-    private static final String OF_CLUSTER = "\"cluster:monitor/main\",\"cluster:monitor/health\"";
+    static final String OF_CLUSTER = "\"cluster:monitor/main\",\"cluster:monitor/health\"";
 
-    private static final String OF_OWNER = "\"read\",\"write\",\"manage\"";
-    private static final String OF_READER = "\"read\",\"view_index_metadata\"";
+    static final String OF_OWNER = "\"read\",\"write\",\"manage\"";
+    static final String OF_READER = "\"read\",\"view_index_metadata\"";
 
     /** A write can create its index, and refresh it. */
-    private static final String OF_WRITER = OF_READER + ",\"write\",\"auto_configure\",\"maintenance\"";
+    static final String OF_WRITER = OF_READER + ",\"write\",\"auto_configure\",\"maintenance\"";
 
     private ElasticsearchUsers() {}
 
@@ -110,7 +110,7 @@ final class ElasticsearchUsers {
         return role.toString();
     }
 
-    private static String indices(String name, String privileges) {
+    static String indices(String name, String privileges) {
         return "{\"names\":[\"" + name + "\",\"" + prefix(name) + "*\"],\"privileges\":[" + privileges + "]}";
     }
 }

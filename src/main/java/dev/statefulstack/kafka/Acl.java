@@ -18,8 +18,14 @@ public record Acl(boolean isPrefix, String operation, String type, String name) 
 
     /** Returns the ACLs of a login's grants. The Job adds those for its own names. */
     static List<Acl> of(Login login) {
+        List<String> groups = Stream.concat(
+                        Stream.of(login.name()),
+                        login.grants().stream()
+                                .filter(grant -> GrantKind.of(grant) == GrantKind.GROUP)
+                                .map(Grant::name))
+                .toList();
         return Stream.concat(
-                        login.grants().stream().flatMap(grant -> ofGrant(grant, login)),
+                        login.grants().stream().flatMap(grant -> ofGrant(grant, groups)),
                         login.permissions().stream().flatMap(text -> new KafkaPermission(text).acls().stream()))
                 .distinct()
                 .toList();
@@ -30,7 +36,8 @@ public record Acl(boolean isPrefix, String operation, String type, String name) 
         return of(login).stream().anyMatch(acl -> acl.operation.matches("READ|ALL") && acl.coversTopic(topic));
     }
 
-    private static Stream<Acl> ofGrant(Grant grant, Login login) {
+    /** @param groups the consumer groups of the login */
+    static Stream<Acl> ofGrant(Grant grant, List<String> groups) {
         String name = grant.name();
         boolean isPrefix = grant.isPrefix();
         return switch (GrantKind.of(grant)) {
@@ -39,7 +46,7 @@ public record Acl(boolean isPrefix, String operation, String type, String name) 
             case GROUP, GROUP_PREFIX -> on(isPrefix, GROUP, name, "READ");
             case TRANSACTIONAL_ID, TRANSACTIONAL_ID_PREFIX -> on(isPrefix, TRANSACTIONAL_ID, name, "WRITE");
             case OWN_PREFIX -> Stream.of(TOPIC, GROUP, TRANSACTIONAL_ID).flatMap(type -> on(true, type, name, "ALL"));
-            case RETRY_TOPICS -> ofRetries(name, login);
+            case RETRY_TOPICS -> ofRetries(name, groups);
             case OBSERVER ->
                 Stream.concat(
                         Stream.of(CLUSTER, TOPIC, GROUP)
@@ -58,12 +65,7 @@ public record Acl(boolean isPrefix, String operation, String type, String name) 
      * Spring appends the same suffixes to the topic and to the listener's group. Older versions name the dead-letter topic with ".DLT".
      * Source: Spring for Apache Kafka 4.2.0 RetryTopicConstants and SuffixingRetryTopicNamesProviderFactory.
      */
-    private static Stream<Acl> ofRetries(String topic, Login login) {
-        Stream<String> groups = Stream.concat(
-                Stream.of(login.name()),
-                login.grants().stream()
-                        .filter(grant -> GrantKind.of(grant) == GrantKind.GROUP)
-                        .map(Grant::name));
+    private static Stream<Acl> ofRetries(String topic, List<String> groups) {
         return Stream.concat(
                 Stream.of("-retry", "-dlt", ".DLT")
                         .flatMap(suffix -> on(
@@ -74,9 +76,10 @@ public record Acl(boolean isPrefix, String operation, String type, String name) 
                                 "READ",
                                 "WRITE",
                                 "DESCRIBE_CONFIGS")),
-                groups.flatMap(group -> Stream.of(
-                        new Acl(true, "READ", GROUP, group + "-retry"),
-                        new Acl(false, "READ", GROUP, group + "-dlt"))));
+                groups.stream()
+                        .flatMap(group -> Stream.of(
+                                new Acl(true, "READ", GROUP, group + "-retry"),
+                                new Acl(false, "READ", GROUP, group + "-dlt"))));
     }
 
     private static Stream<Acl> on(boolean isPrefix, String type, String name, String... operations) {

@@ -2,6 +2,7 @@ package dev.statefulstack.plan;
 
 import dev.statefulstack.annotation.Internal;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -51,6 +52,11 @@ public final class Template {
             throw new IllegalStateException("template " + file + " has no placeholders " + unused);
         }
         return filled.append(text, from, text.length()).toString();
+    }
+
+    /** Returns the text between the placeholders. */
+    public List<String> fixedParts() {
+        return List.of(text.split("@\\{[^}]*}", -1));
     }
 
     private String value(String mark, String... marksAndValues) {

@@ -64,6 +64,7 @@ public final class RabbitMq {
                     .fixedIn("4.3.5"));
 
     public static final SystemSpec SPEC = SystemSpec.of("rabbitmq")
+            .content(RabbitMqContent::read)
             .titles("RabbitMQ")
             // rabbitmq/rabbitmq-website docs/clustering.md, docs/quorum-queues and docs/upgrade.md.
             .scaleUp(RabbitMq::grow)

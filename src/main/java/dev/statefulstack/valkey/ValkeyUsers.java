@@ -20,11 +20,11 @@ import java.util.stream.IntStream;
  */
 record ValkeyUsers(String logins, String rules, List<Files> mounts) {
     /** Functions and the script cache belong to all users. KEYS shows no more than SCAN, and Spring's cache eviction needs it. */
-    private static final String OF_LOGIN =
+    static final String OF_LOGIN =
             "+@all -@admin -@dangerous +info +role +keys -function -script +script|load +script|exists";
 
     /** What drivers need to find the primary and to follow a failover. A server does not start with an unknown command here. */
-    private static final String OF_DISCOVERY = "allchannels +@connection -@dangerous +info +role"
+    static final String OF_DISCOVERY = "allchannels +@connection -@dangerous +info +role"
             + " +subscribe +unsubscribe +psubscribe +punsubscribe +sentinel|get-master-addr-by-name"
             + " +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels";
 
@@ -134,7 +134,7 @@ record ValkeyUsers(String logins, String rules, List<Files> mounts) {
     }
 
     /** Returns patterns for the channels that do not begin like the Sentinels'. ACLs cannot exclude a channel. */
-    private static List<String> channelsOfClients() {
+    static List<String> channelsOfClients() {
         String reserved = ValkeyPermission.SENTINEL_CHANNEL;
         return IntStream.range(0, reserved.indexOf(':'))
                 .mapToObj(at -> "&" + reserved.substring(0, at) + "[^" + reserved.charAt(at) + "]*")

@@ -88,15 +88,18 @@ class PlanTextTest {
                 .backup(STORE)
                 .yaml();
 
-        assertThat(new PlanText(between("", shop), false).forApply("", List.of("Wait."), ""))
+        assertThat(new PlanText(between("", shop), false)
+                        .forApply("", List.of("Wait."), "")
+                        .replaceFirst("(?s)busybox:.*(?=valkey/)", "..., "))
                 .isEqualTo("""
-                This change can be applied in 5 steps. No risks were found.
-
                 In namespace shop:
-                + db      PostgreSQL 18, 3 members, TLS, backups
-                + kafka   Kafka 4.4, 3 members, TLS
+                + db      PostgreSQL 18, 3 members, TLS, backups; adds login orders
+                + kafka   Kafka 4.4, 3 members, TLS; adds login orders
                 + cache   Valkey 9.1, 6 members (3 server, 3 sentinel), TLS, backups
                 + orders  orders:1, 2 replicas
+                New images: apache/kafka:4.4.0, ..., valkey/valkey:9.1.2
+
+                This change can be applied in 5 steps. No risks were found.
 
                 Steps:
                 1. Check that the Secrets of the new pods exist.
@@ -143,12 +146,12 @@ class PlanTextTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            cassandra-up-and-newer | ~ cassandra  3 -> 5 members, Cassandra 4.1.9 -> 5.0.8; restarts 3 pods
-            cassandra-data-centre  | ~ cassandra  env CASSANDRA_DC; restarts 3 pods
+            cassandra-up-and-newer | ~ cassandra  3 -> 5 members; Cassandra 4.1.9 -> 5.0.8; restarts 3 pods
+            cassandra-data-centre  | ~ cassandra  env CASSANDRA_DC dc1 -> west; restarts 3 pods
             other-server           | ~ db  mysql:8.4.11 -> mariadb:11.8.5; restarts 3 pods
             claim-size             | ~ db  storage 10Gi -> 20Gi
-            headless-renamed       | ~ db  serviceName, removes Service db-headless, adds Service db-peers
-            config-env             | ~ settings  ConfigMap
+            headless-renamed       | ~ db  serviceName db-headless -> db-peers; adds Service db-peers; removes
+            config-env             | ~ settings  data.level info -> debug in ConfigMap settings
             start                  | ~ db  starts 3 members
             stop                   | ! db  stops 3 members; the volumes stay
             stop                   | Plan: 0 to add, 0 to change, 1 to stop, 0 to remove. For more, add --details.
@@ -259,9 +262,9 @@ class PlanTextTest {
     @Test
     void aStopNamesWhatElseChanges() {
         assertThat(words(DB.image("timescale/timescaledb-ha:pg18.1"), DB.stopped()))
-                .contains("stops 3 members, PostgreSQL 18.1 -> 18.6; the volumes stay");
+                .contains("stops 3 members; PostgreSQL 18.1 -> 18.6; the volumes stay");
         assertThat(words(DB, DB.config("work_mem", "8MB").stopped()))
-                .contains("stops 3 members, configuration; the volumes stay");
+                .contains("stops 3 members; work_mem 2MB -> 8MB; the volumes stay");
         assertThat(words(DB.backup(STORE).pooler(), DB.backup(STORE).pooler().stopped()))
                 .contains("stops 3 members; the volumes stay");
     }

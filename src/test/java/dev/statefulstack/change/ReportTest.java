@@ -33,14 +33,15 @@ class ReportTest {
     }
 
     private static String overview(Change change) {
-        return change.text().substring(0, change.text().indexOf("\n\n"));
+        return change.text().split("\n\n", -1)[1];
     }
 
     @Test
-    void theOverviewComesFirstThenTheStepsThenTheDetails() {
+    void theSummaryAndTheOverviewPrecedeTheStepsAndTheDetails() {
         assertThat(moreMemory().text())
                 .startsWith(
-                        "This change can be applied in 3 steps. Review 1 risk first.\n  At risk: StatefulSet prod/db-dc1-r1, spec.template: ")
+                        "In namespace prod:\n~ db  memory 8Gi -> 12Gi; restarts 6 pods\n\n"
+                                + "This change can be applied in 3 steps. Review 1 risk first.\n  At risk: StatefulSet prod/db-dc1-r1, spec.template: ")
                 .containsSubsequence(
                         " [sets-roll-together]\n",
                         "  Rolling restarts: prod/db-dc1-r1 (2 pods), prod/db-dc1-r2 (2 pods), prod/db-dc1-r3 (2 pods)\n",
@@ -70,7 +71,7 @@ class ReportTest {
                 .containsOnlyOnce("env[MAX_HEAP_SIZE]")
                 .contains(
                         "    the changes listed for StatefulSet prod/db-dc1-r1\n    restart order db-dc1-r3-1, db-dc1-r3-0;");
-        assertThat(change.json().split("MAX_HEAP_SIZE", -1)).hasSize(4);
+        assertThat(change.json().split("env\\[MAX_HEAP_SIZE", -1)).hasSize(4);
     }
 
     @Test

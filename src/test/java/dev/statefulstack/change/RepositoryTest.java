@@ -64,7 +64,7 @@ class RepositoryTest {
     void eachClusterIsComparedWithItself() throws IOException {
         threeClusters();
         assertThat(plan(0))
-                .startsWith("== new/ap, new/eu\nnothing changes\n\n== new/us\nThis change can be applied")
+                .startsWith("== new/ap, new/eu\nnothing changes\n\n== new/us\nIn namespace production:\n~ kafka ")
                 .contains("\nDetails:\nStatefulSet production/kafka\n")
                 .contains("kubectl apply -f new/us/kafka.yaml")
                 .endsWith("\n1 rolls 3 pods\n");
@@ -108,7 +108,7 @@ class RepositoryTest {
         write("old/all.yaml", map.formatted("1"));
         write("new/all.yaml", map.formatted("2"));
         assertThat(plan(0))
-                .startsWith("== new/ap, new/eu, new/us\nThis change")
+                .startsWith("== new/ap, new/eu, new/us\nIn namespace production:\n~ all ")
                 .containsOnlyOnce("\nConfigMap production/all")
                 .contains("1 -> 2");
     }

@@ -55,7 +55,7 @@ class UpgradePathsTest {
         Path older = Files.writeString(folder.resolve("older.yaml"), path.yaml(path.older()));
         Path newer = Files.writeString(folder.resolve("newer.yaml"), path.yaml(path.newer()));
         String upgrade = plan(older, newer);
-        assertThat(upgrade).startsWith("This change can be applied");
+        assertThat(upgrade).contains("\nThis change can be applied");
         assertThat(upgrade.contains("No rollback after: step"))
                 .as(upgrade)
                 .isEqualTo(path.flags().contains("--end-rollback"));

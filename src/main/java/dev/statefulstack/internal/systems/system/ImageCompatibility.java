@@ -5,6 +5,7 @@ import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.ImageChangeRules;
 import dev.statefulstack.change.Product;
 import dev.statefulstack.change.Spot;
+import dev.statefulstack.change.StackContent;
 import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.Verdicts;
@@ -23,8 +24,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +61,13 @@ public final class ImageCompatibility implements SystemComparison {
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);
+    }
+
+    @Override
+    public Optional<Consumer<StackContent>> contentReader(Workload workload) {
+        return systems.stream()
+                .flatMap(system -> system.contentReader(workload).stream())
+                .findFirst();
     }
 
     @Override

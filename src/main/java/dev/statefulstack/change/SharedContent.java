@@ -1,0 +1,33 @@
+package dev.statefulstack.change;
+
+import dev.statefulstack.plan.BackupPaths;
+import dev.statefulstack.plan.DesiredState;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the files that have one format in all systems: the logins, and the settings of backups. */
+final class SharedContent {
+    private static final Pattern VARIABLE = Pattern.compile("(\\w+)='(.*)'");
+
+    /** They repeat facts that the stack's other objects show. */
+    private static final Set<String> REPEATED = Set.of("system", "members", "version", "dump", "has_source");
+
+    private SharedContent() {}
+
+    static void read(StackContent content) {
+        content.lines(DesiredState.LOGINS).forEach(login -> content.declares("login " + login, ""));
+        String owner = BackupPaths.BACKUP;
+        for (String line : content.lines(BackupPaths.SETTINGS)) {
+            if (line.startsWith("wanted_") || line.startsWith("source_settings")) {
+                owner = BackupPaths.RESTORE;
+            }
+            Matcher variable = VARIABLE.matcher(line);
+            if (variable.matches() && !variable.group(2).isEmpty() && !REPEATED.contains(variable.group(1))) {
+                // The value is the name of a Secret, and no secret.
+                String name = variable.group(1).equals("secret") ? "secret_name" : variable.group(1);
+                content.sets(owner, name, variable.group(2));
+            }
+        }
+    }
+}

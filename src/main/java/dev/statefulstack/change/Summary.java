@@ -1,0 +1,183 @@
+package dev.statefulstack.change;
+
+import dev.statefulstack.change.StackLine.Verb;
+import dev.statefulstack.change.SummaryItem.Kind;
+import dev.statefulstack.check.Counts;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Groups;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.text.redact.Redactor;
+import dev.statefulstack.plan.Labels;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The user's change, with which every format of {@code plan} opens. It has no secret values.
+ *
+ * <p>Each stack is compared by its {@linkplain ShapeItems shape}, its {@linkplain ContentItems declarations} and its
+ * {@linkplain ObjectItems objects}. {@link Consequences} then marks what follows from something else.
+ *
+ * @param stacks those that change, in the order of the manifests
+ * @param newImages the images that no old object has, sorted
+ */
+record Summary(List<StackLine> stacks, List<String> newImages) {
+    static Summary of(List<Pair> pairs, List<Verdict> verdicts, List<SystemComparison> systems, Redactor redactor) {
+        Set<String> workloads = pairs.stream()
+                .map(Pair::document)
+                .filter(StackVersion::runsPods)
+                .map(Document::stackId)
+                .collect(Collectors.toSet());
+        Map<String, List<Verdict>> changes = new HashMap<>();
+        Set<String> changed = new HashSet<>();
+        for (Verdict verdict : verdicts) {
+            // Drift that the manifests overwrite has a second verdict.
+            if (verdict.effect() != Effect.EDITED) {
+                Document object = verdict.spot().object().document();
+                Groups.add(changes, stackOf(object, workloads), verdict);
+                changed.add(object.key());
+            }
+        }
+        Map<String, List<Pair>> stacks = new LinkedHashMap<>();
+        for (Pair pair : new Reruns(verdicts).joined(pairs)) {
+            String id = stackOf(pair.document(), workloads);
+            // A cluster also has earlier versions of ConfigMaps, which stay.
+            if (changes.containsKey(id)
+                    && (pair.after() != null || changed.contains(pair.document().key()))) {
+                Groups.add(stacks, id, pair);
+            }
+        }
+        List<StackLine> lines = new ArrayList<>();
+        stacks.forEach(
+                (id, objects) -> lines.add(line(id, objects, changes.getOrDefault(id, List.of()), systems, redactor)));
+        Set<String> images = images(pairs, Pair::after);
+        images.removeAll(images(pairs, Pair::before));
+        return new Summary(lines, images.stream().map(redactor::message).toList());
+    }
+
+    /** Without a label, {@code db-headless} belongs to the workload {@code db}. */
+    private static String stackOf(Document document, Set<String> workloads) {
+        String id = document.stackId();
+        if (Nodes.text(document.root(), "metadata", "labels", Labels.INSTANCE).isEmpty()) {
+            for (String part = id; part.length() > document.namespace().length(); ) {
+                if (workloads.contains(part)) {
+                    return part;
+                }
+                part = part.substring(0, Math.max(0, part.lastIndexOf('-')));
+            }
+        }
+        return id;
+    }
+
+    private static List<Document> documents(List<Pair> pairs, Function<Pair, @Nullable Document> version) {
+        return pairs.stream().map(version).filter(Objects::nonNull).toList();
+    }
+
+    private static Set<String> images(List<Pair> pairs, Function<Pair, @Nullable Document> version) {
+        Set<String> images = new TreeSet<>();
+        for (Workload workload : Workload.in(documents(pairs, version))) {
+            workload.allContainersWithAgent().forEach(container -> images.add(Nodes.text(container, "image")));
+            workload.volumes().forEach(volume -> images.add(Nodes.text(volume, "image", "reference")));
+        }
+        images.remove("");
+        return images;
+    }
+
+    private static StackLine line(
+            String id, List<Pair> pairs, List<Verdict> verdicts, List<SystemComparison> systems, Redactor redactor) {
+        StackVersion old = new StackVersion(documents(pairs, Pair::before), systems);
+        StackVersion now = new StackVersion(documents(pairs, Pair::after), systems);
+        Verb verb = Verb.CHANGE;
+        List<SummaryItem> items = new ArrayList<>();
+        String outcome = "";
+        if (now.exists() && verdicts.stream().anyMatch(verdict -> verdict.rule().equals(ClusterState.ADOPTS))) {
+            items.add(facts(now.facts().stream()));
+            outcome = "adopts its running pods, and may restart them";
+        } else if (!old.exists() && now.exists()) {
+            verb = Verb.ADD;
+            items.add(facts(now.facts().stream()));
+            ContentItems.of(old.content(), now.content(), redactor).stream()
+                    .filter(item -> item.kind() == Kind.DECLARATION || item.kind() == Kind.GRANT)
+                    .sorted(Comparator.comparing(SummaryItem::kind))
+                    .forEach(items::add);
+        } else if (old.exists() && !now.exists()) {
+            verb = Verb.REMOVE;
+            items.add(facts(old.facts().stream().limit(2)));
+            outcome = old.keepsVolumes(Workload::losesVolumesWhenDeleted) ? "the volumes stay" : "";
+        } else if (old.isEmpty() || now.isEmpty()) {
+            verb = old.isEmpty() ? Verb.ADD : Verb.REMOVE;
+            items.add(facts(pairs.stream().map(Pair::kind).distinct()));
+        } else {
+            items.addAll(differences(pairs, old, now, verdicts, redactor));
+            if (old.pods() > 0 && now.pods() == 0) {
+                verb = Verb.STOP;
+                outcome = now.keepsVolumes(Workload::losesVolumesWhenScaled) ? "the volumes stay" : "";
+            } else {
+                outcome = restarts(verdicts);
+            }
+        }
+        if (!outcome.isEmpty()) {
+            items.add(SummaryItem.of(Kind.OUTCOME, outcome));
+        }
+        items.replaceAll(item -> item.redacted(redactor));
+        int slash = id.indexOf('/');
+        return new StackLine(verb, id.substring(0, slash), id.substring(slash + 1), items);
+    }
+
+    private static SummaryItem facts(Stream<String> facts) {
+        return SummaryItem.of(Kind.STACK, "stack", facts.collect(Collectors.joining(", ")));
+    }
+
+    private static List<SummaryItem> differences(
+            List<Pair> pairs, StackVersion old, StackVersion now, List<Verdict> verdicts, Redactor redactor) {
+        List<SummaryItem> all = new ArrayList<>(now.exists() ? ShapeItems.of(old, now) : List.of());
+        if (LibraryUpgrade.isIn(pairs)) {
+            all.add(SummaryItem.of(Kind.LIBRARY, "statefulstack upgrade"));
+        }
+        all.addAll(ContentItems.of(old.content(), now.content(), redactor));
+        all.addAll(ObjectItems.of(pairs, old, now, redactor));
+        List<SummaryItem> items = Consequences.marked(all, now);
+        if (items.stream().allMatch(SummaryItem::isDerived)) {
+            // No field differs, as in a Kubernetes upgrade, or none that has a name here.
+            Reruns reruns = new Reruns(verdicts);
+            verdicts.stream()
+                    .filter(verdict -> !reruns.supersedes(verdict))
+                    .map(verdict -> {
+                        Document object = verdict.spot().object().document();
+                        String subject = object.kind() + " " + Reruns.baseName(object);
+                        return SummaryItem.of(
+                                Kind.OBJECT,
+                                subject,
+                                reruns.isRerun(verdict)
+                                        ? "reruns " + subject
+                                        : CommonRules.isPlain(verdict.rule()) ? "changes " + subject : verdict.id());
+                    })
+                    .distinct()
+                    .forEach(items::add);
+        }
+        return items;
+    }
+
+    private static String restarts(List<Verdict> verdicts) {
+        Map<String, Integer> rolling = new HashMap<>();
+        for (Verdict verdict : verdicts) {
+            if (verdict.effect() == Effect.ROLLS) {
+                rolling.merge(verdict.spot().object().document().key(), verdict.pods(), Math::max);
+            }
+        }
+        int pods = rolling.values().stream().mapToInt(Integer::intValue).sum();
+        return rolling.isEmpty() ? "" : "restarts " + (pods == 0 ? "its pods" : Counts.of(pods, "pod"));
+    }
+}

@@ -1,0 +1,61 @@
+package dev.statefulstack.valkey;
+
+import dev.statefulstack.change.StackContent;
+import dev.statefulstack.plan.SecurePaths;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads what a stack declares from its manifests, for the summary of {@code plan}. */
+final class ValkeyContent {
+    /** A selector, or a single rule. */
+    private static final Pattern RULE = Pattern.compile("\\([^)]*\\)|\\S+");
+
+    private static final Pattern DATA = Pattern.compile("(?:%R)?~([a-z0-9-]+):\\*");
+
+    private ValkeyContent() {}
+
+    static void read(StackContent content) {
+        content.readSettings("", "valkey.conf");
+        content.readSettings("", "redis.conf");
+        content.sizes("maxmemory|maxclients|client-output-buffer-limit|repl-backlog-size");
+        for (String line : content.lines("users")) {
+            List<String> words =
+                    RULE.matcher(line).results().map(MatchResult::group).toList();
+            String folder = line.split(" ", 2)[0];
+            // The Sentinels' users and the exporter's are always the same.
+            if (!folder.equals(SecurePaths.MONITORING) && !line.startsWith(folder + " " + ValkeyUsers.OF_DISCOVERY)) {
+                rules(
+                        folder.substring(folder.lastIndexOf('/') + 1),
+                        new ArrayList<>(words.subList(1, words.size())),
+                        content);
+            }
+        }
+    }
+
+    private static void rules(String login, List<String> rules, StackContent content) {
+        String own = ValkeyUsers.prefix(login) + "*";
+        List.of(("resetchannels ~" + own + " &" + own + " " + ValkeyUsers.OF_LOGIN).split(" ", -1))
+                .forEach(rules::remove);
+        if (rules.containsAll(ValkeyUsers.channelsOfClients())) {
+            rules.removeAll(ValkeyUsers.channelsOfClients());
+            content.grants(login, "use all channels");
+        }
+        for (String rule : rules) {
+            Matcher data = DATA.matcher(rule);
+            boolean followsKeys =
+                    (rule.startsWith("&") && rule.endsWith(":*") && rules.contains("~" + rule.substring(1)))
+                            || (rule.startsWith("(resetchannels &" + own)
+                                    && rule.matches(
+                                            "\\S+( &\\S+)+ \\+subscribe \\+psubscribe \\+ssubscribe( allchannels)?\\)"));
+            if (data.matches()) {
+                content.grantsData(login, data.group(1), rule.startsWith("~"));
+            } else if (!followsKeys) {
+                content.grants(
+                        login, "use " + (rule.equals(ValkeyPermission.ALL_KEYS) ? "all keys" : "the ACL rule " + rule));
+            }
+        }
+    }
+}
