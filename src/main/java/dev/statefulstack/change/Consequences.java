@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -22,24 +21,6 @@ final class Consequences {
             "^(container \\S+ )?(mount|volume|command|args|lifecycle|port|\\w+Probe)|^file |^the script";
     private static final String TLS =
             "tls|ssl|cert|keystore|truststore|verification|providers|encryption|https|listener|protocol|" + WIRING;
-
-    /** By the subject of a cause, what to find in the subject, values or place of its consequences. */
-    private static final Map<String, String> BROUGHT = Map.of(
-            "members", "-headless|^file (hosts|\\S+\\.sh) |stopped-replicas|^suspend|cluster_size",
-            "security", "sasl|auth|passw|secur|user|login|jaas|port|admin|monitoring|closesAll|" + TLS,
-            "TLS", TLS,
-            "backups", "backup|restore|archive|recovery|snapshot|s3|keystore|^file ",
-            "restore from a backup", "backup|restore|recovery|snapshot|s3|keystore|^file ",
-            "monitoring", "metrics|exporter|monitor|prometheus|jmx|dashboard|tls-probe|^file ",
-            "external address", "external|listener|dnsNames|Route ");
-
-    /** The fields that {@link ShapeItems} has named already. */
-    private static final Map<String, String> REPEATED = Map.of(
-            "members", "replicas",
-            "memory", "resources\\.\\w+\\.memory",
-            "CPU", "resources\\.requests\\.cpu",
-            "storage", "volumeClaimTemplates.*\\.storage",
-            "StorageClass", "volumeClaimTemplates.*\\.storageClassName");
 
     /** What a pod may do is always shown. */
     private static final Pattern PRIVILEGE =
@@ -76,6 +57,32 @@ final class Consequences {
         return items;
     }
 
+    /** By the subject of a cause, what to find in the subject, values or place of its consequences. */
+    private static String brought(String cause) {
+        return switch (cause) {
+            case "members" -> "-headless|^file (hosts|\\S+\\.sh) |stopped-replicas|^suspend|cluster_size";
+            case "security" -> "sasl|auth|passw|secur|user|login|jaas|port|admin|monitoring|closesAll|" + TLS;
+            case "TLS" -> TLS;
+            case "backups" -> "backup|restore|archive|recovery|snapshot|s3|keystore|^file ";
+            case "restore from a backup" -> "backup|restore|recovery|snapshot|s3|keystore|^file ";
+            case "monitoring" -> "metrics|exporter|monitor|prometheus|jmx|dashboard|tls-probe|^file ";
+            case "external address" -> "external|listener|dnsNames|Route ";
+            default -> "";
+        };
+    }
+
+    /** The fields that {@link ShapeItems} has named already. */
+    private static String repeated(String cause) {
+        return switch (cause) {
+            case "members" -> "replicas";
+            case "memory" -> "resources\\.\\w+\\.memory";
+            case "CPU" -> "resources\\.requests\\.cpu";
+            case "storage" -> "volumeClaimTemplates.*\\.storage";
+            case "StorageClass" -> "volumeClaimTemplates.*\\.storageClassName";
+            default -> "";
+        };
+    }
+
     private static boolean mayFollow(SummaryItem item) {
         return switch (item.kind()) {
             case SETTING, OBJECT, PROGRAM -> true;
@@ -95,11 +102,13 @@ final class Consequences {
                     && after.contains(String.valueOf(cause.after()))
                     && directory(after).equals(directory(String.valueOf(item.before())));
         }
-        String field = REPEATED.get(cause.subject());
-        return field != null
-                && item.kind() == Kind.FIELD
+        String field = repeated(cause.subject());
+        return item.kind() == Kind.FIELD
                 && item.subject().matches(field)
-                && (cause.kind() == Kind.STACK || after.equals(cause.after()) || field.startsWith("volume"));
+                && (cause.kind() == Kind.STACK
+                        || cause.text().contains("autoscaled")
+                        || after.equals(cause.after())
+                        || field.startsWith("volume"));
     }
 
     private static String directory(String image) {
@@ -116,8 +125,8 @@ final class Consequences {
             return mentions(WIRING + "|^container |^backup \\S+ null |^restore \\S+ null "
                     + "|^alerts\\.|^activeDeadline|annotation (argocd|kustomize|statefulstack)");
         }
-        if (BROUGHT.containsKey(subject)) {
-            return mentions(BROUGHT.get(subject));
+        if (!brought(subject).isEmpty()) {
+            return mentions(brought(subject));
         }
         if (cause.kind() == Kind.SIZE) {
             return mentions("^backup test_seconds|ephemeral")

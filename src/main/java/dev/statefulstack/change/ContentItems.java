@@ -4,6 +4,7 @@ import dev.statefulstack.change.SummaryItem.Kind;
 import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -36,7 +37,7 @@ final class ContentItems {
         for (String file : union(now.unread().keySet(), old.unread().keySet())) {
             List<String> before = old.unread().getOrDefault(file, List.of());
             List<String> after = now.unread().getOrDefault(file, List.of());
-            if (!Set.copyOf(before).equals(Set.copyOf(after))) {
+            if (!new HashSet<>(before).equals(new HashSet<>(after))) {
                 // The format is unknown, and so is what is secret in it.
                 items.add(SummaryItem.thing(
                         LibraryUpgrade.isProgram(file) ? Kind.PROGRAM : Kind.FIELD,

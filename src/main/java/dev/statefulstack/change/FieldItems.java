@@ -28,11 +28,11 @@ import org.jspecify.annotations.Nullable;
 /** Names the fields in which two versions of one object differ, with their values. */
 final class FieldItems {
     /** The keys that only lead to a field. */
-    private static final Set<String> PARENTS =
-            Set.of("spec", "template", "jobTemplate", "metadata", "containers", "initContainers");
+    private static final List<String> PARENTS =
+            List.of("spec", "template", "jobTemplate", "metadata", "containers", "initContainers");
 
     /** Their entries are compared one by one, also if one version has none. */
-    private static final Set<String> COLLECTIONS = Set.of(
+    private static final List<String> COLLECTIONS = List.of(
             "metadata",
             "labels",
             "annotations",
@@ -46,12 +46,13 @@ final class FieldItems {
             "data");
 
     /** Labels and annotations that repeat another change. */
-    private static final Set<String> BOOKKEEPING = Set.of(
+    private static final List<String> BOOKKEEPING = List.of(
             Labels.VERSION,
             Labels.CONFIG_CHECKSUM,
             Labels.DESCRIPTION,
             Labels.BASE_NAME,
             Labels.SECURE,
+            Labels.EXTERNAL_PODS,
             Labels.FLUX_SUBSTITUTE);
 
     private static final Pattern FLAG = Pattern.compile("(-Xm[xsn]|(?:-[^=\\s]+|[\\w.]+)(?==))=?(.*)");

@@ -59,7 +59,7 @@ final class LibraryUpgrade {
     }
 
     private static boolean holdsPrograms(Document document) {
-        return document.label(Labels.PREFIX + "content").equals("programs");
+        return document.label(Labels.CONTENT).equals(Labels.PROGRAMS);
     }
 
     private static List<String> onlyIn(Set<String> texts, Set<String> others) {

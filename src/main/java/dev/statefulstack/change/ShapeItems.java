@@ -18,18 +18,22 @@ final class ShapeItems {
         if (!old.isGenerated() && now.isGenerated()) {
             items.add(SummaryItem.of(Kind.STACK, "takeover", "takes over the running servers"));
         }
-        if (old.pods() != now.pods()) {
-            SummaryItem members = SummaryItem.value(Kind.SIZE, "members", "" + old.pods(), "" + now.pods());
+        if (old.pods() != now.pods() || old.isAutoscaled() != now.isAutoscaled()) {
+            SummaryItem members = SummaryItem.value(Kind.SIZE, "members", count(old), count(now));
             items.add(
                     old.pods() == 0 || now.pods() == 0
                             ? members.as(Kind.STACK)
                                     .worded(old.pods() == 0 ? "starts " + now.size() : "stops " + old.size())
-                            : members.worded(old.pods() + " -> " + now.size()));
+                            : members.worded(count(old) + " -> " + now.size()));
         }
         addSizes(old, now, items);
         addVersion(old, now, items);
         addFeatures(old, now, items);
         return items;
+    }
+
+    private static String count(StackVersion stack) {
+        return stack.isAutoscaled() ? "autoscaled" : Integer.toString(stack.pods());
     }
 
     private static void addSizes(StackVersion old, StackVersion now, List<SummaryItem> items) {

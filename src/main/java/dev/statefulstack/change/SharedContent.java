@@ -2,7 +2,7 @@ package dev.statefulstack.change;
 
 import dev.statefulstack.plan.BackupPaths;
 import dev.statefulstack.plan.DesiredState;
-import java.util.Set;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -11,7 +11,7 @@ final class SharedContent {
     private static final Pattern VARIABLE = Pattern.compile("(\\w+)='(.*)'");
 
     /** They repeat facts that the stack's other objects show. */
-    private static final Set<String> REPEATED = Set.of("system", "members", "version", "dump", "has_source");
+    private static final List<String> REPEATED = List.of("system", "members", "version", "dump", "has_source");
 
     private SharedContent() {}
 

@@ -2,6 +2,7 @@ package dev.statefulstack.change;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.ExternalPods;
 import dev.statefulstack.internal.model.manifest.Groups;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -46,7 +47,9 @@ public final class StackContent {
     StackContent(List<Document> documents) {
         workloads = Workload.in(documents);
         for (Document document : documents) {
-            if (holdsFiles(document)) {
+            if (ExternalPods.areIn(document)) {
+                Nodes.strings(document.root(), "data").forEach((variable, value) -> sets("env", variable, value));
+            } else if (holdsFiles(document)) {
                 Nodes.strings(document.root(), "data").forEach((key, text) -> Groups.add(unread, key, text));
             }
         }

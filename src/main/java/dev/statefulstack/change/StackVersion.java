@@ -5,6 +5,7 @@ import dev.statefulstack.internal.model.credential.SecretNeeds;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.ExternalPods;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.text.redact.Redactor;
@@ -12,9 +13,9 @@ import dev.statefulstack.plan.BackupPaths;
 import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Labels;
 import dev.statefulstack.plan.SecureState;
-import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,17 +95,20 @@ final class StackVersion {
 
     /** Returns the addresses of the servers that it uses, by the prefix of their variables. */
     Map<String, String> servers() {
-        Map<String, String> servers = new TreeMap<>();
+        Map<String, String> env = new HashMap<>();
         for (Workload workload :
                 Workload.in(documents.stream().filter(Document::isGenerated).toList())) {
-            List<MapNode> env = Nodes.maps(workload.mainContainer(), "env");
-            for (MapNode variable : env) {
-                Matcher address = ADDRESS.matcher(Nodes.text(variable, "name"));
-                if (address.matches() && Nodes.named(env, address.group(1) + "_PROTOCOL") != null) {
-                    servers.put(address.group(1), Redactor.text(Nodes.text(variable, "value")));
-                }
-            }
+            Nodes.maps(workload.mainContainer(), "env")
+                    .forEach(variable -> env.put(Nodes.text(variable, "name"), Nodes.text(variable, "value")));
         }
+        documents.stream().filter(ExternalPods::areIn).forEach(each -> env.putAll(Nodes.strings(each.root(), "data")));
+        Map<String, String> servers = new TreeMap<>();
+        env.forEach((name, value) -> {
+            Matcher address = ADDRESS.matcher(name);
+            if (address.matches() && env.containsKey(address.group(1) + "_PROTOCOL")) {
+                servers.put(address.group(1), Redactor.text(value));
+            }
+        });
         return servers;
     }
 

@@ -4,6 +4,7 @@ import dev.statefulstack.change.StackLine.Verb;
 import dev.statefulstack.change.SummaryItem.Kind;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.ExternalPods;
 import dev.statefulstack.internal.model.manifest.Groups;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -118,7 +119,9 @@ record Summary(List<StackLine> stacks, List<String> newImages) {
             outcome = old.keepsVolumes(Workload::losesVolumesWhenDeleted) ? "the volumes stay" : "";
         } else if (old.isEmpty() || now.isEmpty()) {
             verb = old.isEmpty() ? Verb.ADD : Verb.REMOVE;
-            items.add(facts(pairs.stream().map(Pair::kind).distinct()));
+            items.add(facts(pairs.stream()
+                    .map(pair -> ExternalPods.areIn(pair.document()) ? "external application" : pair.kind())
+                    .distinct()));
         } else {
             items.addAll(differences(pairs, old, now, verdicts, redactor));
             if (old.pods() > 0 && now.pods() == 0) {

@@ -111,6 +111,7 @@ class ServerVersionsTest {
     void theSummaryHasTheVersionsOfDigests() {
         String image = "example.com/broker";
         assertThat(between(yaml("kafka", "4.3.1", image + digest(1)), yaml("kafka", "4.4.0", image + digest(2)))
+                        .userChange()
                         .stacks())
                 .extracting(StackLine::text)
                 .singleElement()

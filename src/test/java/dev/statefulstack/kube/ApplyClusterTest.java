@@ -117,8 +117,8 @@ class ApplyClusterTest {
         assertThat(expect(3, apply("db.jsh")))
                 .containsSubsequence(
                         "context: tests",
-                        "in 2 steps",
                         "+ shop  PostgreSQL 18, 3 members",
+                        "in 2 steps",
                         "creates the namespace apply-new",
                         "add --yes");
         assertThat(get("apply-new", "namespace apply-new")).isEmpty();
