@@ -63,8 +63,8 @@ final class Consequences {
             case "members" -> "-headless|^file (hosts|\\S+\\.sh) |stopped-replicas|^suspend|cluster_size";
             case "security" -> "sasl|auth|passw|secur|user|login|jaas|port|admin|monitoring|closesAll|" + TLS;
             case "TLS" -> TLS;
-            case "backups" -> "backup|restore|archive|recovery|snapshot|s3|keystore|^file ";
-            case "restore from a backup" -> "backup|restore|recovery|snapshot|s3|keystore|^file ";
+            case "backups" -> "backup|restore|archive|recovery|snapshot|s3|keystore|^file |^the script";
+            case "restore from a backup" -> "backup|restore|recovery|snapshot|s3|keystore|^file |^the script";
             case "monitoring" -> "metrics|exporter|monitor|prometheus|jmx|dashboard|tls-probe|^file ";
             case "external address" -> "external|listener|dnsNames|Route ";
             default -> "";

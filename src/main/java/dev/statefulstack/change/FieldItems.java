@@ -52,6 +52,7 @@ final class FieldItems {
             Labels.DESCRIPTION,
             Labels.BASE_NAME,
             Labels.SECURE,
+            Labels.CONTENT,
             Labels.EXTERNAL_PODS,
             Labels.FLUX_SUBSTITUTE);
 
@@ -115,6 +116,7 @@ final class FieldItems {
     private boolean isNamedElsewhere(Difference difference) {
         return difference.startsWith("metadata", "name")
                 || ConfigChange.isOfName(pair, difference)
+                || (ObjectItems.isPolicyOfJobs(pair.document()) && difference.startsWith("spec", "podSelector"))
                 || (pair.document().isGenerated() && !Collections.disjoint(difference.path(), BOOKKEEPING))
                 || (difference.startsWith("data") && StackContent.holdsFiles(pair.document()))
                 || (pair.kind().equals("NetworkPolicy") && difference.segment(1).matches("ingress|egress"))

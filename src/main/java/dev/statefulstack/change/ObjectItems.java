@@ -73,7 +73,7 @@ final class ObjectItems {
                 case "Certificate" -> "issuer " + Nodes.text(object.root(), "spec", "issuerRef", "name");
                 default -> "";
             };
-            boolean isHelper = StackContent.holdsFiles(object) || reconciles(object);
+            boolean isHelper = StackContent.holdsFiles(object) || reconciles(object) || isPolicyOfJobs(object);
             items.add(SummaryItem.thing(
                     isHelper ? Kind.HELPER : StackVersion.runsPods(object) ? Kind.FEATURE : Kind.OBJECT,
                     subject,
@@ -83,6 +83,13 @@ final class ObjectItems {
             // The user's own Job, such as a migration, is news. The library's Jobs only make the other items true.
             items.add(SummaryItem.of(Kind.RERUN, subject, "reruns " + subject).derivedIf(now.isBuiltIn()));
         }
+    }
+
+    /** It lists the stack's Jobs, and so comes and goes with them. */
+    static boolean isPolicyOfJobs(Document object) {
+        return object.isGenerated()
+                && object.kind().equals("NetworkPolicy")
+                && object.name().equals(object.stack() + ".jobs");
     }
 
     private static boolean reconciles(Document object) {

@@ -59,8 +59,9 @@ final class StackVersion {
                 .findFirst();
         isBuiltIn = reader.isPresent();
         if (reader.isPresent()) {
-            SharedContent.read(content);
+            // The system comes first, because one of its files may have the name of a shared one.
             reader.get().accept(content);
+            SharedContent.read(content);
         }
     }
 

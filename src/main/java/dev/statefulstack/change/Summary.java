@@ -165,7 +165,9 @@ record Summary(List<StackLine> stacks, List<String> newImages) {
                                 subject,
                                 reruns.isRerun(verdict)
                                         ? "reruns " + subject
-                                        : CommonRules.isPlain(verdict.rule()) ? "changes " + subject : verdict.id());
+                                        : CommonRules.isPlain(verdict.rule()) || verdict.effect() == Effect.IN_PLACE
+                                                ? "changes " + subject
+                                                : verdict.id());
                     })
                     .distinct()
                     .forEach(items::add);

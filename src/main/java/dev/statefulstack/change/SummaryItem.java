@@ -1,7 +1,6 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.internal.text.redact.Redactor;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +52,7 @@ record SummaryItem(
         if (before != null && after != null) {
             return value(kind, subject, before, after);
         }
-        String value = Objects.requireNonNullElse(before, after);
+        String value = String.valueOf(before == null ? after : before);
         String text = (before == null ? "adds " : "removes ")
                 + subject
                 + (value.isEmpty() ? "" : " (" + Values.cut(value) + ")");

@@ -18,8 +18,14 @@ final class ValkeyContent {
     private ValkeyContent() {}
 
     static void read(StackContent content) {
-        content.readSettings("", "valkey.conf");
-        content.readSettings("", "redis.conf");
+        for (String program : List.of("valkey", "redis")) {
+            content.readSettings("", program + ".conf");
+            for (String line : content.lines(program + ".settings.sh")) {
+                String[] variable = line.replace("'", "").split("=", 2);
+                content.sets(
+                        variable[0].equals("maxclients") ? "Sentinel" : "", variable[0], variable[variable.length - 1]);
+            }
+        }
         content.sizes("maxmemory|maxclients|client-output-buffer-limit|repl-backlog-size");
         for (String line : content.lines("users")) {
             List<String> words =

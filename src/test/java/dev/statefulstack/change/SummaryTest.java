@@ -124,7 +124,7 @@ class SummaryTest {
                                 .yaml());
 
         assertThat(line(change))
-                .endsWith("adds login mailer; adds topic orders (12 partitions); mailer may now read orders");
+                .endsWith("adds topic orders (12 partitions); adds login mailer; mailer may now read orders");
         assertThat(change.userChange().newImages()).hasSize(2);
         assertThat(reports(change)).allSatisfy(report -> assertThat(report).contains("example.com/jdk:21"));
     }
@@ -172,7 +172,14 @@ class SummaryTest {
                         .as(name)
                         .startsWith("statefulstack upgrade")
                         .doesNotContain(
-                                "default-factor", "authorizer", "adds login", "adds topic", "may no", "changes file");
+                                "default-factor",
+                                "authorizer",
+                                "adds login",
+                                "adds topic",
+                                "may no",
+                                "label",
+                                "NetworkPolicy",
+                                "changes file");
             }
         }
     }
