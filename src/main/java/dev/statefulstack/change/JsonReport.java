@@ -26,12 +26,12 @@ public final class JsonReport {
             steps.add(Json.object("title", step.title(), "commands", step.commands()));
         }
         Map<String, @Nullable Object> report = Json.object(
+                "summary",
+                change.summary(),
                 "stacks",
                 stacks(List.of(change)),
                 "newImages",
                 newImages(List.of(change)),
-                "summary",
-                change.summary(),
                 "applicable",
                 change.isApplicable(),
                 "steps",
@@ -68,12 +68,12 @@ public final class JsonReport {
             isApplicable &= change.isApplicable();
         }
         return Json.object(
+                "summary",
+                TextReport.summary(verdicts),
                 "stacks",
                 stacks(changes.values()),
                 "newImages",
                 newImages(changes.values()),
-                "summary",
-                TextReport.summary(verdicts),
                 "applicable",
                 isApplicable,
                 "steps",

@@ -65,7 +65,7 @@ class SummaryTest {
                         line,
                         "\"type\": \"grant\"",
                         "\"new\": \"write orders\"",
-                        "\"summary\"",
+                        "\"verdicts\"",
                         "\"left-behind\"");
     }
 
