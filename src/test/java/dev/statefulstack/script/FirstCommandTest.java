@@ -104,7 +104,8 @@ class FirstCommandTest {
         Processes.Result result = mvn("generate examples/kafka.jsh --layout resource --output target/manifests");
 
         assertThat(result.out()).contains("BUILD SUCCESS").doesNotContain("WARNING");
-        assertThat(copy.resolve("target/manifests/kafka/kafka.statefulset.yaml")).isNotEmptyFile();
+        assertThat(copy.resolve("target/manifests/kafka/kafka.statefulset.yaml"))
+                .isNotEmptyFile();
     }
 
     private static List<Object> kinds(String yaml) {
