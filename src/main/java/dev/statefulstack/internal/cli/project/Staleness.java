@@ -57,7 +57,12 @@ final class Staleness {
             }
         }
         for (String name : obsolete) {
-            files.append("\nextra    ").append(name).append(name.endsWith(Layout.PROGRAMS) ? "  (generated with --layout split, or for a removed stack)\n" : "  (generated for a removed stack)\n");
+            files.append("\nextra    ")
+                    .append(name)
+                    .append(
+                            name.endsWith(Layout.PROGRAMS)
+                                    ? "  (generated with --layout split, or for a removed stack)\n"
+                                    : "  (generated for a removed stack)\n");
         }
         for (String name : foreign) {
             files.append("\nextra    ")
