@@ -4,7 +4,7 @@ import sys
 import time
 
 from checks import APPLICATION, ENV, expect
-from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition
+from confluent_kafka import Consumer, KafkaException, Producer
 from confluent_kafka.admin import AdminClient, ConfigResource, NewTopic
 
 CONFIG = {
@@ -31,8 +31,8 @@ def settings(kind, name):
 
 
 def first_record(topic):
-    consumer = Consumer({**CONFIG, "group.id": ENV["KAFKA_GROUP_ID"]})
-    consumer.assign([TopicPartition(topic, 0, 0)])
+    consumer = Consumer({**CONFIG, "group.id": ENV["KAFKA_GROUP_ID"], "auto.offset.reset": "earliest"})
+    consumer.subscribe([topic])
     record = consumer.poll(60)
     if record.error():
         raise KafkaException(record.error())
