@@ -32,8 +32,8 @@ SELECT coalesce(json_agg(q ORDER BY what), '[]') FROM (
     -- A custom setting may be a secret, and a literal would turn a list into one item. So the server copies these.
     WHEN name ~ '\.|^(search_path|temp_tablespaces)$|_libraries$' THEN format(
       'SELECT count(set_config(%L, substr(s, %s), true)) FROM pg_db_role_setting, unnest(setconfig) s'
-      ' WHERE setrole = %s AND setdatabase = %s AND starts_with(s, %L); %s FROM CURRENT',
-      name, length(name) + 2, :old_id, setdatabase, name || '=', command)
+      ' WHERE setrole = %s AND setdatabase = %s AND split_part(s, ''='', 1) = %L; %s FROM CURRENT',
+      name, length(name) + 2, :old_id, setdatabase, name, command)
     ELSE format('%s = %L', command, value) END
   FROM (SELECT setdatabase, name, value FROM settings WHERE setrole = :old_id
     EXCEPT SELECT setdatabase, name, value FROM settings WHERE setrole = :new_id) s

@@ -58,7 +58,7 @@ class RotationsOfUsersNodesTest {
                     ALTER ROLE orders CREATEROLE CONNECTION LIMIT 7;
                     GRANT pg_monitor TO orders WITH ADMIN OPTION;
                     ALTER ROLE orders SET statement_timeout = '42s';
-                    ALTER ROLE orders SET app.signing = 'hunter2';
+                    ALTER ROLE orders SET app.jwt_secret = 'hunter2';
                     ALTER ROLE orders IN DATABASE reports SET search_path = "it's", public;
                     GRANT CONNECT ON DATABASE reports TO orders;
                     GRANT SET ON PARAMETER log_statement TO orders;
@@ -87,7 +87,7 @@ class RotationsOfUsersNodesTest {
                                     "-Atd",
                                     "reports",
                                     "-c",
-                                    "SELECT user, total, current_setting('statement_timeout'), current_setting('app.signing') FROM sums"))
+                                    "SELECT user, total, current_setting('statement_timeout'), current_setting('app.jwt_secret') FROM sums"))
                     .contains("orders.2|4711|42s|hunter2");
             assertThat(shell(
                             "psql",

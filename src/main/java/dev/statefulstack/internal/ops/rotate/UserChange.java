@@ -112,6 +112,9 @@ record UserChange(
                     + Redactor.text(
                             loss.command().isEmpty() ? loss.change() : shell + KubectlText.line(loss.command())));
         }
+        if (lines.stream().anyMatch(line -> line.contains("***"))) {
+            lines.add("  *** hides what looks like a secret. Replace it with the old user's value");
+        }
         lines.add("  To rotate without these, add --accept-risk " + PERMISSIONS_LOST);
         return lines;
     }
