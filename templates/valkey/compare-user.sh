@@ -7,5 +7,5 @@ shift 2
 file=/etc/valkey/users
 [ -e "$file" ] || file=/etc/redis/users
 line=$(grep "^$secret " "$file")
-printf '%s\n' "ACL DELUSER $probe" "ACL SETUSER $probe ${line#* } off resetpass" "ACL LIST" "ACL DELUSER $probe" "ECHO listed" | "$@" |
+printf '%s\n' "ACL DELUSER $probe" "ACL SETUSER $probe ${line#* } off resetpass" "ACL LIST" "ACL DELUSER $probe" "PING listed" | "$@" |
   sed "s/ #[0-9a-f]*//g; s/^user $probe /declared /; s/^user $user /actual /; /^user /d"

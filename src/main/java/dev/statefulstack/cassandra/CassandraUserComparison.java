@@ -1,7 +1,6 @@
 package dev.statefulstack.cassandra;
 
 import static dev.statefulstack.cassandra.CassandraPermission.identifier;
-import static dev.statefulstack.cassandra.CassandraPermission.literal;
 
 import dev.statefulstack.internal.model.health.UserComparison;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -73,7 +72,10 @@ final class CassandraUserComparison implements UserComparison {
     }
 
     private static List<String> read(Users users) {
-        String ofBoth = " WHERE role IN (" + literal(users.old()) + ", " + literal(users.next()) + ");";
+        String ofBoth = Stream.of(users.old(), users.next())
+                .flatMap(user -> keys(user).stream())
+                .map(CassandraPermission::literal)
+                .collect(Collectors.joining(", ", " WHERE role IN (", ");"));
         List<String> lines = new ArrayList<>(cql(
                 users.server(),
                 "SELECT JSON role, is_superuser, member_of FROM system_auth.roles" + ofBoth
@@ -140,7 +142,12 @@ final class CassandraUserComparison implements UserComparison {
     }
 
     private static Stream<Node> rowsOf(List<Node> rows, String user) {
-        return rows.stream().filter(row -> Nodes.text(row, "role").equals(user));
+        return rows.stream().filter(row -> keys(user).contains(Nodes.text(row, "role")));
+    }
+
+    /** The table network_permissions has the second form. */
+    private static List<String> keys(String user) {
+        return List.of(user, "roles/" + user);
     }
 
     private static Loss loss(String what, String statement) {

@@ -156,12 +156,19 @@ class RotationsOfUsersNodesTest {
                     CREATE ROLE "Auditors";
                     GRANT "Auditors" TO orders;
                     GRANT ALTER ON ROLE "Auditors" TO orders;
-                    ALTER ROLE orders WITH SUPERUSER = true AND ACCESS TO DATACENTERS {'%s'}""".formatted(center).replace('\n', ' '));
+                    INSERT INTO system_auth.cidr_groups (cidr_group, cidrs) VALUES ('office', {('10.0.0.0', 8)});
+                    ALTER ROLE orders WITH SUPERUSER = true AND ACCESS FROM CIDRS {'office'} AND ACCESS TO DATACENTERS {'%s'}""".formatted(center).replace('\n', ' '));
             assertThat(followFixes(9))
                     .contains("UNMASK ON TABLE \"orders\".\"cards\"")
                     .doesNotContain("\"own\"");
             assertThat(asLogin("cqlsh", "-e", "LIST ROLES OF 'orders.2'; LIST ALL PERMISSIONS OF 'orders.2'"))
-                    .contains("Auditors", center, "<table Reports.sums>", "<all functions in orders>");
+                    .contains("Auditors", "<table Reports.sums>", "<all functions in orders>");
+            assertThat(shell(
+                                    "cqlsh",
+                                    "-e",
+                                    "SELECT * FROM system_auth.network_permissions; SELECT * FROM system_auth.cidr_permissions")
+                            .replace(" ", ""))
+                    .contains("orders.2|{'" + center + "'}", "orders.2|{'office'}");
         });
     }
 
