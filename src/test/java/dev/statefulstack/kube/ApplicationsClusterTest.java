@@ -93,9 +93,7 @@ class ApplicationsClusterTest {
         // A stop that is abandoned after its first command.
         type(Procedure.of(folder.resolve("scaled.yaml"), folder.resolve("stopped.yaml"))
                 .commands()
-                .lines()
-                .findFirst()
-                .orElseThrow());
+                .split(" &&", 2)[0]);
         assertThat(replicas("scaled")).isEqualTo("0");
         type(APPLY + "scaled.yaml" + five);
 
