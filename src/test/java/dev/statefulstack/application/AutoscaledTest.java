@@ -74,7 +74,7 @@ class AutoscaledTest {
                 .port("grpc", 50051);
 
         for (AnyStack fixed : List.of(WEB, grpc)) {
-            assertThat(fixes(fixed, autoscaler)).hasSize(2).containsOnly("call .autoscaled() on the stack");
+            assertThat(fixes(fixed, autoscaler)).hasSize(2).allMatch(fix -> fix.startsWith("call .autoscaled()"));
         }
         for (AnyStack scaled : List.of(
                 WEB.autoscaled(),
@@ -95,7 +95,7 @@ class AutoscaledTest {
         assertThat(fixes(db.edit(Deployment.class, "db-pooler", d -> d.getSpec().setReplicas(null)), ofPooler))
                 .isEmpty();
         assertThat(fixes(db, HPA.replace("web", "db").replace("Deployment", "StatefulSet")))
-                .anyMatch(fix -> fix.startsWith("remove the autoscaler"));
+                .anyMatch(fix -> fix.contains("For a StatefulSet, remove the autoscaler"));
     }
 
     @Test

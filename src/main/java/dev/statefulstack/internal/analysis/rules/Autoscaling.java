@@ -25,7 +25,8 @@ public final class Autoscaling implements ManifestCheck {
     public static final Rule TWO_OWNERS = Rule.warning(
             "replicas-with-autoscaler",
             "each apply resets the replica count to the manifest's value, and the autoscaler then changes it again",
-            "Kubernetes documentation: horizontal pod autoscaling, migrating to it");
+            "Kubernetes documentation: horizontal pod autoscaling, migrating to it").fixInJava("call .autoscaled() on an application. For a pooler or proxy, call .edit(Deployment.class, name, d -> d.getSpec().setReplicas(null))."
+ + " For a StatefulSet, remove the autoscaler, and use .replicas(n)");
 
     private static final Rule REMOVES_MEMBERS = Rule.warning(
             "autoscaler-removes-members",
@@ -60,28 +61,13 @@ public final class Autoscaling implements ManifestCheck {
                             TWO_OWNERS,
                             "spec.replicas",
                             "the " + scaler.kind() + " " + scaler.name() + " also sets the replica count",
-                            fix(workload));
+                            "remove spec.replicas");
                 }
                 if (!workload.claimTemplates().isEmpty() && scalesDown(scaler)) {
                     members(workload, scaler, all);
                 }
             }
         }
-    }
-
-    private static String fix(Workload workload) {
-        Document document = workload.document();
-        if (!document.isGenerated()) {
-            return "remove spec.replicas";
-        }
-        if (!workload.isDeployment()) {
-            return "remove the autoscaler, and scale with .replicas(n): the members' configuration depends on their number";
-        }
-        // An application is its own system. Poolers, proxies and exporters belong to a server's stack.
-        return document.system().equals(workload.name())
-                ? "call .autoscaled() on the stack"
-                : "call .edit(Deployment.class, \"" + workload.name()
-                        + "\", d -> d.getSpec().setReplicas(null)) on the stack";
     }
 
     /** An unknown server may leave its cluster when it stops, so the finding is then an info. */
