@@ -97,7 +97,6 @@ final class MethodTerms {
                     "of",
                     "it runs any image as a StatefulSet"),
             meaning("app|application|service", "deployment"),
-            meaning("pg|cnpg", "postgresql"),
             meaning("connect|debezium|mirrorMaker2?", "kafkaConnect"));
 
     private MethodTerms() {}

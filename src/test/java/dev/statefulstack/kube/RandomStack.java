@@ -17,6 +17,7 @@ import java.util.SplittableRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A stack of any system with any options, the same for the same seed.
@@ -94,9 +95,20 @@ record RandomStack(StackBase<?> stack, List<Call> calls, List<Finding> errors) {
                         || Arrays.toString(option.getGenericParameterTypes())
                                 .contains(wanted.getDeclaringClass().getName()))
                 .toList();
-        return ways.isEmpty() || !isEmitted()
-                ? this
-                : then(random.any(ways), random).mended(random);
+        if (ways.isEmpty() || !isEmitted()) {
+            return this;
+        }
+        Method way = random.any(ways);
+        if (way.equals(wanted)) {
+            return then(way, random).mended(random);
+        }
+        // Drawing a call costs far less than generating its stack, and further arguments may not fit the system.
+        return Stream.generate(() -> random.call(way))
+                .limit(50)
+                .filter(call -> call.methods().anyMatch(wanted::equals))
+                .min(Comparator.comparingLong(call -> call.methods().count()))
+                .map(call -> then(call).mended(random))
+                .orElse(this);
     }
 
     /** Whether it can be written. */
@@ -116,7 +128,10 @@ record RandomStack(StackBase<?> stack, List<Call> calls, List<Finding> errors) {
     }
 
     private RandomStack then(Method option, RandomCalls random) {
-        Call call = namesAnObject(option) ? edit(option, random) : random.call(option);
+        return then(namesAnObject(option) ? edit(option, random) : random.call(option));
+    }
+
+    private RandomStack then(Call call) {
         List<Call> more = new ArrayList<>(calls);
         more.add(call);
         return of((StackBase<?>) call.on(stack), more);
