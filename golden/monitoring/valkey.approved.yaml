@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: valkey-config-programs-7d65b97750
+  name: valkey-config-programs-c187000644
   namespace: production
   labels:
     app.kubernetes.io/instance: valkey
@@ -184,7 +184,7 @@ data:
 
     while kill -0 "$1" 2>/dev/null; do
       if ask 127.0.0.1 6379 info replication | grep -qE '^(role:master|master_link_status:up)' &&
-        ask 127.0.0.1 6379 config set replica-priority "$replica_priority" >/dev/null; then
+        ask 127.0.0.1 6379 config set replica-priority "${replica_priority:?}" >/dev/null; then
         rm -f "${marker:?}"
         echo "bootstrap gate: this member has joined"
         break
@@ -783,7 +783,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: f023ac254b7dd1ca6a40d41187d2c58c376d331f08dd7172beba848180332ba0
+        statefulstack.dev/config-checksum: "5786fc3861dc2c616e9c65aad06c775a64a896517d54a82a30113eb1d7540e2b"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -930,7 +930,7 @@ spec:
           - configMap:
               name: valkey-config-dfdc32eca7
           - configMap:
-              name: valkey-config-programs-7d65b97750
+              name: valkey-config-programs-c187000644
       - name: members
         configMap:
           name: valkey-members

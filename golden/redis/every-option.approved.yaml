@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-programs-40a6e23af1
+  name: cache-config-programs-214a81884b
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -190,7 +190,7 @@ data:
 
     while kill -0 "$1" 2>/dev/null; do
       if ask 127.0.0.1 6379 info replication | grep -qE '^(role:master|master_link_status:up)' &&
-        ask 127.0.0.1 6379 config set replica-priority "$replica_priority" >/dev/null; then
+        ask 127.0.0.1 6379 config set replica-priority "${replica_priority:?}" >/dev/null; then
         rm -f "${marker:?}"
         echo "bootstrap gate: this member has joined"
         break
@@ -852,7 +852,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: d126fe86eeaeaf59b2d7a7a96f27ac4eef044b4c433e800031f837d7301226ea
+        statefulstack.dev/config-checksum: "9f4b86450830226470b40e65020f6ffcb7e981ba3e49ba6bcddb9995a5a7a1fd"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1002,7 +1002,7 @@ spec:
           - configMap:
               name: cache-config-b7ddebef01
           - configMap:
-              name: cache-config-programs-40a6e23af1
+              name: cache-config-programs-214a81884b
       - name: secret-etc-redis-tls
         secret:
           secretName: cache-tls

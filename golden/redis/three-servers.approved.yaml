@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-programs-9745b26f26
+  name: cache-config-programs-abd1513df1
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -184,7 +184,7 @@ data:
 
     while kill -0 "$1" 2>/dev/null; do
       if ask 127.0.0.1 6379 info replication | grep -qE '^(role:master|master_link_status:up)' &&
-        ask 127.0.0.1 6379 config set replica-priority "$replica_priority" >/dev/null; then
+        ask 127.0.0.1 6379 config set replica-priority "${replica_priority:?}" >/dev/null; then
         rm -f "${marker:?}"
         echo "bootstrap gate: this member has joined"
         break
@@ -716,7 +716,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: "3dc6670f17041ce8461e43ad2781699798c9a5cf2fb42b73b1cdd231d0206558"
+        statefulstack.dev/config-checksum: "1d9610b744f6fc292357a9fbfad920a6b81ada602f87e7097556201259600cff"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -863,7 +863,7 @@ spec:
           - configMap:
               name: cache-config-a6209c4f7b
           - configMap:
-              name: cache-config-programs-9745b26f26
+              name: cache-config-programs-abd1513df1
       - name: members
         configMap:
           name: cache-members

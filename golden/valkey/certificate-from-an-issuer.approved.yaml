@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-programs-feea5bd7da
+  name: cache-config-programs-76b07de69d
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -191,7 +191,7 @@ data:
 
     while kill -0 "$1" 2>/dev/null; do
       if ask 127.0.0.1 6379 info replication | grep -qE '^(role:master|master_link_status:up)' &&
-        ask 127.0.0.1 6379 config set replica-priority "$replica_priority" >/dev/null; then
+        ask 127.0.0.1 6379 config set replica-priority "${replica_priority:?}" >/dev/null; then
         rm -f "${marker:?}"
         echo "bootstrap gate: this member has joined"
         break
@@ -778,7 +778,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: e1e255a700d73166dcc8ed4ca09b8ee5af0296c704bbdc7aa7d00297e744bfc2
+        statefulstack.dev/config-checksum: b759ac2eec396b4e0d72afe7d3aafe713ffd77ead38dfd9f3ab0099594824629
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -928,7 +928,7 @@ spec:
           - configMap:
               name: cache-config-ed9ff2e0b0
           - configMap:
-              name: cache-config-programs-feea5bd7da
+              name: cache-config-programs-76b07de69d
       - name: secret-etc-valkey-tls
         secret:
           secretName: cache-tls

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-programs-6c7f6f2223
+  name: cache-config-programs-7a4a5a2906
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -184,7 +184,7 @@ data:
 
     while kill -0 "$1" 2>/dev/null; do
       if ask 127.0.0.1 6379 info replication | grep -qE '^(role:master|master_link_status:up)' &&
-        ask 127.0.0.1 6379 config set replica-priority "$replica_priority" >/dev/null; then
+        ask 127.0.0.1 6379 config set replica-priority "${replica_priority:?}" >/dev/null; then
         rm -f "${marker:?}"
         echo "bootstrap gate: this member has joined"
         break
@@ -806,7 +806,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "7989858de3fc21ef1c9d95de8696875739f88908ed6b6205a24a2503eb73baff"
+        statefulstack.dev/config-checksum: "5c96130368c33137bb8bb113f0cbdda7bb755224935bf2b3111dce39d3f3061f"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -953,7 +953,7 @@ spec:
           - configMap:
               name: cache-config-dfdc32eca7
           - configMap:
-              name: cache-config-programs-6c7f6f2223
+              name: cache-config-programs-7a4a5a2906
       - name: members
         configMap:
           name: cache-members

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: sessions-config-programs-75cf5a1487
+  name: sessions-config-programs-d9de96f1f1
   namespace: platform
   labels:
     app.kubernetes.io/instance: sessions
@@ -190,7 +190,7 @@ data:
 
     while kill -0 "$1" 2>/dev/null; do
       if ask 127.0.0.1 6379 info replication | grep -qE '^(role:master|master_link_status:up)' &&
-        ask 127.0.0.1 6379 config set replica-priority "$replica_priority" >/dev/null; then
+        ask 127.0.0.1 6379 config set replica-priority "${replica_priority:?}" >/dev/null; then
         rm -f "${marker:?}"
         echo "bootstrap gate: this member has joined"
         break
@@ -854,7 +854,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: d23d588600f0d7b276f75fe33e437ae0f49eba812f1d73c0ada71c6a2f29a601
+        statefulstack.dev/config-checksum: f964c43808f8f9a35d355f9d61893d2b789ef8b380c6e5cfe7124351a3b5d997
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1004,7 +1004,7 @@ spec:
           - configMap:
               name: sessions-config-54220eb664
           - configMap:
-              name: sessions-config-programs-75cf5a1487
+              name: sessions-config-programs-d9de96f1f1
       - name: secret-etc-valkey-tls
         secret:
           secretName: sessions-tls

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-programs-91ac92fe1e
+  name: cache-config-programs-1759b24389
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -230,7 +230,7 @@ data:
 
     while kill -0 "$1" 2>/dev/null; do
       if ask 127.0.0.1 6379 info replication | grep -qE '^(role:master|master_link_status:up)' &&
-        ask 127.0.0.1 6379 config set replica-priority "$replica_priority" >/dev/null; then
+        ask 127.0.0.1 6379 config set replica-priority "${replica_priority:?}" >/dev/null; then
         rm -f "${marker:?}"
         echo "bootstrap gate: this member has joined"
         break
@@ -1091,7 +1091,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "2f7164b17f5246d0faf768e3c6b24a345faf0090f13e13a7f413384e0b3f48f1"
+        statefulstack.dev/config-checksum: f6b4673290c466769db8b6716cb0e7a1c9d6c3604981e8283b51c60845548fa9
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1273,7 +1273,7 @@ spec:
           - configMap:
               name: cache-config-03333b4e08
           - configMap:
-              name: cache-config-programs-91ac92fe1e
+              name: cache-config-programs-1759b24389
       - name: secret-etc-valkey-tls
         secret:
           secretName: cache-tls

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-programs-0673b410f3
+  name: cache-config-programs-cad8e02538
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -125,7 +125,7 @@ data:
 
     while kill -0 "$1" 2>/dev/null; do
       if ask 127.0.0.1 6379 info replication | grep -qE '^(role:master|master_link_status:up)' &&
-        ask 127.0.0.1 6379 config set replica-priority "$replica_priority" >/dev/null; then
+        ask 127.0.0.1 6379 config set replica-priority "${replica_priority:?}" >/dev/null; then
         rm -f "${marker:?}"
         echo "bootstrap gate: this member has joined"
         break
@@ -656,7 +656,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "82b3bc2bed2a81562041f65bdf9dd794d6beaf7bbb6a85af7d2c27677d846080"
+        statefulstack.dev/config-checksum: e0c3fe818b1ae548bc636a180486975dd3995e1a8d0d7bba8518b26a077ae113
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -803,7 +803,7 @@ spec:
           - configMap:
               name: cache-config-b6c32afb9f
           - configMap:
-              name: cache-config-programs-0673b410f3
+              name: cache-config-programs-cad8e02538
       - name: members
         configMap:
           name: cache-members

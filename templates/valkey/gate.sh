@@ -15,7 +15,7 @@ gate=$!
 
 while kill -0 "$1" 2>/dev/null; do
   if ask 127.0.0.1 6379 info replication | grep -qE '^(role:master|master_link_status:up)' &&
-    ask 127.0.0.1 6379 config set replica-priority "$replica_priority" >/dev/null; then
+    ask 127.0.0.1 6379 config set replica-priority "${replica_priority:?}" >/dev/null; then
     rm -f "${marker:?}"
     echo "bootstrap gate: this member has joined"
     break
