@@ -23,6 +23,10 @@ final class KafkaDenials {
     private static Denial denial(String user, String operation, String type, String name) {
         String resource = type.equals("TransactionalId") ? "transactional-id" : type.toLowerCase(Locale.ROOT);
         String named = type.equals("Cluster") ? resource : resource + " " + name;
+        if (type.equals("Group") && operation.matches("READ|DESCRIBE")) {
+            // A single Grant.group also becomes the application's default group, which would move its other consumers.
+            return Denial.needing(user, operation + " the " + named, Grant.permission("--operation Read --" + named));
+        }
         List<Grant> typed = name.matches("\\w[\\w.-]*") ? typedGrants(operation, type, name) : List.of();
         return Denial.needing(
                 user,
@@ -46,7 +50,7 @@ final class KafkaDenials {
             case "Topic READ" -> List.of(Grant.read(name));
             case "Topic WRITE" -> List.of(Grant.write(name));
             case "Topic DESCRIBE", "Topic DESCRIBE_CONFIGS" -> List.of(Grant.read(name), Grant.write(name));
-            case "Group READ", "Group DESCRIBE" -> List.of(Grant.group(name));
+
             case "TransactionalId WRITE", "TransactionalId DESCRIBE" -> List.of(Grant.transactionalId(name));
             default -> describes ? List.of(Grant.observer()) : List.of();
         };

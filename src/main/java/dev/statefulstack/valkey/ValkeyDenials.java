@@ -44,8 +44,8 @@ final class ValkeyDenials {
         if (!Denial.isPlainWord(prefix) || !prefix.matches("\\w.*")) {
             return Denial.needing(user, "use a " + kind + " outside its prefixes", Grant.allKeys());
         }
-        // PSUBSCRIBE needs an ACL with the very same pattern.
-        return kind.equals("channel") && object.matches(".*[*?\\[].*")
+        // PSUBSCRIBE needs an ACL with the very same pattern. Nothing else is denied below the login's own prefix.
+        return kind.equals("channel") && (object.matches(".*[*?\\[].*") || (user + ".").startsWith(prefix + "."))
                 ? Denial.needing(user, "subscribe to a pattern below " + prefix + ":", Grant.allKeys())
                 : Denial.needing(user, "use the " + kind + "s " + prefix + ":*", Grant.write(prefix), Grant.allKeys());
     }

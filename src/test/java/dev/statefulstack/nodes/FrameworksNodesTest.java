@@ -36,7 +36,7 @@ class FrameworksNodesTest {
         run(
                 FrameworkSuite.KAFKA,
                 new Denial("retries", "topic retries-retry", "Grant.retryTopics(\"retries\")"),
-                new Denial("listener", "group audit", "Grant.group(\"audit\")"),
+                new Denial("listener", "group audit", "Grant.permission(\"--operation Read --group audit\")"),
                 new Denial("tool", "topic _schemas", "--operation CREATE --topic _schemas"));
     }
 

@@ -191,6 +191,7 @@ class ValkeyUsersTest {
                 "publish news:s3cr3t x")) {
             assertThat(ask("server", "orders.2", command)).contains("NOPERM");
         }
+        assertThat(ask("server", "orders.2", "-e psubscribe orders:s3cr3t")).contains("NOPERM");
         ask("server", "s3cr3t", "ping");
         DenialCheck check = ValkeyDenials.check(List.of());
 
@@ -201,6 +202,7 @@ class ValkeyUsersTest {
                         Denial.needing("orders.2", "use the keys spring:*", Grant.write("spring"), Grant.allKeys()),
                         Denial.needing("orders.2", "use the channels news:*", Grant.write("news"), Grant.allKeys()),
                         Denial.needing("orders.2", "use a key outside its prefixes", Grant.allKeys()),
+                        Denial.needing("orders.2", "subscribe to a pattern below orders:", Grant.allKeys()),
                         Denial.needing("orders.2", "run FLUSHDB", Grant.permission("+flushdb")));
         assertThat(denials.toString()).doesNotContain("s3cr3t");
     }

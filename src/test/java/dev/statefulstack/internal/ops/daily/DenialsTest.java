@@ -51,7 +51,10 @@ class DenialsTest {
                 "\"request\":\"header:<ID:1 username:\\\"app\\\" auth_revision:7 > put:<key:\\\"KEY\\\" value_size:1 >\",\"error\":\"auth: permission denied\"";
         return Stream.of(
                 Arguments.of("kafka", kafka("app.2", "DESCRIBE", "Topic:a-b-retry-1000"), Grant.retryTopics("a-b")),
-                Arguments.of("kafka", kafka("_certificate.app.1", "READ", "Group:audit"), Grant.group("audit")),
+                Arguments.of(
+                        "kafka",
+                        kafka("_certificate.app.1", "READ", "Group:audit"),
+                        Grant.permission("--operation Read --group audit")),
                 Arguments.of("kafka", kafka("app", "CREATE", "Topic:counter-a-changelog"), Grant.ownPrefix("counter-")),
                 Arguments.of("kafka", kafka("app", "DESCRIBE_CONFIGS", "Cluster:kafka-cluster"), Grant.observer()),
                 Arguments.of(
