@@ -23,10 +23,12 @@ public final class Autoscaling implements ManifestCheck {
     private static final String SCALER = "HorizontalPodAutoscaler";
 
     public static final Rule TWO_OWNERS = Rule.warning(
-            "replicas-with-autoscaler",
-            "each apply resets the replica count to the manifest's value, and the autoscaler then changes it again",
-            "Kubernetes documentation: horizontal pod autoscaling, migrating to it").fixInJava("call .autoscaled() on an application. For a pooler or proxy, call .edit(Deployment.class, name, d -> d.getSpec().setReplicas(null))."
- + " For a StatefulSet, remove the autoscaler, and use .replicas(n)");
+                    "replicas-with-autoscaler",
+                    "each apply resets the replica count to the manifest's value, and the autoscaler then changes it again",
+                    "Kubernetes documentation: horizontal pod autoscaling, migrating to it")
+            .fixInJava(
+                    "call .autoscaled() on an application. For a pooler or proxy, call .edit(Deployment.class, name, d -> d.getSpec().setReplicas(null))."
+                            + " For a StatefulSet, remove the autoscaler, and use .replicas(n)");
 
     private static final Rule REMOVES_MEMBERS = Rule.warning(
             "autoscaler-removes-members",
