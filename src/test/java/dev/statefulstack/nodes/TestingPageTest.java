@@ -91,8 +91,11 @@ class TestingPageTest {
                     .findFirst()
                     .orElseThrow(() -> new ClassNotFoundException(name));
             String path = root.relativize(file).toString();
-            return Class.forName(path.substring(0, path.length() - ".java".length())
-                    .replace(file.getFileSystem().getSeparator(), "."));
+            // Without initialization: a test's static field may start a cluster.
+            return TestingPageTest.class
+                    .getClassLoader()
+                    .loadClass(path.substring(0, path.length() - ".java".length())
+                            .replace(file.getFileSystem().getSeparator(), "."));
         }
     }
 
