@@ -324,7 +324,7 @@
         <configuration>
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
-          <!-- What it means: only changed files are compiled. src/doc/contributing.md says when that is not enough. -->
+          <!-- What it means: only changed files are compiled. src/doc/contributing/guide.md says when that is not enough. -->
           <useIncrementalCompilation>false</useIncrementalCompilation>
           <compilerArgs>
             <!-- Joined strings as plain calls: a start would pay for linking each of them otherwise. -->

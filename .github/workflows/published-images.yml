@@ -1,4 +1,4 @@
-# Runs the tests for real nodes on kind, with the images that the manifests name. See src/doc/run-tests.md.
+# Runs the tests for real nodes on kind, with the images that the manifests name. See src/doc/contributing/run-tests.md.
 name: published images
 
 on:

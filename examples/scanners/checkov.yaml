@@ -1,4 +1,4 @@
-# The exceptions for README's shop, which src/doc/scanners.md explains. Each holds for every scanned file.
+# The exceptions for README's shop, which src/doc/security/scanners.md explains. Each holds for every scanned file.
 skip-check:
   # Delete each of these once you use its option.
   - CKV_K8S_11 # .defaultCpuLimit

@@ -1,4 +1,4 @@
-# The exceptions for README's shop, which src/doc/scanners.md explains.
+# The exceptions for README's shop, which src/doc/security/scanners.md explains.
 misconfigurations:
   # Delete each of these once you use its option.
   - id: KSV-0011

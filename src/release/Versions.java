@@ -96,7 +96,7 @@ class Versions {
         }
         if (LocalDate.parse(Advisory.READ).plusDays(MAX_ADVISORY_AGE_DAYS).isBefore(today)) {
             problems.add("Advisory.READ is " + Advisory.READ
-                    + ": read the advisory pages that src/doc/contributing.md lists, and set it to " + today);
+                    + ": read the advisory pages that src/doc/contributing/guide.md lists, and set it to " + today);
         }
         for (Releases known : Systems.releases()) {
             Releases.Series newest = known.of(known.newest());

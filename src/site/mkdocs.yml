@@ -58,74 +58,79 @@ validation:
 nav:
   - Overview: README.md
   - Start:
-      - Concepts: concepts.md
-      - Install: install.md
-      - Run a shop on your laptop: tutorial.md
-      - Quickstart: quickstart.md
-      - Why statefulstack: why.md
+      - start/why.md
+      - start/install.md
+      - start/quickstart.md
+      - start/tutorial.md
+      - start/concepts.md
+  - Repository:
+      - repository/environments.md
+      - repository/plan.md
+      - repository/lint.md
+      - repository/ci.md
+      - repository/gitops.md
+      - repository/gradle-and-kotlin.md
+  - Applications:
+      - applications/applications.md
+      - applications/deployed-elsewhere.md
+      - applications/frameworks.md
   - Deploy:
-      - Prepare for production: production-checklist.md
-      - Configure environments: environment.md
-      - Placement, resources and pod rules: pods.md
-      - Connect applications: applications.md
-      - External applications: external-applications.md
-      - Frameworks: frameworks.md
-      - Secure a stack: security.md
-      - Security scanners: scanners.md
-      - Load balancers: load-balancers.md
-      - Secure a running cluster: secure-running-cluster.md
-      - Create Secrets: create-secrets.md
-      - Apply changes with apply: apply.md
-      - Rollouts: rollouts.md
-      - Sizing: sizing.md
-      - Unfinished operations: operations.md
-      - Set up CI: ci.md
-      - Deliver with Argo CD or Flux: gitops.md
-      - Migrate: migration.md
-      - Build with Gradle: gradle.md
-      - Build with Kotlin: kotlin.md
-  - Operate:
-      - Daily operations: daily-operations.md
-      - Review changes with plan: plan.md
-      - Lint existing manifests: lint.md
-      - Kustomize and placeholders: kustomize.md
-      - Troubleshoot with doctor: doctor.md
-      - Compare the servers with your declarations: drift.md
-      - Monitor: monitoring.md
-      - Rotate credentials: credentials.md
-      - Back up and restore: backups.md
-      - Rebuild a lost cluster: rebuild.md
-      - Scale and recover: day-2-operations.md
-      - Move data: moving-data.md
-      - Checks in procedures: procedures.md
-      - Upgrade a server: server-upgrades.md
-      - Upgrade statefulstack: upgrade.md
-      - Uninstall a stack: uninstall.md
+      - deploy/checklist.md
+      - deploy/apply.md
+      - deploy/rollouts.md
+      - deploy/sizing.md
+      - deploy/pods.md
+      - deploy/load-balancers.md
+      - deploy/platforms.md
+  - Security:
+      - security/overview.md
+      - security/secrets.md
+      - security/rotation.md
+      - security/secure-a-running-cluster.md
+      - security/rbac.md
+      - security/scanners.md
+  - Day-2 operations:
+      - operate/daily.md
+      - operate/monitoring.md
+      - operate/backups.md
+      - operate/backup-stores.md
+      - operate/scale.md
+      - operate/move-data.md
+      - operate/upgrade-servers.md
+      - operate/procedures.md
+      - operate/uninstall.md
+  - Recover:
+      - recover/troubleshooting.md
+      - recover/lost-disks.md
+      - recover/rebuild.md
   - Systems:
-      - Kafka: kafka.md
-      - Kafka Connect: connect.md
-      - PostgreSQL: postgresql.md
-      - "PostgreSQL: major upgrade": postgresql-upgrade.md
-      - "PostgreSQL: undo a mistake": postgresql-recovery.md
-      - "PostgreSQL: import a database": postgresql-import.md
-      - RabbitMQ: rabbitmq.md
-      - Valkey and Redis: valkey.md
-      - Cassandra: cassandra.md
-      - Elasticsearch: elasticsearch.md
-      - ZooKeeper: zookeeper.md
-      - etcd: etcd.md
-      - Custom systems: custom-systems.md
-      - gRPC services: grpc.md
-  - Look up:
-      - API, Maven goals and commands: reference.md
-      - Rules: rules.md
-      - Server settings: settings.md
-      - Redaction: redaction.md
-      - Cluster tools and platforms: surroundings.md
-      - Versions and compatibility: versions.md
-      - Testing: testing.md
-      - Performance: performance.md
+      - systems/kafka/kafka.md
+      - systems/kafka/connect.md
+      - systems/postgresql/postgresql.md
+      - systems/postgresql/major-upgrade.md
+      - systems/postgresql/import.md
+      - systems/postgresql/undo-a-mistake.md
+      - systems/rabbitmq.md
+      - systems/valkey.md
+      - systems/cassandra.md
+      - systems/elasticsearch.md
+      - systems/zookeeper.md
+      - systems/etcd.md
+      - systems/custom-systems.md
+  - Migrate:
+      - migrate/bitnami.md
+      - migrate/other-manifests.md
+  - Reference:
+      - reference/api.md
+      - reference/cli.md
+      - reference/maven.md
+      - reference/settings.md
+      - reference/rules.md
+      - reference/versions.md
+      - reference/reliability.md
+      - reference/performance.md
   - Contribute:
-      - Contributing: contributing.md
-      - Run the tests: run-tests.md
-      - Add a system: add-a-system.md
+      - contributing/guide.md
+      - contributing/test-design.md
+      - contributing/run-tests.md
+      - contributing/add-a-system.md

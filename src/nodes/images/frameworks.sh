@@ -1,4 +1,4 @@
-# The libraries of src/doc/frameworks.md, a schema registry, and a PostgreSQL to migrate from. Only FrameworksNodesTest needs them.
+# The libraries of src/doc/applications/frameworks.md, a schema registry, and a PostgreSQL to migrate from. Only FrameworksNodesTest needs them.
 : "${checkout:?}" "${cache:?}" "${path:?}"
 sources=$checkout/src/nodes/servers/frameworks
 programs=$sources/dev/statefulstack/servers/frameworks

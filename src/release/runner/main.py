@@ -25,7 +25,7 @@ def parse() -> argparse.Namespace:
     add = parser.add_argument
     add("regex", nargs="?", default="", metavar="REGEX", help="select the tests whose Class#method contains a match")
     add("--status", action="store_true", help="only print each test's state, and the hours of both tags")
-    add("--page", action="store_true", help="only generate the downtime tables in testing.md")
+    add("--page", action="store_true", help="only generate the manual's downtime tables")
     add("--extended", action="store_true", help="add the tests with the tag extended")
     add("--again", action="store_true", help="also run the tests that have passed")
     add("--jobs", type=int, default=1, metavar="N", help="run N tests at once")

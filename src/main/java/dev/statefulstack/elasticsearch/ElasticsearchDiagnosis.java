@@ -167,7 +167,7 @@ final class ElasticsearchDiagnosis {
             return List.of(Fact.degraded("the security index is unavailable, so users cannot authenticate")
                     .aboutCluster()
                     .why("it returns when a node with a copy has started. If the disks of all copies are lost, follow"
-                            + " 'Recover the security index' in the manual's day-2 operations"));
+                            + " 'Recover the security index' on the manual's page 'Lost disks'"));
         }
         if (!answer.contains("\"cluster_name\"")) {
             return List.of(Fact.degraded("it has not discovered a master")

@@ -97,7 +97,7 @@ public final class Patroni {
                     new FatalMessage(
                             "system ID mismatch, node .* belongs to a different cluster",
                             "the volume holds a different database than the one registered in Patroni's DCS, and may be its only copy. Keep it,"
-                                    + " and do not run patronictl reinit. 'Most disks are lost' on the page of day-2 operations shows how"
+                                    + " and do not run patronictl reinit. 'Most disks are lost' on the manual's page 'Lost disks' shows how"
                                     + " to recover it"),
                     // member.py exits with it.
                     new FatalMessage(

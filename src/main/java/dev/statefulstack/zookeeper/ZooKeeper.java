@@ -105,7 +105,7 @@ public final class ZooKeeper {
                     Fact.cause("it rejects a leader whose epoch is older than its own")
                             .why("servers that lost their volumes have formed a new ensemble, and this one may have"
                                     + " the only copy of the data. Keep its volume, and see 'Most disks are lost' on"
-                                    + " the page about day-2 operations")))
+                                    + " the manual's page 'Lost disks'")))
             // Only the bootstrap gate reports empty members, and it rebuilds the ensemble too.
             .recovery(loss -> List.of())
             .otherImages("cp-zookeeper")

@@ -212,7 +212,7 @@ class DoctorClusterTest {
         start(stack(namespace), namespace);
         awaitHealth(namespace);
         Matcher blocks = Pattern.compile("(?s)<!-- run by DoctorClusterTest -->\n```sh\n(.*?)```")
-                .matcher(Files.readString(Path.of("src/doc/doctor.md")));
+                .matcher(Files.readString(Path.of("src/doc/recover/troubleshooting.md")));
         StringBuilder commands = new StringBuilder("cd " + folder + "\n");
         while (blocks.find()) {
             commands.append(blocks.group(1).replace("production", namespace));

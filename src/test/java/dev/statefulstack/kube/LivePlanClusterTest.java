@@ -62,7 +62,7 @@ class LivePlanClusterTest {
                 """).success();
         Files.createDirectories(folder.resolve("manifests/live"));
         Files.writeString(folder.resolve("manifests/live/cassandra.yaml"), YAML);
-        String page = Files.readString(Path.of("src/doc/plan.md")).replace("production", "live");
+        String page = Files.readString(Path.of("src/doc/repository/plan.md")).replace("production", "live");
         Matcher output = Pattern.compile("(?s)```text\n(  Edited: .*?)```").matcher(page);
         assertThat(output.find()).isTrue();
         Matcher commands = Pattern.compile("(?s)<!-- run by LivePlanClusterTest -->\n```sh\n(.*?)```")

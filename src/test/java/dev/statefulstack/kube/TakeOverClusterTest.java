@@ -19,7 +19,7 @@ class TakeOverClusterTest {
     @ParameterizedTest
     @ValueSource(strings = {"kafka", "zookeeper", "etcd", "cassandra", "elasticsearch", "rabbitmq"})
     void aReleaseMovesAndGoesBackAndMoves(String system, @TempDir Path folder) throws Exception {
-        String page = Files.readString(Path.of("src/doc/migration.md"));
+        String page = Files.readString(Path.of("src/doc/migrate/bitnami.md"));
         Session session = new Session(cluster, folder);
         Path chart = Files.createDirectories(folder.resolve("chart/templates"));
         Path from = Path.of("src/test/charts", system);

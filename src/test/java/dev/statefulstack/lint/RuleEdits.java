@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /**
  * What is wrong and what is right for a rule, as edits of a file that rules share. They are written by hand, as a diff with
- * {@code ...} in place of line numbers; {@code src/doc/contributing.md} says how.
+ * {@code ...} in place of line numbers; {@code src/doc/contributing/guide.md} says how.
  */
 record RuleEdits(Path file, List<String> lines) {
     private static final Pattern REPEATED = Pattern.compile("\\{(.) times (\\d+)}");

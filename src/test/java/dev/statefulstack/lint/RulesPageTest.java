@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * update both: {@code mvn test -Dtest=RulesPageTest -Drules.page=accept}.
  */
 class RulesPageTest {
-    private static final Path PAGE = Path.of("src/doc/rules.md");
+    private static final Path PAGE = Path.of("src/doc/reference/rules.md");
     private static final Path EXAMPLES = Path.of("src/main/texts/rules/examples.txt");
     private static final int MOST_LINES = 16;
     private static final int LONGEST = 100;

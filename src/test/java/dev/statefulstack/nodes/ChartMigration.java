@@ -18,7 +18,7 @@ final class ChartMigration implements AutoCloseable, Protocol.Starter {
     /** For every server. A pod without a CPU request starves on a busy machine. */
     static final String CPU = "200m";
 
-    private static final String PAGE = "migration";
+    private static final String PAGE = "bitnami";
     private static final String ROLLOUT =
             "kubectl -n production rollout status --timeout=15m statefulset -l app.kubernetes.io/name=";
 

@@ -6,9 +6,9 @@ import dev.statefulstack.internal.model.action.KubectlText;
 import java.io.IOException;
 import java.nio.file.Files;
 
-/** Follows {@code postgresql-import.md}, from a plain server of an older major version. */
+/** Follows {@code import.md}, from a plain server of an older major version. */
 final class DatabaseImport {
-    private static final String PAGE = "postgresql-import";
+    private static final String PAGE = "import";
 
     private static final String SOURCE = """
             StatefulStack.deployment("legacy").namespace("production").image("%s").user(1000).grace(1)

@@ -16,7 +16,7 @@ class ElasticsearchLockoutNodesTest {
 
     @Test
     void theManualRecoversALostSecurityIndex() throws IOException {
-        String recovery = Pages.block("day-2-operations", "allocate_empty_primary");
+        String recovery = Pages.block("lost-disks", "allocate_empty_primary");
         try (Scenario scenario = new Scenario("elasticsearch")) {
             scenario.cannotAnswer(ElasticsearchNodesTest.NOT_IN_IMAGE);
             scenario.start(StatefulStack.elasticsearch("search")
@@ -36,7 +36,7 @@ class ElasticsearchLockoutNodesTest {
                     assertThat(scenario.doctor().out()).containsPattern("cause: .*the security index is unavailable");
                 });
                 assertThat(scenario.type(recovery)).contains("\"acknowledged\":true");
-                scenario.type(Pages.block("day-2-operations", "search-resync"));
+                scenario.type(Pages.block("lost-disks", "search-resync"));
                 scenario.eventually(
                         "the login reads its data",
                         () -> assertThat(scenario.type(AS_LOGIN + "/orders/_doc/1"))
@@ -49,7 +49,7 @@ class ElasticsearchLockoutNodesTest {
 
     /** Without its replica, one disk is enough. All pods restart, because a node caches passwords. */
     private static void loseSecurityIndex(Scenario scenario) {
-        scenario.type(Pages.block("day-2-operations", "auto_expand_replicas").replace("0-all", "0-0"));
+        scenario.type(Pages.block("lost-disks", "auto_expand_replicas").replace("0-all", "0-0"));
         String pod = scenario.type(AS_ADMINISTRATOR + "'/_cat/shards/.security-7?h=node'")
                 .strip();
         assertThat(pod).matches("search-\\d");

@@ -103,14 +103,14 @@ class EtcdNodesTest {
                     if (isSecure) {
                         scenario.type(NamespaceAdmin.allowMovingData(Namespace.NAME));
                         scenario.expecting(".*")
-                                .type(Pages.block("day-2-operations", "statefulstack replace")
+                                .type(Pages.block("lost-disks", "statefulstack replace")
                                         .replace("cassandra-1", "etcd-0 --yes"));
                         return;
                     }
                     String id = scenario.type(ETCDCTL + "member list | grep ', etcd-0,' | cut -d, -f1")
                             .strip();
                     String commands =
-                            Pages.block("day-2-operations", "member remove").replace(" ID", " " + id);
+                            Pages.block("lost-disks", "member remove").replace(" ID", " " + id);
                     scenario.type(commands);
                     scenario.deleteDisk("etcd-0");
                 });

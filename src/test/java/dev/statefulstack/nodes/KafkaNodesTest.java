@@ -260,14 +260,14 @@ class KafkaNodesTest {
                     .containsPattern("metadata.version.*FinalizedVersionLevel: 4.4")
                     .containsPattern("share.version.*FinalizedVersionLevel: [1-9]")
                     .containsPattern("kraft.version.*FinalizedVersionLevel: 0");
-            scenario.type(Pages.block("day-2-operations", "availableReplicas"));
+            scenario.type(Pages.block("scale", "availableReplicas"));
             scenario.deleteByForce("kafka-2");
             scenario.drainNodeOf("kafka-1");
             scenario.loseDisk("kafka-0");
             scenario.update("one more broker", THREE.moreBrokers(1).yaml());
             scenario.eventually(
                     "no replica lags",
-                    () -> assertThat(scenario.type(Pages.block("day-2-operations", "--under-replicated")))
+                    () -> assertThat(scenario.type(Pages.block("scale", "--under-replicated")))
                             .isEmpty());
             // A log that grows in a scratch directory would get the broker evicted.
             assertThat(scenario.type(IN_FIRST + "ls /opt/kafka/logs").lines())

@@ -149,7 +149,7 @@ class LoadedNodesTest {
         String node = scenario.kubectl("get pod " + pod + " -o jsonpath={.spec.nodeName}");
         try {
             scenario.type(
-                    Pages.block("day-2-operations", "kubectl drain").strip().replace("NODE", node)
+                    Pages.block("scale", "kubectl drain").strip().replace("NODE", node)
                             + " --pod-selector app.kubernetes.io/instance=db");
         } finally {
             scenario.type("kubectl uncordon " + node);

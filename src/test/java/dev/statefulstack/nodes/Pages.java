@@ -1,9 +1,6 @@
 package dev.statefulstack.nodes;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import dev.statefulstack.pages.Page;
 import java.util.regex.Pattern;
 
 /** What the pages tell a user to type. */
@@ -42,10 +39,6 @@ public final class Pages {
     }
 
     static String text(String page) {
-        try {
-            return Files.readString(Path.of("src/doc", page + ".md"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Page.named(page).text();
     }
 }

@@ -9,10 +9,10 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs the scripts and commands of {@code postgresql-recovery.md}, with the test's store, time and image. */
+/** Runs the scripts and commands of {@code undo-a-mistake.md}, with the test's store, time and image. */
 @Tag("extended")
 class PostgreSqlRecoveryNodesTest {
-    private static final String PAGE = "postgresql-recovery";
+    private static final String PAGE = "undo-a-mistake";
     private static final String TABLE =
             "SELECT relowner::regrole, (SELECT array_agg(a::text ORDER BY a::text) FROM unnest(relacl) a),"
                     + " relhasindex, (SELECT sum(total) FROM invoices) FROM pg_class WHERE relname = 'invoices'";

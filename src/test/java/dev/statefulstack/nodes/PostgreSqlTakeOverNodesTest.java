@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The page for those who leave Bitnami's charts. The script of the image says what stands in for theirs. */
 @Tag("extended")
 class PostgreSqlTakeOverNodesTest {
-    private static final String PAGE = "migration";
+    private static final String PAGE = "bitnami";
 
     @ParameterizedTest
     @EnumSource(ChartRelease.class)

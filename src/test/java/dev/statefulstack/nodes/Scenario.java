@@ -237,7 +237,7 @@ public final class Scenario extends Workspace {
         // On a small machine the other nodes have no room, and the pod waits until its own is back.
         expecting("it cannot be scheduled: .* unschedulable").stage("a node is drained", () -> {
             try {
-                type(Pages.block("day-2-operations", "kubectl drain").replace("NODE", node));
+                type(Pages.block("scale", "kubectl drain").replace("NODE", node));
             } finally {
                 type("kubectl uncordon " + node);
             }
@@ -250,7 +250,7 @@ public final class Scenario extends Workspace {
 
     /** The commands of Day 90, as a part of a stage. */
     public void deleteDisk(String pod) {
-        type(Pages.block("day-2-operations", "delete pvc").replace("cassandra-1", pod));
+        type(Pages.block("lost-disks", "delete pvc").replace("cassandra-1", pod));
     }
 
     /** Goes to other manifests with {@code statefulstack apply}. */

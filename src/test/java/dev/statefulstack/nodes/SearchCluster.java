@@ -22,7 +22,7 @@ record SearchCluster(String url) {
         if (shardReplicas > 1 && url.startsWith("https")) {
             // Clients reach those replicas only while the security index survives too.
             String command =
-                    Pages.block("day-2-operations", "auto_expand_replicas").replace(" search ", " elasticsearch ");
+                    Pages.block("lost-disks", "auto_expand_replicas").replace(" search ", " elasticsearch ");
             scenario.eventually("the security index exists", () -> scenario.type(command));
         }
         scenario.eventually("the index has its copies", () -> isGreen(admin, 3));

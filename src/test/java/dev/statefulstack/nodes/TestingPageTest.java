@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks the page on testing against the planted mistakes, their rules, and the tests that it names. */
+/** Checks the page on test design against the planted mistakes, their rules, and the tests that it names. */
 class TestingPageTest {
-    private static final Path PAGE = Path.of("src/doc/testing.md");
+    private static final Path PAGE = Path.of("src/doc/contributing/test-design.md");
 
     static List<Mistake> mistakes() {
         return Mistakes.ALL;

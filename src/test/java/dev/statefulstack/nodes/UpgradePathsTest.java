@@ -27,7 +27,7 @@ class UpgradePathsTest {
 
     @Test
     void theManualHasEachPathWithItsRollback() throws IOException {
-        String page = Files.readString(Path.of("src/doc/server-upgrades.md"));
+        String page = Files.readString(Path.of("src/doc/operate/upgrade-servers.md"));
         assertThat(ROW.matcher(page).results().map(row -> row.group(1) + ": " + row.group(2)))
                 .containsExactlyElementsOf(paths().stream()
                         .map(path -> path.name() + ": " + words(path.rollback()))

@@ -90,21 +90,21 @@ class ValkeyRedisNodesTest {
                 .yaml();
         try (Scenario scenario = new Scenario("redis-oldest", "valkey")) {
             scenario.createSecrets(old);
-            scenario.type(Pages.block("migration", "create secret generic new-redis"));
+            scenario.type(Pages.block("bitnami", "create secret generic new-redis"));
             scenario.start(old + "---\n" + stack);
             Client client = scenario.client("redis", scenario.secret("redis", "redis-password"));
             String release = "redis-master" + DOMAIN + ":6379";
             client.insist("write", release, "before", "kept");
 
             scenario.expecting(".*").stage("the migration", () -> {
-                scenario.type(Pages.block("migration", "replicaof redis-master"));
+                scenario.type(Pages.block("bitnami", "replicaof redis-master"));
                 scenario.eventually(
                         "the new primary replicates",
                         () -> assertThat(scenario.type(KUBECTL + "exec new-redis-0 -- redis-cli info replication"))
                                 .contains("master_link_status:up"));
                 client.ask("write", release, "during", "kept");
                 for (String command :
-                        Pages.block("migration", "replicaof no one").split("\n", 0)) {
+                        Pages.block("bitnami", "replicaof no one").split("\n", 0)) {
                     scenario.eventually(command, () -> {
                         String answer = scenario.type(command);
                         assertThat(answer).doesNotContain("ERR");

@@ -25,7 +25,7 @@ class GoldenTestsPageTest {
     void theTestsFailAndThenPass() throws Exception {
         Path project = folder.resolve("project");
         assertThat(Main.run(System.out, System.err, "init", project.toString())).isZero();
-        Page page = Page.of(Path.of("src/doc/ci.md"));
+        Page page = Page.of(Path.of("src/doc/repository/ci.md"));
         List<String> commands = new ArrayList<>();
         for (Block block :
                 new Page(page.file(), page.text().substring(page.text().indexOf("## Golden tests"))).blocks()) {

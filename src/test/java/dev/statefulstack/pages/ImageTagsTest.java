@@ -40,7 +40,7 @@ class ImageTagsTest {
 
     /** A migration keeps the running version, so its guide shows old tags. */
     private static boolean isMigrationGuide(Path file) {
-        return file.endsWith("migration.md");
+        return file.endsWith("bitnami.md");
     }
 
     @Test

@@ -349,7 +349,11 @@ final class MadeParts {
             Matcher found = marker.matcher(page.text());
             if (found.find()) {
                 List<String> anchors = PagesTest.anchors(page.text().substring(0, found.start()));
-                return page.file().getFileName() + "#" + anchors.get(anchors.size() - 1);
+                Path index = Page.named("api").file();
+                String file = page.file().equals(index)
+                        ? ""
+                        : index.getParent().relativize(page.file()).toString();
+                return file + "#" + anchors.get(anchors.size() - 1);
             }
         }
         throw new IllegalStateException("no page has the table of options of " + type.getName());

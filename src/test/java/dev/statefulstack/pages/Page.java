@@ -33,6 +33,8 @@ import java.util.stream.Stream;
  * <p>{@link MadeParts} generates the text between {@code <!-- made by: NAME -->} and {@code <!-- end -->}.
  */
 public record Page(Path file, String text) {
+    static final Path MANUAL = Path.of("src/doc");
+
     private static final Pattern BLOCK =
             Pattern.compile("(?ms)(?:^<!-- ([^\\n]*?) -->\\n)?^```(\\w*)(?: title=\"([^\"]*)\")?\\n(.*?)^```$");
 
@@ -61,13 +63,26 @@ public record Page(Path file, String text) {
 
     public static List<Page> all() {
         List<Page> pages = new ArrayList<>();
-        try (Stream<Path> files = Files.list(Path.of("src/doc"))) {
+        try (Stream<Path> files = Files.walk(MANUAL)) {
             pages.add(of(Path.of("README.md")));
             files.filter(file -> file.toString().endsWith(".md")).sorted().forEach(file -> pages.add(of(file)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return pages;
+    }
+
+    /** Returns the manual's page with this file name, without its folder and {@code .md}. */
+    public static Page named(String name) {
+        try (Stream<Path> files = Files.walk(MANUAL)) {
+            List<Path> found = files.filter(file -> file.endsWith(name + ".md")).toList();
+            if (found.size() != 1) {
+                throw new AssertionError("expected one page " + name + ".md, but found " + found);
+            }
+            return of(found.get(0));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     static Page of(Path file) {

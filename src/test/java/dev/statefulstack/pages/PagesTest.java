@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -150,8 +151,8 @@ class PagesTest {
                         .as("the link %s", link)
                         .contains(link.substring(hash + 1));
             }
-            if (page.file().startsWith("src/doc")) {
-                assertThat(target).as("the site has only the pages: %s", link).hasParent(Path.of("src/doc"));
+            if (page.file().startsWith(Page.MANUAL)) {
+                assertThat(target).as("the site has only the pages: %s", link).startsWithRaw(Page.MANUAL);
             }
         }
     }
@@ -173,9 +174,27 @@ class PagesTest {
     void theIndexLinksToEveryPage() throws IOException {
         String first = Files.readString(Path.of("src/doc/README.md"));
         for (Page page : Page.all()) {
-            String name = page.file().getFileName().toString();
-            assertThat(first + "(README.md)").contains("(" + name + ")");
+            if (!page.file().endsWith("README.md")) {
+                assertThat(first).contains("(" + Page.MANUAL.relativize(page.file()) + ")");
+            }
         }
+    }
+
+    /** Released versions print these names, so each keeps its page and its heading. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            README     | Day-2 operations
+            lost-disks | Most disks are lost
+            lost-disks | Recover the security index
+            etcd       | Members have different data
+            rabbitmq   | Repair a split cluster
+            cassandra  | A disk is lost
+            postgresql | Start again with empty volumes
+            uninstall  | Uninstall a stack
+            versions   | Advisories
+            """)
+    void aSectionThatAMessageNamesExists(String page, String heading) {
+        assertThat(Page.named(page).text()).contains("# " + heading + "\n");
     }
 
     @ParameterizedTest
@@ -205,10 +224,8 @@ class PagesTest {
 
     @Test
     void onlyPagesForContributorsNameTestClasses() {
-        Set<String> forContributors = Set.of("contributing.md", "run-tests.md", "add-a-system.md");
         assertThat(Page.all())
-                .filteredOn(page ->
-                        !forContributors.contains(page.file().getFileName().toString()))
+                .filteredOn(page -> !page.file().startsWith(Page.MANUAL.resolve("contributing")))
                 .allSatisfy(page -> assertThat(Pattern.compile("`\\w+(Test|Benchmark)[`#]")
                                 .matcher(page.prose())
                                 .results()

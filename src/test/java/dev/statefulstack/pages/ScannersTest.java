@@ -23,7 +23,7 @@ import org.yaml.snakeyaml.Yaml;
 @Tag("release")
 class ScannersTest {
     private static final Path EXAMPLES = Path.of("examples/scanners");
-    private static final Page PAGE = Page.of(Path.of("src/doc/scanners.md"));
+    private static final Page PAGE = Page.of(Path.of("src/doc/security/scanners.md"));
 
     @TempDir
     Path folder;

@@ -29,7 +29,7 @@ public final class Walkthrough {
         Shell shell = new Shell(programs, install(folder.resolve("repository")));
         shell.program("statefulstack", Processes.COMMAND + "statefulstack \"$@\"");
         String output = "";
-        for (Block block : Page.of(Path.of("src/doc", page + ".md")).blocks()) {
+        for (Block block : Page.named(page).blocks()) {
             if (!block.title().isEmpty()) {
                 Files.writeString(project.resolve(block.title()), block.text());
             } else if (block.note().equals("output")) {

@@ -60,9 +60,7 @@ final class Checkout {
         write("src/test/java/nodes/Harness.java", "package nodes; import kube.Helper;");
         run(0, """
                 chmod +x ../bin/*
-                mkdir src/doc
-                cp "$PROJECT/src/doc/testing.md" src/doc
-                cp -R "$PROJECT/src/release" src
+                cp -R "$PROJECT"/src/{doc,release} src
                 rm src/release/{results,stages}.tsv
                 git init -q; commit
                 """);

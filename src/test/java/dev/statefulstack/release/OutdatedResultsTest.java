@@ -23,7 +23,7 @@ class OutdatedResultsTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-            src/doc/valkey.md, ''
+            src/doc/systems/valkey.md, ''
             README.md, ''
             src/test/java/nodes/Unused.java, ''
             src/test/java/nodes/EtcdNodesTest.java, etcd

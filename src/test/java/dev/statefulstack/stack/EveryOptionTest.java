@@ -220,7 +220,7 @@ class EveryOptionTest {
 
     @Test
     void theReferenceListsEveryOptionAndNoOlderName() throws IOException {
-        List<String> reference = Files.readAllLines(Path.of("src/doc/reference.md"));
+        List<String> reference = Files.readAllLines(Path.of("src/doc/reference/api.md"));
         PublicOptions.byType()
                 .forEach((type, options) -> assertThat(reference)
                         .filteredOn(line -> line.startsWith("| [`" + type.getSimpleName() + "`]"))

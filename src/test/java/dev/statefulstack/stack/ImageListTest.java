@@ -142,7 +142,7 @@ class ImageListTest {
                 emit(Environment.only(StatefulStack.kafka("kafka").namespace("shop").version("4.4.0").topic("orders", 1))
                         .registry("x.io:5000").images(Files.readString(Path.of("images.txt"))));
                 """);
-        String commands = Files.readString(Path.of("src/doc/environment.md"))
+        String commands = Files.readString(Path.of("src/doc/repository/environments.md"))
                 .split("run by ImageListTest -->\n```sh", 2)[1]
                 .split("```", 2)[0];
 

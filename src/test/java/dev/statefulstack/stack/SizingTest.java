@@ -96,7 +96,7 @@ class SizingTest {
     @ValueSource(strings = {"256Mi", "1Gi", "2Gi", "4Gi", "16Gi"})
     void thePageHasTheLimitsOfValkey(String memory) throws IOException {
         ValkeyStack stack = VALKEY.memory(memory);
-        assertThat(Files.readAllLines(Path.of("src/doc/sizing.md")))
+        assertThat(Files.readAllLines(Path.of("src/doc/deploy/sizing.md")))
                 .contains("| %s | %sMi | %s | %s | %sMi |"
                         .formatted(
                                 memory,
@@ -192,7 +192,7 @@ class SizingTest {
 
     @Test
     void thePageHasTheConnectionLimits() throws IOException {
-        String page = Files.readString(Path.of("src/doc/sizing.md"));
+        String page = Files.readString(Path.of("src/doc/deploy/sizing.md"));
         Pattern limit =
                 Pattern.compile("(?:MAX_CONNECTIONS\\s+value: .|connection_max = |concurrent_connections=)(\\d+)");
         for (ServerBase<?> stack :

@@ -87,7 +87,7 @@ class NewProjectTest {
         assertThat(folder.resolve("manifests/staging/orders.yaml"))
                 .content()
                 .contains("image: " + image + "\n", "namespace: staging\n");
-        assertThat(Path.of("src/doc/reference.md"))
+        assertThat(Path.of("src/doc/reference/api.md"))
                 .content()
                 .as("the table of defaults, for a new default has to come here too")
                 .contains("`" + image + "`");

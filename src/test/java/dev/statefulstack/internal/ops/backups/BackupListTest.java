@@ -153,7 +153,7 @@ class BackupListTest {
                 backup 2026-12-28T05:05:48Z 7588 20261228-050546 20512 passed@2026-12-28T05:06:00Z no etcd 1 - 3.6 -
                 """));
 
-        assertThat(Path.of("src/doc/backups.md")).content().contains("```text\n" + text + "```");
+        assertThat(Path.of("src/doc/operate/backups.md")).content().contains("```text\n" + text + "```");
     }
 
     @Test

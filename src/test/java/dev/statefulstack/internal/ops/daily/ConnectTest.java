@@ -138,7 +138,7 @@ class ConnectTest implements Foreground {
         String[] announcements = printed.toString(StandardCharsets.UTF_8).split("(?=Forwarding to)", -1);
         String ca = announcements[0].replaceFirst("(?s).*\nca: +(\\S+).*", "$1");
         assertThat(Files.readString(Path.of(ca))).startsWith("-----BEGIN CERTIFICATE-----");
-        assertThat(Files.readString(Path.of("src/doc/daily-operations.md")))
+        assertThat(Files.readString(Path.of("src/doc/operate/daily.md")))
                 .contains(announcements[0].replace(ca, "/tmp/db-ca-1.crt") + "```");
         assertThat(announcements).hasSize(2);
         assertThat(started)

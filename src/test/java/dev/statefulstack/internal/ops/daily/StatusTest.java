@@ -56,7 +56,7 @@ class StatusTest {
         Status all = shop.status(shop.stacks(), NOW);
         String one = shop.status(List.of(shop.stack("db")), NOW).text(true, "");
 
-        assertThat(withoutVersions(Files.readString(Path.of("src/doc/daily-operations.md"))))
+        assertThat(withoutVersions(Files.readString(Path.of("src/doc/operate/daily.md"))))
                 .contains(withoutVersions(all.text(false, "")) + "```", withoutVersions(one) + "```");
         assertThat(all.text(true, "").lines()).allMatch(line -> line.length() <= 80);
         assertThat(all.isWell()).isTrue();

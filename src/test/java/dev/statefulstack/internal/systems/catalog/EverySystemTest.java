@@ -13,6 +13,7 @@ import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.systems.adopt.Adoption;
 import dev.statefulstack.internal.systems.catalog.Systems.Known;
 import dev.statefulstack.lint.Lint;
+import dev.statefulstack.pages.Page;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.StackBase;
 import java.io.IOException;
@@ -88,10 +89,10 @@ class EverySystemTest {
         String room = type.substring(type.lastIndexOf('.') + 1);
         SoftAssertions lacks = new SoftAssertions();
         lacks.assertThat(Path.of("examples", name + ".jsh")).exists();
-        says(lacks, "src/site/mkdocs.yml", ": " + room + ".md");
-        says(lacks, "src/doc/README.md", "(" + room + ".md)");
-        says(lacks, "src/doc/" + room + ".md", "StatefulStack." + name + "(");
-        says(lacks, "src/doc/run-tests.md", "`" + room + "NodesTest#");
+        says(lacks, "src/site/mkdocs.yml", "/" + room + ".md");
+        says(lacks, "src/doc/README.md", "/" + room + ".md)");
+        says(lacks, Page.named(room).file().toString(), "StatefulStack." + name + "(");
+        says(lacks, "src/doc/contributing/run-tests.md", "`" + room + "NodesTest#");
         lacks.assertAll();
     }
 

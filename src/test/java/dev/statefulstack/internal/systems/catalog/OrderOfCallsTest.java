@@ -7,7 +7,7 @@ import dev.statefulstack.stack.StackBase;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
-/** Which options keep the order of their calls, as reference.md lists them. Sorting one of them now would restart pods. */
+/** Which options keep the order of their calls, as api.md lists them. Sorting one of them now would restart pods. */
 class OrderOfCallsTest {
     private static <S extends StackBase<S>> boolean keepsOrder(
             S stack, BiFunction<S, String, S> call, String one, String other) {
