@@ -6,7 +6,7 @@
 
   <groupId>dev.statefulstack</groupId>
   <artifactId>statefulstack</artifactId>
-  <version>0.2.0-SNAPSHOT</version>
+  <version>0.3.0</version>
   <packaging>jar</packaging>
 
   <name>statefulstack</name>
