@@ -635,7 +635,7 @@
             <configuration>
               <executable>${java.home}/bin/java</executable>
               <!-- Not as single arguments: -Dexec.args, which is for exec:java, would replace them. -->
-              <commandlineArgs>src/main/build/MakeSources.java "${made.sources}/dev/statefulstack/plan/Texts.java" "${made.resources}/dev/statefulstack/statefulstack.jsh" templates src/main/texts</commandlineArgs>
+              <commandlineArgs>src/main/build/MakeSources.java "${made.sources}/dev/statefulstack/internal/text/values/Texts.java" "${made.resources}/dev/statefulstack/statefulstack.jsh" templates src/main/texts</commandlineArgs>
             </configuration>
           </execution>
         </executions>

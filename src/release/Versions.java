@@ -1,6 +1,6 @@
-import dev.statefulstack.plan.Advisory;
-import dev.statefulstack.plan.Releases;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.model.stack.Advisory;
+import dev.statefulstack.internal.model.stack.Releases;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.valkey.Valkey;
 import java.io.IOException;

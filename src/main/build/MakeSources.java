@@ -36,7 +36,7 @@ class MakeSources {
      * the process to the first YAML.
      */
     private static void texts(Path target, List<String> folders) throws IOException {
-        StringBuilder source = new StringBuilder("package dev.statefulstack.plan;\n\n")
+        StringBuilder source = new StringBuilder("package dev.statefulstack.internal.text.values;\n\n")
                 .append("/** Made by src/main/build/MakeSources.java. */\n")
                 .append("public final class Texts {\n    private Texts() {}\n\n")
                 .append("    /** The text of a file, by its path in its folder. */\n")

@@ -11,7 +11,7 @@ SOURCES = ("src/main/", "src/test/java/", "src/test/resources/", "templates/", "
 
 def class_of(source: str) -> Path | None:
     if source.startswith(("templates/", "src/main/texts/")):
-        return Path("target/classes/dev/statefulstack/plan/Texts.class")
+        return Path("target/classes/dev/statefulstack/internal/text/values/Texts.class")
     for sources, classes in (("src/main/java/", "classes"), ("src/test/java/", "test-classes")):
         if source.startswith(sources) and source.endswith(".java") and not source.endswith("-info.java"):
             return Path("target", classes, source.removeprefix(sources)).with_suffix(".class")

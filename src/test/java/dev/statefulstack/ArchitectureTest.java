@@ -12,9 +12,11 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.plan.SecureState;
-import dev.statefulstack.plan.Security;
+import dev.statefulstack.internal.model.stack.SecureState;
+import dev.statefulstack.internal.model.stack.Security;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -33,7 +35,8 @@ class ArchitectureTest {
             "annotation",
             "tree",
             "redact",
-            "plan",
+            "values",
+            "model",
             "yaml",
             "files",
             "resources",
@@ -47,6 +50,7 @@ class ArchitectureTest {
             "kustomize",
             "rules",
             "diagram",
+            "diff",
             "change",
             "drift",
             "live",
@@ -74,8 +78,19 @@ class ArchitectureTest {
             "command");
 
     @ArchTest
-    static final ArchRule packagesHaveNoCycles =
-            slices().matching(ROOT + ".(**)").should().beFreeOfCycles();
+    static final ArchRule packagesHaveNoCycles = slices().assignedFrom(new SliceAssignment() {
+                @Override
+                public SliceIdentifier getIdentifierOf(JavaClass type) {
+                    return leaf(type).isEmpty() ? SliceIdentifier.ignore() : SliceIdentifier.of(leaf(type));
+                }
+
+                @Override
+                public String getDescription() {
+                    return "packages";
+                }
+            })
+            .should()
+            .beFreeOfCycles();
 
     @ArchTest
     static final ArchRule treeUsesNoOtherPackage = onlyUses("tree");
@@ -84,45 +99,48 @@ class ArchitectureTest {
     static final ArchRule redactionUsesTheTree = onlyUses("redact", "tree");
 
     @ArchTest
-    static final ArchRule planUsesNoOtherPackage = onlyUses("plan");
+    static final ArchRule theModelUsesNoOtherPackage = onlyUses("model");
+
+    @ArchTest
+    static final ArchRule valuesUseNoOtherPackage = onlyUses("values");
 
     @ArchTest
     static final ArchRule yamlUsesTheTree = onlyUses("yaml", "tree", "files");
 
     @ArchTest
-    static final ArchRule resourcesUsePlanAndTree = onlyUses("resources", "plan", "tree");
+    static final ArchRule resourcesUseTheModelAndTheTree = onlyUses("resources", "model", "tree");
 
     @ArchTest
-    static final ArchRule monitoringAddsToPlansAndKnowsNoSystem = onlyUses("monitoring", "plan", "yaml", "tree");
+    static final ArchRule monitoringAddsToModelsAndKnowsNoSystem = onlyUses("monitoring", "model", "yaml", "tree");
 
     @ArchTest
     static final ArchRule findingsKnowNoManifest = onlyUses("check", "tree");
 
     @ArchTest
     static final ArchRule readersOfManifestsKnowNoRules =
-            onlyUses("manifest", "check", "tree", "yaml", "plan", "resources");
+            onlyUses("manifest", "check", "tree", "yaml", "model", "resources");
 
     @ArchTest
     static final ArchRule kustomizeKnowsNoRules = onlyUses("kustomize", "manifest", "tree", "yaml", "files");
 
     @ArchTest
-    static final ArchRule rulesLookAtManifests = onlyUses("rules", "manifest", "check", "tree", "plan");
+    static final ArchRule rulesLookAtManifests = onlyUses("rules", "manifest", "check", "tree", "model");
 
     @ArchTest
-    static final ArchRule diagramsUseTheIndexOfManifests = onlyUses("diagram", "manifest", "tree", "plan");
+    static final ArchRule diagramsUseTheIndexOfManifests = onlyUses("diagram", "manifest", "tree", "model");
 
     @ArchTest
-    static final ArchRule actionsAreData = onlyUses("action", "tree", "yaml", "manifest", "check", "plan");
+    static final ArchRule actionsAreData = onlyUses("action", "tree", "yaml", "manifest", "check", "model");
 
     @ArchTest
     static final ArchRule healthChecksAreData = onlyUses("health", "action", "manifest", "tree");
 
     @ArchTest
-    static final ArchRule credentialsAreReadFromManifests = onlyUses("credential", "manifest", "tree", "plan");
+    static final ArchRule credentialsAreReadFromManifests = onlyUses("credential", "manifest", "tree", "model");
 
     @ArchTest
     static final ArchRule theKubectlClientKnowsNoCommand =
-            onlyUses("cluster", "change", "manifest", "check", "tree", "yaml", "plan", "files");
+            onlyUses("cluster", "change", "manifest", "check", "tree", "yaml", "model", "files");
 
     /** Kustomize and git have their own callers. */
     @ArchTest
@@ -136,6 +154,9 @@ class ArchitectureTest {
             .haveSimpleName("Subprocess");
 
     @ArchTest
+    static final ArchRule differencesKnowNoVerdict = onlyUses("diff", "manifest", "tree", "yaml", "model");
+
+    @ArchTest
     static final ArchRule changesUseFindingsAndTheTreeAndKnowNoSystem = onlyUses(
             "change",
             "action",
@@ -147,31 +168,31 @@ class ArchitectureTest {
             "check",
             "tree",
             "yaml",
-            "plan",
+            "model",
             "files");
 
     @ArchTest
     static final ArchRule theDoctorKnowsNoSystem =
-            onlyUses("doctor", "cluster", "action", "health", "change", "manifest", "check", "tree", "plan");
+            onlyUses("doctor", "cluster", "action", "health", "change", "manifest", "check", "tree", "model");
 
     @ArchTest
     static final ArchRule gitOpsKnowsNoCommand =
-            onlyUses("gitops", "cluster", "change", "manifest", "check", "tree", "yaml", "plan");
+            onlyUses("gitops", "cluster", "change", "manifest", "check", "tree", "yaml", "model");
 
     @ArchTest
     static final ArchRule liveStacksKnowNoSystem =
-            onlyUses("live", "cluster", "action", "check", "health", "change", "manifest", "tree", "plan");
+            onlyUses("live", "cluster", "action", "check", "health", "change", "manifest", "tree", "model");
 
     @ArchTest
     static final ArchRule driftKnowsNoSystem =
-            onlyUses("drift", "live", "cluster", "action", "change", "manifest", "check", "tree", "yaml", "plan");
+            onlyUses("drift", "live", "cluster", "action", "change", "manifest", "check", "tree", "yaml", "model");
 
     @ArchTest
     static final ArchRule dailyOperationsKnowNoSystem = operates("daily", "drift", "gitops", "doctor", "secrets");
 
     @ArchTest
     static final ArchRule secretsKnowNoSystem = onlyUses(
-            "secrets", "cluster", "action", "credential", "change", "manifest", "check", "tree", "yaml", "plan");
+            "secrets", "cluster", "action", "credential", "change", "manifest", "check", "tree", "yaml", "model");
 
     @ArchTest
     static final ArchRule recordsKnowNoCommand = operates("record");
@@ -209,7 +230,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule backupsKnowNoSystem =
-            onlyUses("backups", "action", "cluster", "change", "manifest", "check", "tree", "yaml", "plan");
+            onlyUses("backups", "action", "cluster", "change", "manifest", "check", "tree", "yaml", "model");
 
     /** It is an optional dependency, so everything else must work without it. */
     @ArchTest
@@ -226,7 +247,7 @@ class ArchitectureTest {
             "credential",
             "monitoring",
             "tree",
-            "plan",
+            "model",
             "yaml",
             "files",
             "resources",
@@ -238,7 +259,17 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule theLintKnowsNoSystem = onlyUses(
-            "lint", "kustomize", "rules", "manifest", "check", "diagram", "yaml", "tree", "plan", "resources", "files");
+            "lint",
+            "kustomize",
+            "rules",
+            "manifest",
+            "check",
+            "diagram",
+            "yaml",
+            "tree",
+            "model",
+            "resources",
+            "files");
 
     @ArchTest
     static final ArchRule scriptsUseStacksAndFindings = onlyUses("script", "stack", "check", "files");
@@ -248,7 +279,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule projectsUseStacksAndScripts =
-            onlyUses("project", "files", "stack", "script", "manifest", "check", "yaml", "tree", "plan");
+            onlyUses("project", "files", "stack", "script", "manifest", "check", "yaml", "tree", "model");
 
     @ArchTest
     static final ArchRule theCommandLineIsThin = onlyUses(
@@ -277,7 +308,7 @@ class ArchitectureTest {
             "backups",
             "manifest",
             "check",
-            "plan");
+            "model");
 
     /** The library that a goal runs is another copy, so a reference to a class of ours would be to the wrong one. */
     @ArchTest
@@ -314,7 +345,7 @@ class ArchitectureTest {
             "monitoring",
             "yaml",
             "stack",
-            "plan",
+            "model",
             "rules",
             "manifest",
             "check",
@@ -334,7 +365,7 @@ class ArchitectureTest {
             "monitoring",
             "yaml",
             "stack",
-            "plan",
+            "model",
             "rules",
             "manifest",
             "check",
@@ -352,7 +383,7 @@ class ArchitectureTest {
             "monitoring",
             "yaml",
             "stack",
-            "plan",
+            "model",
             "rules",
             "manifest",
             "check",
@@ -376,7 +407,7 @@ class ArchitectureTest {
                     "health",
                     "credential",
                     "stack",
-                    "plan",
+                    "model",
                     "rules",
                     "manifest",
                     "check",
@@ -416,7 +447,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule descriptionsKnowNoSystem =
-            onlyUses("system", "action", "health", "credential", "manifest", "check", "change", "plan", "tree");
+            onlyUses("system", "action", "health", "credential", "manifest", "check", "change", "model", "tree");
 
     @ArchTest
     static final ArchRule theWordsForAnySystemKnowNone = onlyUses(
@@ -426,7 +457,7 @@ class ArchitectureTest {
             "credential",
             "system",
             "stack",
-            "plan",
+            "model",
             "rules",
             "manifest",
             "check",
@@ -436,7 +467,7 @@ class ArchitectureTest {
     /** It writes nothing, runs nothing and checks nothing. */
     @ArchTest
     static final ArchRule importKnowsNoSystem =
-            onlyUses("adopt", "system", "stack", "lint", "manifest", "check", "resources", "change", "plan", "tree");
+            onlyUses("adopt", "system", "stack", "lint", "manifest", "check", "resources", "change", "model", "tree");
 
     @ArchTest
     static final ArchRule nobodyUsesTheRoot = noClasses()
@@ -585,22 +616,19 @@ class ArchitectureTest {
                                         "check",
                                         "tree",
                                         "yaml",
-                                        "plan"))
+                                        "model"))
                         .toArray(String[]::new));
     }
 
     private static ArchRule onlyUses(String name, String... mayUse) {
         return noClasses()
-                .that()
-                .resideInAPackage(ROOT + ".." + name)
+                .that(DescribedPredicate.describe(
+                        "are in " + name, (JavaClass type) -> leaf(type).equals(name)))
                 .should()
                 .dependOnClassesThat(new DescribedPredicate<JavaClass>("are outside of " + String.join(", ", mayUse)) {
                     @Override
                     public boolean test(JavaClass type) {
-                        return isOurs(type)
-                                && !isRedaction(type)
-                                && !leaf(type).equals(name)
-                                && !Set.of(mayUse).contains(leaf(type));
+                        return isOurs(type) && !leaf(type).equals(name) && !isAllowed(type, Set.of(mayUse));
                     }
                 })
                 .allowEmptyShould(false);
@@ -610,9 +638,11 @@ class ArchitectureTest {
         return !leaf(type).isEmpty() && !SHARED.contains(leaf(type));
     }
 
-    /** Every package that writes a message may use it. */
-    private static boolean isRedaction(JavaClass type) {
-        return leaf(type).equals("redact");
+    /** Every package may redact a message and parse a value. Permission to use changes includes their differences. */
+    private static boolean isAllowed(JavaClass type, Set<String> packages) {
+        return Set.of("redact", "values").contains(leaf(type))
+                || packages.contains(leaf(type))
+                || (leaf(type).equals("diff") && packages.contains("change"));
     }
 
     private static boolean isOurs(JavaClass type) {
@@ -620,8 +650,11 @@ class ArchitectureTest {
                 && (type.getPackageName().equals(ROOT) || type.getPackageName().startsWith(ROOT + "."));
     }
 
-    /** The last part of the package's name; empty for the root. */
+    /** The last part of the package's name; empty for the root. The option values and their implementation count as one package. */
     private static String leaf(JavaClass type) {
+        if (Set.of(ROOT + ".plan", ROOT + ".internal.model.stack").contains(type.getPackageName())) {
+            return "model";
+        }
         if (!type.getPackageName().startsWith(ROOT + ".")) {
             return "";
         }
@@ -641,8 +674,7 @@ class ArchitectureTest {
             type.getDirectDependenciesFromSelf().stream()
                     .filter(dependency -> isOurs(dependency.getTargetClass()))
                     .filter(dependency -> !leaf(dependency.getTargetClass()).equals(leaf(type)))
-                    .filter(dependency -> !isRedaction(dependency.getTargetClass()))
-                    .filter(dependency -> !packages.contains(leaf(dependency.getTargetClass())))
+                    .filter(dependency -> !isAllowed(dependency.getTargetClass(), packages))
                     .forEach(dependency -> events.add(com.tngtech.archunit.lang.SimpleConditionEvent.violated(
                             type, dependency.getDescription())));
         }

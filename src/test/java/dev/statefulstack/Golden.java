@@ -2,7 +2,7 @@ package dev.statefulstack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.plan.Labels;
+import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.StackBase;
 import java.io.IOException;

@@ -81,10 +81,10 @@ class PublicApiTest {
             "internal.model.manifest.ManifestCheck",
             "internal.model.manifest.Document",
             "internal.model.manifest.Inventory",
-            "plan.ClientNeeds",
-            "plan.Group$Kind",
-            "plan.Identity",
-            "plan.Plan");
+            "internal.model.stack.ClientNeeds",
+            "internal.model.stack.Group$Kind",
+            "internal.model.stack.Identity",
+            "internal.model.stack.StackModel");
 
     private static final String ROOT = "dev.statefulstack.";
     private static final Pattern OURS = Pattern.compile("dev\\.statefulstack(?:\\.[\\w$]+)+");

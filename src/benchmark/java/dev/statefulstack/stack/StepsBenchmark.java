@@ -1,16 +1,16 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.internal.model.manifest.ManifestCheck;
+import dev.statefulstack.check.Report;
 import dev.statefulstack.internal.analysis.rules.GeneralChecks;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Inventory;
-import dev.statefulstack.check.Report;
-import dev.statefulstack.plan.Plan;
+import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.resources.ModelWalker;
 import dev.statefulstack.internal.model.resources.ResourceFactory;
-import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.internal.model.stack.StackModel;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
+import dev.statefulstack.tree.MapNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,8 +37,8 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 5, time = 2)
 public class StepsBenchmark {
     private final StackBase<?> stack = kafka();
-    private final Plan plan = stack.plan(settings(stack));
-    private final List<HasMetadata> objects = ResourceFactory.build(plan);
+    private final StackModel model = stack.model(settings(stack));
+    private final List<HasMetadata> objects = ResourceFactory.build(model);
     private final List<MapNode> tree = tree(objects);
     private final List<ManifestCheck> ofKafka = stack.checks();
 
@@ -81,13 +81,13 @@ public class StepsBenchmark {
     }
 
     @Benchmark
-    public Plan step3_optionsToPlan() {
-        return stack.plan(settings(stack));
+    public StackModel step3_optionsToPlan() {
+        return stack.model(settings(stack));
     }
 
     @Benchmark
     public List<HasMetadata> step4_planToObjects() {
-        return ResourceFactory.build(plan);
+        return ResourceFactory.build(model);
     }
 
     @Benchmark
@@ -122,6 +122,6 @@ public class StepsBenchmark {
     @Benchmark
     public String nothingButTheLine() {
         StackBase<?> made = kafka();
-        return YamlWriter.write(tree(ResourceFactory.build(made.plan(settings(made)))));
+        return YamlWriter.write(tree(ResourceFactory.build(made.model(settings(made)))));
     }
 }

@@ -3,7 +3,7 @@ package dev.statefulstack.application;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.plan.Plan;
+import dev.statefulstack.internal.model.stack.StackModel;
 import dev.statefulstack.stack.ApplicationBase;
 import dev.statefulstack.stack.Autoscaled;
 import dev.statefulstack.stack.Connections;
@@ -117,19 +117,19 @@ public final class ApplicationStack extends ApplicationBase<ApplicationStack> {
     }
 
     @Override
-    protected Plan plan(Settings settings) {
+    protected StackModel model(Settings settings) {
         return settings.options().get(KIND) == Kind.EXTERNAL
-                ? ExternalApplication.plan(settings)
-                : ApplicationPlanner.plan(settings);
+                ? ExternalApplication.model(settings)
+                : ApplicationModeler.model(settings);
     }
 
     @Override
-    protected Plan finish(Plan plan, Settings settings) {
+    protected StackModel finish(StackModel model, Settings settings) {
         return switch (settings.options().get(KIND)) {
-            case DEPLOYMENT -> plan;
-            case EXTERNAL -> ExternalApplication.withoutWorkload(plan, settings);
+            case DEPLOYMENT -> model;
+            case EXTERNAL -> ExternalApplication.withoutWorkload(model, settings);
             case JOB, CRON_JOB ->
-                plan.asTask(
+                model.asTask(
                         settings.options().find(SCHEDULE), settings.options().find(DEADLINE));
         };
     }

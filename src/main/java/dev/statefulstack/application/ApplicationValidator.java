@@ -2,9 +2,9 @@ package dev.statefulstack.application;
 
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.plan.CronSchedule;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.text.values.CronSchedule;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Group;
 import dev.statefulstack.stack.Autoscaled;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.Connections;

@@ -12,7 +12,7 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Substitution;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.text.values.Version;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -48,7 +48,7 @@ final class AutoRepairRollout {
                     && canRollBack(before)
                     && seen.add(after.document().stackId())) {
                 check(
-                        set.variable(CassandraPlanner.CONTAINER, CassandraConfig.EXTRA_OPTIONS, before, after),
+                        set.variable(CassandraModeler.CONTAINER, CassandraConfig.EXTRA_OPTIONS, before, after),
                         before,
                         after,
                         versions,

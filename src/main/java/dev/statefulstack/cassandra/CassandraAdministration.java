@@ -25,7 +25,7 @@ final class CassandraAdministration implements Administration {
     public List<UsageCheck> usage(Workload set) {
         long limit =
                 UsageCheck.sum(Server.of(set).env(CassandraConfig.EXTRA_OPTIONS), CassandraSizing.CONNECTIONS + "=");
-        return List.of(ContainerUsage.of(set, CassandraPlanner.CQL.name(), limit));
+        return List.of(ContainerUsage.of(set, CassandraModeler.CQL.name(), limit));
     }
 
     @Override

@@ -1,16 +1,16 @@
 package dev.statefulstack.cassandra;
 
-import dev.statefulstack.plan.AdminClient;
-import dev.statefulstack.plan.BackupMethod;
-import dev.statefulstack.plan.BackupPaths;
-import dev.statefulstack.plan.BootstrapGate;
+import dev.statefulstack.internal.model.stack.AdminClient;
+import dev.statefulstack.internal.model.stack.BackupMethod;
+import dev.statefulstack.internal.model.stack.BackupPaths;
+import dev.statefulstack.internal.model.stack.BootstrapGate;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Group;
-import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.Security;
-import dev.statefulstack.plan.Storage;
-import dev.statefulstack.plan.Template;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -35,7 +35,7 @@ final class CassandraBackup {
         return settings.restore() == null ? "" : ". " + BackupPaths.SCRIPTS + "/" + RESTORE + "\n";
     }
 
-    static BackupMethod method(Settings settings, Plan plan) {
+    static BackupMethod method(Settings settings, StackModel model) {
         StringJoiner parts = new StringJoiner(" ");
         for (Layout.Center center : Layout.of(settings).centers()) {
             for (Layout.RackPods rack : center.parts()) {
@@ -71,13 +71,13 @@ final class CassandraBackup {
             needs.add(BackupMethod.Need.RESTORE_JOB);
             files.addAll(List.of(security.caFiles(), Security.adminPasswordFile(security.adminPassword())));
         }
-        Group node = plan.groups().get(0);
+        Group node = model.groups().get(0);
         AdminClient client = BackupMethod.clientOf(
                 node,
                 jvmVariables(node),
                 new Storage(List.of(), CassandraImage.scratch(""), files),
-                List.of(CassandraPlanner.CQL));
-        return new BackupMethod("cassandra", client, scripts, plan.groups(), "768Mi", null, needs);
+                List.of(CassandraModeler.CQL));
+        return new BackupMethod("cassandra", client, scripts, model.groups(), "768Mi", null, needs);
     }
 
     /** The server of the restore test has the memory and the settings of a node. */

@@ -21,7 +21,7 @@ import dev.statefulstack.internal.model.credential.Credential;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.ImageReference;
+import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -87,7 +87,7 @@ public final class CassandraChange implements SystemComparison {
         ImageReference image = Workload.image(container);
         return image != null && image.isBitnami() && image.lastSegment().equals("cassandra")
                 ? List.of(PASSWORD)
-                : Nodes.text(container, "name").equals(CassandraPlanner.CONTAINER)
+                : Nodes.text(container, "name").equals(CassandraModeler.CONTAINER)
                         ? CassandraSecurity.credentials(container)
                         : List.of();
     }
@@ -185,7 +185,7 @@ public final class CassandraChange implements SystemComparison {
     }
 
     static Action nodetool(StatefulSetPair set, String pod, String command) {
-        return Actions.exec(set.after(), pod, CassandraPlanner.CONTAINER, "nodetool", command);
+        return Actions.exec(set.after(), pod, CassandraModeler.CONTAINER, "nodetool", command);
     }
 
     @Override
@@ -273,7 +273,7 @@ public final class CassandraChange implements SystemComparison {
                 verdicts.add(
                         Effect.AT_RISK,
                         FIXED,
-                        set.variable(CassandraPlanner.CONTAINER, name, before, after),
+                        set.variable(CassandraModeler.CONTAINER, name, before, after),
                         old + " -> " + now,
                         "keep the old value; a different one needs a new datacenter, which you fill with "
                                 + "nodetool rebuild, or a new cluster");
@@ -313,7 +313,7 @@ public final class CassandraChange implements SystemComparison {
             verdicts.add(
                     Effect.AT_RISK,
                     NEW_SEED,
-                    set.variable(CassandraPlanner.CONTAINER, CassandraConfig.SEEDS, before, after),
+                    set.variable(CassandraModeler.CONTAINER, CassandraConfig.SEEDS, before, after),
                     "new pods are seed nodes at their first start: " + String.join(", ", fresh),
                     set.after().document().isGenerated()
                             ? "keep the old seed list until they have joined: call .initialReplicas(n) with the replicas of"

@@ -3,7 +3,7 @@ package dev.statefulstack.cassandra;
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.internal.analysis.rules.ServerSettings;
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.text.values.Names;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;

@@ -1,10 +1,10 @@
 package dev.statefulstack.cassandra;
 
-import dev.statefulstack.plan.Advisory;
-import dev.statefulstack.plan.ImageReference;
-import dev.statefulstack.plan.Releases;
-import dev.statefulstack.plan.Storage;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.model.stack.Advisory;
+import dev.statefulstack.internal.model.stack.Releases;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.text.values.ImageReference;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.stack.Advisories;
 import dev.statefulstack.stack.ServerJvm;
 import java.util.Collections;

@@ -1,17 +1,17 @@
 package dev.statefulstack.cassandra;
 
 import dev.statefulstack.change.OwnedData;
-import dev.statefulstack.plan.AdminClient;
-import dev.statefulstack.plan.Container;
-import dev.statefulstack.plan.DesiredState;
+import dev.statefulstack.internal.model.stack.AdminClient;
+import dev.statefulstack.internal.model.stack.Container;
+import dev.statefulstack.internal.model.stack.DesiredState;
+import dev.statefulstack.internal.model.stack.Identity;
+import dev.statefulstack.internal.model.stack.Login;
+import dev.statefulstack.internal.model.stack.Resources;
+import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.plan.Identity;
-import dev.statefulstack.plan.Login;
-import dev.statefulstack.plan.Resources;
-import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.Security;
-import dev.statefulstack.plan.Storage;
-import dev.statefulstack.plan.Template;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +61,7 @@ final class CassandraLogins {
     static @Nullable DesiredState desiredState(Settings settings) {
         Security security = settings.security();
         CassandraSecurityMode mode = CassandraSecurityMode.of(security);
-        if (!mode.managesRoles() && (security.logins().isEmpty() || CassandraPlanner.hasCustomAccess(settings))) {
+        if (!mode.managesRoles() && (security.logins().isEmpty() || CassandraModeler.hasCustomAccess(settings))) {
             return null;
         }
         Map<String, String> files = new TreeMap<>();
@@ -81,7 +81,7 @@ final class CassandraLogins {
                     Template.load("cassandra/" + PHASE_PROGRAM)
                             .fill(
                                     "authenticates",
-                                    Boolean.toString(CassandraPlanner.hasCustomAuthenticator(settings))));
+                                    Boolean.toString(CassandraModeler.hasCustomAuthenticator(settings))));
         }
         return new DesiredState(
                 client(settings), files, List.of("python3", DesiredState.path(prepares ? PHASE_PROGRAM : PROGRAM)));
@@ -148,6 +148,6 @@ final class CassandraLogins {
                 List.of(),
                 new Resources("100m", null, "512Mi"),
                 new Container.Security(settings.user(CassandraImage.USER), true));
-        return new AdminClient(container, new Storage(List.of(), List.of(), files), List.of(CassandraPlanner.CQL));
+        return new AdminClient(container, new Storage(List.of(), List.of(), files), List.of(CassandraModeler.CQL));
     }
 }

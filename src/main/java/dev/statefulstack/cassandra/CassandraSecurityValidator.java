@@ -2,9 +2,9 @@ package dev.statefulstack.cassandra;
 
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.stack.Login;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.plan.Login;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.JvmOptions;
 import dev.statefulstack.stack.KeyValue;
@@ -44,7 +44,7 @@ final class CassandraSecurityValidator extends ChecksBase {
             setting.get().namedGrants().forEach(grant -> grant(setting, grant));
         }
         remoteJmx();
-        if (CassandraPlanner.hasCustomAuthenticator(settings)) {
+        if (CassandraModeler.hasCustomAuthenticator(settings)) {
             requireAdminPasswordInPhase(CassandraSecurity.DEFAULT_ROLE);
         }
         refuseInSecureStack(

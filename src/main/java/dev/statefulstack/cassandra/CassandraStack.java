@@ -6,18 +6,18 @@ import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.rules.SettingRules;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
+import dev.statefulstack.internal.model.stack.BackupMethod;
+import dev.statefulstack.internal.model.stack.ClientNeeds;
+import dev.statefulstack.internal.model.stack.Connection;
+import dev.statefulstack.internal.model.stack.DesiredState;
+import dev.statefulstack.internal.model.stack.Encryption;
+import dev.statefulstack.internal.model.stack.Releases;
+import dev.statefulstack.internal.model.stack.StackModel;
 import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.Backup;
-import dev.statefulstack.plan.BackupMethod;
 import dev.statefulstack.plan.BackupSource;
 import dev.statefulstack.plan.BitnamiRelease;
-import dev.statefulstack.plan.ClientNeeds;
-import dev.statefulstack.plan.Connection;
-import dev.statefulstack.plan.DesiredState;
-import dev.statefulstack.plan.Encryption;
-import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.Releases;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
@@ -60,7 +60,7 @@ public final class CassandraStack extends ServerBase<CassandraStack> implements 
     /** Creates a Cassandra stack. Without racks, its client Service and StatefulSet are also called {@code name}. */
     public static CassandraStack named(String name) {
         return new CassandraStack(options(name, CassandraImage.RELEASES.defaultImage(), "10Gi", "1", DEFAULT_MEMORY)
-                .orElse(CassandraOptions.NUM_TOKENS, CassandraPlanner.NUM_TOKENS)
+                .orElse(CassandraOptions.NUM_TOKENS, CassandraModeler.NUM_TOKENS)
                 .orElse(CassandraOptions.REPAIR_INTERVAL, DEFAULT_REPAIR_INTERVAL));
     }
 
@@ -305,7 +305,7 @@ public final class CassandraStack extends ServerBase<CassandraStack> implements 
     }
 
     private static String contactPoint(Settings settings, Layout.Center center) {
-        return settings.dns().service(center.objectName()) + ":" + CassandraPlanner.CQL.number();
+        return settings.dns().service(center.objectName()) + ":" + CassandraModeler.CQL.number();
     }
 
     /** Keeps a null array as one null argument, so that validation reports it. */
@@ -329,8 +329,8 @@ public final class CassandraStack extends ServerBase<CassandraStack> implements 
     }
 
     @Override
-    protected BackupMethod backupMethod(Settings settings, Plan plan) {
-        return CassandraBackup.method(settings, plan);
+    protected BackupMethod backupMethod(Settings settings, StackModel model) {
+        return CassandraBackup.method(settings, model);
     }
 
     @Override
@@ -373,7 +373,7 @@ public final class CassandraStack extends ServerBase<CassandraStack> implements 
 
     @Override
     protected ClientNeeds clientNeeds(Settings settings, Port port) {
-        return CassandraPlanner.clientNeeds(settings);
+        return CassandraModeler.clientNeeds(settings);
     }
 
     @Override
@@ -387,7 +387,7 @@ public final class CassandraStack extends ServerBase<CassandraStack> implements 
     }
 
     @Override
-    protected @Nullable DesiredState desiredState(Settings settings, Plan plan) {
+    protected @Nullable DesiredState desiredState(Settings settings, StackModel model) {
         return CassandraLogins.desiredState(settings);
     }
 
@@ -440,8 +440,8 @@ public final class CassandraStack extends ServerBase<CassandraStack> implements 
     }
 
     @Override
-    protected Plan plan(Settings settings) {
-        return new CassandraPlanner(settings).plan();
+    protected StackModel model(Settings settings) {
+        return new CassandraModeler(settings).model();
     }
 
     @Override

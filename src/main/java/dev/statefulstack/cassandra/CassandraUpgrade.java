@@ -9,7 +9,7 @@ import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.change.Verdicts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.systems.system.SystemSpec;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.text.values.Version;
 import java.util.List;
 
 /** The rules for another version of one rack. */
@@ -39,7 +39,7 @@ record CassandraUpgrade(StatefulSetPair set, Node before, Node after, Verdicts v
         if (was == null || is == null) {
             return;
         }
-        Spot spot = set.image(CassandraPlanner.CONTAINER, before, after);
+        Spot spot = set.image(CassandraModeler.CONTAINER, before, after);
         String what = "Cassandra " + was + " -> " + is;
         String refusal = refusal(was, is);
         if (!refusal.isEmpty()) {

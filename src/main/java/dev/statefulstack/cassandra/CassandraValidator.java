@@ -4,10 +4,10 @@ import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.rules.AmountRules;
+import dev.statefulstack.internal.text.values.ImageReference;
+import dev.statefulstack.internal.text.values.Quantities;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.ImageReference;
-import dev.statefulstack.plan.Quantities;
-import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.Advisories;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.ImageVersions;
@@ -123,7 +123,7 @@ final class CassandraValidator extends ChecksBase {
     // ---- image
 
     private void image() {
-        CassandraImage image = CassandraPlanner.image(settings);
+        CassandraImage image = CassandraModeler.image(settings);
         ImageReference reference = settings.imageReference();
         String text = settings.imageText();
         boolean bitnami = reference != null && reference.isBitnami();
@@ -174,7 +174,7 @@ final class CassandraValidator extends ChecksBase {
 
     private void repairs() {
         Setting<String> setting = settings.options().explicit(CassandraOptions.REPAIR_INTERVAL);
-        CassandraImage image = CassandraPlanner.image(settings);
+        CassandraImage image = CassandraModeler.image(settings);
         Version version = image == null ? null : image.version();
         if (setting == null || setting.value() == null) {
             return;
@@ -246,7 +246,7 @@ final class CassandraValidator extends ChecksBase {
     }
 
     private void known(Setting<KeyValue> setting, KeyValue line) {
-        CassandraImage image = CassandraPlanner.image(settings);
+        CassandraImage image = CassandraModeler.image(settings);
         String key = line.key();
         add(setting, CassandraConfig.known().remark(key, key, image == null ? null : image.version()));
         if (CassandraConfig.isOneWord(line.value())) {

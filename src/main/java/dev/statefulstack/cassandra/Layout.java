@@ -1,10 +1,10 @@
 package dev.statefulstack.cassandra;
 
-import dev.statefulstack.plan.Dns;
-import dev.statefulstack.plan.Identity;
-import dev.statefulstack.plan.Labels;
-import dev.statefulstack.plan.Member;
-import dev.statefulstack.plan.PodRole;
+import dev.statefulstack.internal.model.stack.Dns;
+import dev.statefulstack.internal.model.stack.Identity;
+import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.stack.Member;
+import dev.statefulstack.internal.model.stack.PodRole;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;

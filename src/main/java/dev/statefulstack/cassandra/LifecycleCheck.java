@@ -67,15 +67,15 @@ final class LifecycleCheck implements ManifestCheck {
     private static void liveness(Node node) {
         String port = Nodes.text(node.container(), "livenessProbe", "tcpSocket", "port");
         String command = node.command("livenessProbe", "exec", "command");
-        boolean asksClients = port.equals(CassandraPlanner.CQL.name())
-                || port.equals(Integer.toString(CassandraPlanner.CQL.number()));
+        boolean asksClients = port.equals(CassandraModeler.CQL.name())
+                || port.equals(Integer.toString(CassandraModeler.CQL.number()));
         // nodetool is fine here: it already responds while a node joins.
         if (asksClients || command.contains("cqlsh")) {
             node.reportSet(
                     LIVENESS,
-                    "container " + CassandraPlanner.CONTAINER + " livenessProbe",
+                    "container " + CassandraModeler.CONTAINER + " livenessProbe",
                     command.isEmpty() ? "the probe checks port " + port : "the probe runs " + command.strip(),
-                    "probe port " + CassandraPlanner.INTRA.name() + ", or remove the liveness probe");
+                    "probe port " + CassandraModeler.INTRA.name() + ", or remove the liveness probe");
         }
     }
 
@@ -84,9 +84,9 @@ final class LifecycleCheck implements ManifestCheck {
         if (node.command(probe, "exec", "command").contains("nodetool") && timeout < NODETOOL_TIMEOUT) {
             node.reportSet(
                     NODETOOL,
-                    "container " + CassandraPlanner.CONTAINER + " " + probe,
+                    "container " + CassandraModeler.CONTAINER + " " + probe,
                     "the probe runs nodetool and waits only " + timeout + " s",
-                    "use a tcpSocket probe on port " + CassandraPlanner.CQL.name()
+                    "use a tcpSocket probe on port " + CassandraModeler.CQL.name()
                             + ", or set timeoutSeconds to at least " + NODETOOL_TIMEOUT);
         }
     }
@@ -96,7 +96,7 @@ final class LifecycleCheck implements ManifestCheck {
         if (command.contains("decommission")) {
             node.reportSet(
                     DECOMMISSION,
-                    "container " + CassandraPlanner.CONTAINER + " lifecycle.preStop",
+                    "container " + CassandraModeler.CONTAINER + " lifecycle.preStop",
                     "preStop runs " + command.strip(),
                     "run nodetool drain there, and decommission manually before you scale down");
         }

@@ -1,6 +1,6 @@
 package dev.statefulstack.cassandra;
 
-import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.stack.Settings;
 import java.math.BigDecimal;
 import java.math.RoundingMode;

@@ -19,7 +19,7 @@ final class Node extends ServerContainer {
         List<Node> nodes = new ArrayList<>();
         for (Workload set : Workload.statefulSetsIn(documents)) {
             for (MapNode container : set.serverCandidates()) {
-                if (Nodes.text(container, "name").equals(CassandraPlanner.CONTAINER)
+                if (Nodes.text(container, "name").equals(CassandraModeler.CONTAINER)
                         || (set.document().isFromFile() && Cassandra.isNode(container))) {
                     nodes.add(new Node(set, container));
                 }

@@ -5,9 +5,9 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.plan.EnvReferences;
-import dev.statefulstack.plan.Names;
-import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.internal.model.stack.EnvReferences;
+import dev.statefulstack.internal.text.values.Names;
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.tree.MapNode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -144,7 +144,7 @@ final class NodeCheck implements ManifestCheck {
         if (limit != null && Memory.isTooMuch(heap + (direct == null ? 0 : direct), limit)) {
             node.reportSet(
                     HEAP_OVER_LIMIT,
-                    "container " + CassandraPlanner.CONTAINER + " resources",
+                    "container " + CassandraModeler.CONTAINER + " resources",
                     "the heap is " + heapText + (directText.isEmpty() ? "" : ", direct memory " + directText)
                             + ", and the memory limit " + limitText,
                     "set the memory limit so that " + CassandraConfig.MAX_HEAP + " is half of it and "
@@ -171,7 +171,7 @@ final class NodeCheck implements ManifestCheck {
             if (CassandraImage.REWRITTEN.contains(path) && isReadOnly(node, name)) {
                 node.reportSet(
                         CONFIG_MOUNT,
-                        "container " + CassandraPlanner.CONTAINER + " volumeMounts",
+                        "container " + CassandraModeler.CONTAINER + " volumeMounts",
                         "the volume '" + name + "' is mounted at " + path,
                         "copy the files with an init container into an emptyDir that is mounted there, or configure"
                                 + " cassandra.yaml through the image's CASSANDRA_* variables");
@@ -210,7 +210,7 @@ final class NodeCheck implements ManifestCheck {
                 || !(arguments.isEmpty() || (arguments + " ").startsWith("cassandra ") || arguments.startsWith("-"))) {
             node.reportSet(
                     COMMAND,
-                    "container " + CassandraPlanner.CONTAINER + " command",
+                    "container " + CassandraModeler.CONTAINER + " command",
                     "the container runs " + (program + " " + arguments).strip(),
                     "remove command, and start args with \"cassandra\", \"-f\"");
         }

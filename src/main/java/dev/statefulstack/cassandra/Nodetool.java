@@ -8,6 +8,7 @@ import dev.statefulstack.internal.model.action.Gauge;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.text.values.Lists;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -31,13 +32,13 @@ final class Nodetool {
 
     /** Returns a command that streams or rewrites a node's data. */
     static Action detached(Workload set, String pod, String... arguments) {
-        return Actions.of(set, exec(pod, Actions.concat(List.of("nodetool"), List.of(arguments))))
+        return Actions.of(set, exec(pod, Lists.concat(List.of("nodetool"), List.of(arguments))))
                 .detached(new Gauge(
                         List.of("sh", "-c", "nodetool netstats; nodetool compactionstats"), Nodetool::progress));
     }
 
     private static Operation.Exec exec(String pod, List<String> program) {
-        return new Operation.Exec(pod, CassandraPlanner.CONTAINER, program, List.of());
+        return new Operation.Exec(pod, CassandraModeler.CONTAINER, program, List.of());
     }
 
     static String progress(String statistics) {

@@ -1,6 +1,6 @@
 package dev.statefulstack.cassandra;
 
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.text.values.Names;
 
 /**
  * Which values are safe for the image's entrypoint, which inserts them into YAML with {@code sed} and no escaping. Source:

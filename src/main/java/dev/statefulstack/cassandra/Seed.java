@@ -1,6 +1,6 @@
 package dev.statefulstack.cassandra;
 
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.plan.Port;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,8 +5,8 @@ import dev.statefulstack.check.Severity;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.EnvReferences;
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.model.stack.EnvReferences;
+import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.tree.MapNode;
 import java.util.List;
 import java.util.Map;
@@ -137,7 +137,7 @@ final class SeedList {
             policy.report(
                     SeedCheck.BLOCKED,
                     "spec.ingress",
-                    "port " + CassandraPlanner.INTRA.number() + " is open to pods of this cluster only",
+                    "port " + CassandraModeler.INTRA.number() + " is open to pods of this cluster only",
                     "add an ipBlock or a namespaceSelector that admits the other nodes");
         }
     }
@@ -161,8 +161,8 @@ final class SeedList {
         boolean found = ports.isEmpty();
         for (MapNode port : ports) {
             String number = Nodes.text(port, "port");
-            found |= number.equals(CassandraPlanner.INTRA.name())
-                    || number.equals(Integer.toString(CassandraPlanner.INTRA.number()));
+            found |= number.equals(CassandraModeler.INTRA.name())
+                    || number.equals(Integer.toString(CassandraModeler.INTRA.number()));
         }
         return found;
     }

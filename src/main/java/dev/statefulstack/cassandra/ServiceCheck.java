@@ -53,11 +53,11 @@ final class ServiceCheck implements ManifestCheck {
         for (MapNode port : Nodes.maps(service.root(), "spec", "ports")) {
             if (isPort(port, JMX_PORT, "jmx")) {
                 service.report(JMX, "spec.ports", "port " + JMX_PORT + " is JMX", "remove it; run nodetool in the pod");
-            } else if (!headless && isPort(port, CassandraPlanner.INTRA.number(), CassandraPlanner.INTRA.name())) {
+            } else if (!headless && isPort(port, CassandraModeler.INTRA.number(), CassandraModeler.INTRA.name())) {
                 service.report(
                         INTERNODE,
                         "spec.ports",
-                        service.name() + " has the port " + CassandraPlanner.INTRA.number(),
+                        service.name() + " has the port " + CassandraModeler.INTRA.number(),
                         "expose it only on the headless Service");
             }
         }

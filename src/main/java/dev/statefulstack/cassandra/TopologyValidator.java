@@ -4,8 +4,8 @@ import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.rules.NameRules;
-import dev.statefulstack.plan.Identity;
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.model.stack.Identity;
+import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.ReleaseValidator;
@@ -247,7 +247,7 @@ final class TopologyValidator extends ChecksBase {
                             + (fewer + racks)
                             + "); while you scale between them, .allow(\"cassandra-racks-uneven\", \"growing\")");
         }
-        if (racks > 1 && !CassandraPlanner.usesSyncWaves(settings)) {
+        if (racks > 1 && !CassandraModeler.usesSyncWaves(settings)) {
             add(
                     ROLL_TOGETHER,
                     about,
@@ -263,7 +263,7 @@ final class TopologyValidator extends ChecksBase {
         if (racks < 2 || center.pods() == racks) {
             return;
         }
-        int fewest = CassandraPlanner.usesSyncWaves(settings) ? 2 : racks;
+        int fewest = CassandraModeler.usesSyncWaves(settings) ? 2 : racks;
         for (Setting<KeyValue> setting : settings.options().given(CassandraOptions.CONFIG)) {
             KeyValue line = setting.get();
             if (line.key().equals(CassandraConfig.ALLOCATOR_FACTOR)

@@ -2,6 +2,9 @@ package dev.statefulstack.change;
 
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.analysis.diff.Difference;
+import dev.statefulstack.internal.analysis.diff.StoredObject;
+import dev.statefulstack.internal.analysis.diff.Values;
 import dev.statefulstack.internal.model.manifest.Amount;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Documents;

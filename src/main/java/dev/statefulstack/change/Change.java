@@ -2,6 +2,8 @@ package dev.statefulstack.change;
 
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.analysis.diff.Comparison;
+import dev.statefulstack.internal.analysis.diff.Difference;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.action.Operation;
@@ -9,10 +11,10 @@ import dev.statefulstack.internal.model.action.ShellLine;
 import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.plan.KubernetesVersion;
-import dev.statefulstack.plan.Labels;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -341,7 +343,7 @@ public final class Change {
             for (Difference difference : metadata) {
                 paths.add(difference.path(1) + ": " + difference.values());
             }
-            Spot spot = metadata.get(0).at(pair);
+            Spot spot = pair.spot(metadata.get(0));
             verdicts.add(
                     Effect.NOTHING,
                     CommonRules.METADATA,

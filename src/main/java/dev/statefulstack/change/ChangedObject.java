@@ -1,6 +1,7 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.analysis.diff.Difference;
 import dev.statefulstack.plan.KubernetesVersion;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,15 +36,15 @@ record ChangedObject(Pair pair, List<Difference> differences, Versions versions,
     }
 
     void add(Effect effect, Rule rule, Difference difference, String what) {
-        verdicts.add(effect, rule, difference.at(pair), what);
+        verdicts.add(effect, rule, pair.spot(difference), what);
     }
 
     void add(Effect effect, Rule rule, Difference difference, String what, String fix) {
-        verdicts.add(effect, rule, difference.at(pair), what, fix);
+        verdicts.add(effect, rule, pair.spot(difference), what, fix);
     }
 
     void add(Effect effect, Rule rule, Difference difference, String what, Remedy remedy) {
-        verdicts.add(effect, rule, difference.at(pair), what, remedy);
+        verdicts.add(effect, rule, pair.spot(difference), what, remedy);
     }
 
     /** Reports a field that changes without replacing pods. */

@@ -1,8 +1,9 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.analysis.diff.Difference;
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.plan.KubernetesVersion;
-import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.tree.Node;
 import dev.statefulstack.tree.ScalarNode;
 import java.math.BigDecimal;

@@ -1,6 +1,7 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.analysis.diff.Difference;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.FieldValue;
@@ -9,7 +10,7 @@ import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Pruning;
-import dev.statefulstack.plan.Labels;
+import dev.statefulstack.internal.model.stack.Labels;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

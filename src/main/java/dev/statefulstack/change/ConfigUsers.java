@@ -1,5 +1,7 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.internal.analysis.diff.Comparison;
+import dev.statefulstack.internal.analysis.diff.Difference;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.credential.ConfigReader;
@@ -7,7 +9,7 @@ import dev.statefulstack.internal.model.credential.ValueSource;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Labels;
+import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import dev.statefulstack.tree.ScalarNode;

@@ -1,10 +1,11 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.analysis.diff.Difference;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.ImageReference;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.text.values.ImageReference;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;

@@ -1,6 +1,9 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.analysis.diff.Comparison;
+import dev.statefulstack.internal.analysis.diff.Difference;
+import dev.statefulstack.internal.analysis.diff.Values;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.statefulstack.change;
 
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.plan.Labels;
+import dev.statefulstack.internal.model.stack.Labels;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;

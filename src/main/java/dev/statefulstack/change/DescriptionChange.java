@@ -3,7 +3,7 @@ package dev.statefulstack.change;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.manifest.Description;
 import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.plan.Labels;
+import dev.statefulstack.internal.model.stack.Labels;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -7,7 +7,7 @@ import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.LabelSelectors;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.plan.Labels;
+import dev.statefulstack.internal.model.stack.Labels;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -3,7 +3,7 @@ package dev.statefulstack.change;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.plan.Labels;
+import dev.statefulstack.internal.model.stack.Labels;
 import java.util.List;
 import java.util.function.Supplier;
 

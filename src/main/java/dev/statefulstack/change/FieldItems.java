@@ -1,12 +1,16 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.change.SummaryItem.Kind;
+import dev.statefulstack.internal.analysis.diff.Comparison;
+import dev.statefulstack.internal.analysis.diff.Difference;
+import dev.statefulstack.internal.analysis.diff.EmbeddedJson;
+import dev.statefulstack.internal.analysis.diff.Values;
 import dev.statefulstack.internal.model.manifest.ConfigNames;
 import dev.statefulstack.internal.model.manifest.Groups;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.internal.text.redact.Redactor;
-import dev.statefulstack.plan.Labels;
 import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;

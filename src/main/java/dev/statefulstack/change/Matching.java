@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.internal.analysis.diff.ConfigVersions;
 import dev.statefulstack.internal.model.manifest.Document;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -7,7 +7,7 @@ import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.ExternalPods;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.ImageReference;
+import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import java.util.ArrayList;

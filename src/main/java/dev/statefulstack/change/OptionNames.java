@@ -1,6 +1,7 @@
 package dev.statefulstack.change;
 
-import dev.statefulstack.plan.Labels;
+import dev.statefulstack.internal.analysis.diff.Difference;
+import dev.statefulstack.internal.model.stack.Labels;
 import java.util.List;
 
 /** Tells a user which option to take out of a change. */

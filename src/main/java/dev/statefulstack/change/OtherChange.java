@@ -1,13 +1,14 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.analysis.diff.Difference;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.FieldValue;
 import dev.statefulstack.internal.model.action.ResourceType;
 import dev.statefulstack.internal.model.action.Selection;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.Node;
 import java.util.LinkedHashMap;

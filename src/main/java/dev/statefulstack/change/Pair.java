@@ -1,6 +1,7 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.analysis.diff.Difference;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.tree.Node;
@@ -62,6 +63,11 @@ public record Pair(@Nullable Document before, @Nullable Document after) {
                 "",
                 before == null ? Position.NONE : before.root().position(),
                 after == null ? Position.NONE : after.root().position());
+    }
+
+    /** The field that differs. */
+    Spot spot(Difference difference) {
+        return new Spot(this, difference.path(0), difference.placeBefore(), difference.placeAfter());
     }
 
     /** The position of a field in each version, or of its nearest ancestor if the field is absent. */

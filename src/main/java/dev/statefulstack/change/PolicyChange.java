@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.internal.analysis.diff.Difference;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.tree.MapNode;

@@ -8,7 +8,7 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Kustomized;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Labels;
+import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.tree.Position;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -12,7 +12,7 @@ import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.StoppedWorkloads;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.tree.MapNode;
 import java.math.BigDecimal;
 import java.util.ArrayList;

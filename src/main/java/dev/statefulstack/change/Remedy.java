@@ -11,6 +11,7 @@ import dev.statefulstack.internal.model.action.Substitution;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.text.values.Lists;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -255,7 +256,7 @@ public final class Remedy {
                     .endingRollback()
                     .pointOfNoReturn();
             List<Action> rollout = set.isOnDelete() ? Actions.replace(set, set.pods()) : Actions.rolled(set);
-            after(key + ":" + set.name(), title.apply(set), Actions.concat(List.of(apply), rollout));
+            after(key + ":" + set.name(), title.apply(set), Lists.concat(List.of(apply), rollout));
         }
         return this;
     }

@@ -1,6 +1,7 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.analysis.diff.Difference;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.action.Selection;

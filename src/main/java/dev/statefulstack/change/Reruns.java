@@ -2,7 +2,7 @@ package dev.statefulstack.change;
 
 import dev.statefulstack.internal.model.manifest.ConfigNames;
 import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.plan.Task;
+import dev.statefulstack.internal.model.stack.Task;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

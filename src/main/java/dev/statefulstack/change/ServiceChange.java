@@ -1,6 +1,9 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.analysis.diff.Difference;
+import dev.statefulstack.internal.analysis.diff.KindDefaults;
+import dev.statefulstack.internal.analysis.diff.Values;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;

@@ -6,7 +6,7 @@ import dev.statefulstack.internal.model.action.FieldValue;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.ServiceDocument;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.tree.MapNode;
 import java.util.List;
 

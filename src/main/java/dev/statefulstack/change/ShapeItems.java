@@ -2,8 +2,8 @@ package dev.statefulstack.change;
 
 import dev.statefulstack.change.SummaryItem.Kind;
 import dev.statefulstack.internal.model.manifest.Groups;
-import dev.statefulstack.plan.Quantities;
-import dev.statefulstack.plan.SecureState;
+import dev.statefulstack.internal.model.stack.SecureState;
+import dev.statefulstack.internal.text.values.Quantities;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

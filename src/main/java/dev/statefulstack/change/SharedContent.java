@@ -1,7 +1,7 @@
 package dev.statefulstack.change;
 
-import dev.statefulstack.plan.BackupPaths;
-import dev.statefulstack.plan.DesiredState;
+import dev.statefulstack.internal.model.stack.BackupPaths;
+import dev.statefulstack.internal.model.stack.DesiredState;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

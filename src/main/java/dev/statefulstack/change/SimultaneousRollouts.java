@@ -4,7 +4,7 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.SyncWave;
+import dev.statefulstack.internal.model.stack.SyncWave;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IdentityHashMap;

@@ -2,14 +2,16 @@ package dev.statefulstack.change;
 
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.analysis.diff.Difference;
+import dev.statefulstack.internal.analysis.diff.Values;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.ResourceType;
 import dev.statefulstack.internal.model.action.Selection;
 import dev.statefulstack.internal.model.manifest.Amount;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.plan.KubernetesVersion;
-import dev.statefulstack.plan.Labels;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -220,7 +222,7 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
                         .add(new Verdict(
                                 Effect.ROLLS,
                                 ROLLS_HELD,
-                                difference.at(subject.pair()),
+                                subject.pair().spot(difference),
                                 difference.values() + "; for pods with an older template: " + rollout.text(),
                                 Remedy.steps().then(Actions.rolled(after)),
                                 0));
@@ -257,7 +259,7 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
                     .add(new Verdict(
                             Effect.ROLLS,
                             ROLLS_HELD,
-                            difference.at(subject.pair()),
+                            subject.pair().spot(difference),
                             difference.values() + "; for pods with an older template: " + released.text(),
                             Remedy.steps().then(Actions.rolled(after)),
                             pods.size()));

@@ -1,11 +1,13 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.analysis.diff.Comparison;
+import dev.statefulstack.internal.analysis.diff.Difference;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.ServerContainer;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Labels;
+import dev.statefulstack.internal.model.stack.Labels;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.internal.analysis.diff.Comparison;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
@@ -8,7 +9,7 @@ import dev.statefulstack.internal.model.manifest.Groups;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.StoppedWorkloads;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.DesiredState;
+import dev.statefulstack.internal.model.stack.DesiredState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.analysis.diff.StoredObject;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.ResourceType;

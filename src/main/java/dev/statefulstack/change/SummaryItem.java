@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.internal.analysis.diff.Values;
 import dev.statefulstack.internal.text.redact.Redactor;
 import org.jspecify.annotations.Nullable;
 

@@ -6,7 +6,7 @@ import dev.statefulstack.internal.model.credential.CredentialSource;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.text.values.Version;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

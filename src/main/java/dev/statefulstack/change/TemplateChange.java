@@ -1,6 +1,7 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.analysis.diff.Difference;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.List;
@@ -68,7 +69,7 @@ final class TemplateChange {
 
     /** The position of the first changed field represents all of them. */
     static Spot spot(ChangedObject subject, List<Difference> differences) {
-        Spot first = differences.get(0).at(subject.pair());
+        Spot first = subject.pair().spot(differences.get(0));
         return new Spot(subject.pair(), PATH, first.before(), first.after());
     }
 

@@ -1,10 +1,11 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.internal.analysis.diff.ConfigVersions;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Labels;
-import dev.statefulstack.plan.Task;
+import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.stack.Task;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.internal.analysis.diff.Comparison;
 import dev.statefulstack.internal.analysis.kustomize.NotBuilt;
 import dev.statefulstack.internal.analysis.kustomize.Rendering;
 import dev.statefulstack.internal.model.manifest.Clusters;

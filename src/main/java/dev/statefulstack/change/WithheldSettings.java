@@ -4,7 +4,7 @@ import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.action.Substitution;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Labels;
+import dev.statefulstack.internal.model.stack.Labels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package dev.statefulstack.change;
 
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.analysis.diff.Difference;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.ResourceType;
 import dev.statefulstack.internal.model.action.Selection;

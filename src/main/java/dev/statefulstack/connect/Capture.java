@@ -1,7 +1,7 @@
 package dev.statefulstack.connect;
 
+import dev.statefulstack.internal.model.stack.Connection;
 import dev.statefulstack.kafka.MirrorAccess;
-import dev.statefulstack.plan.Connection;
 import dev.statefulstack.postgresql.Publication;
 import dev.statefulstack.stack.Connections;
 import dev.statefulstack.stack.Purpose;

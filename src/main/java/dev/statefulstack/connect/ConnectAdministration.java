@@ -10,7 +10,7 @@ import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.RoleCheck;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.SecurePaths;
+import dev.statefulstack.internal.model.stack.SecurePaths;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +44,7 @@ final class ConnectAdministration implements Administration {
     @Override
     public ClientShell shell(Workload set, String pod) {
         return ClientShell.bash(
-                "connect-api() { bash " + ConnectPlanner.API + " \"$@\"; }; export -f connect-api",
+                "connect-api() { bash " + ConnectModeler.API + " \"$@\"; }; export -f connect-api",
                 "connect-api",
                 "GET",
                 "/connectors");

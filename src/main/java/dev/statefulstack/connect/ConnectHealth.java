@@ -15,7 +15,7 @@ final class ConnectHealth {
     private static final String SILENT = "the REST API does not answer";
 
     static final HealthCheck WORKER = new HealthCheck(
-            ConnectPlanner.CONTAINER,
+            ConnectModeler.CONTAINER,
             get("/health"),
             "\"status\"|" + SILENT,
             answer -> answer.contains("\"healthy\"")
@@ -26,11 +26,11 @@ final class ConnectHealth {
 
     /** A failed connector does not degrade the stack, because its fix may need a rolling update. */
     static final HealthCheck CONNECTORS = HealthCheck.of(
-            ConnectPlanner.CONTAINER, get("/connectors?expand=status"), "(?m)^\\{|" + SILENT, ConnectHealth::facts);
+            ConnectModeler.CONTAINER, get("/connectors?expand=status"), "(?m)^\\{|" + SILENT, ConnectHealth::facts);
 
     /** The Job restarts only the connectors that it has created. */
     static final HealthCheck DECLARED = HealthCheck.of(
-            ConnectPlanner.CONTAINER,
+            ConnectModeler.CONTAINER,
             get("/connectors?expand=status&expand=info"),
             "(?m)^\\{(?!\"error_code\")",
             ConnectHealth::failures);
@@ -56,7 +56,7 @@ final class ConnectHealth {
     }
 
     private static List<String> get(String path) {
-        return List.of("bash", ConnectPlanner.API, "GET", path);
+        return List.of("bash", ConnectModeler.API, "GET", path);
     }
 
     /** Stack traces can quote secrets, so they stay in the pod. */

@@ -1,7 +1,7 @@
 package dev.statefulstack.connect;
 
+import dev.statefulstack.internal.model.stack.SecureState;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.SecureState;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.List;

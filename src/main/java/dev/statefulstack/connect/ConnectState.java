@@ -1,18 +1,18 @@
 package dev.statefulstack.connect;
 
+import dev.statefulstack.internal.model.stack.AdminClient;
+import dev.statefulstack.internal.model.stack.Container;
+import dev.statefulstack.internal.model.stack.DesiredState;
+import dev.statefulstack.internal.model.stack.Resources;
+import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.kafka.AdminProgram;
 import dev.statefulstack.kafka.DeclaredTopics;
-import dev.statefulstack.plan.AdminClient;
 import dev.statefulstack.plan.ClientView;
-import dev.statefulstack.plan.Container;
-import dev.statefulstack.plan.DesiredState;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Peers;
-import dev.statefulstack.plan.Resources;
-import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.Storage;
-import dev.statefulstack.plan.Template;
 import dev.statefulstack.stack.Connections;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
@@ -49,7 +49,7 @@ final class ConnectState {
     private ConnectState() {}
 
     static DesiredState of(Settings settings) {
-        ConnectPlanner workers = new ConnectPlanner(settings);
+        ConnectModeler workers = new ConnectModeler(settings);
         ConnectSecurityMode mode = ConnectSecurityMode.of(settings);
         Settings kafka = ConnectOptions.kafka(settings).get(0).server();
         Map<String, Object> connectors = new TreeMap<>();
@@ -97,7 +97,7 @@ final class ConnectState {
                 Container.Command.OF_IMAGE,
                 env,
                 new Resources("100m", null, "384Mi"),
-                ConnectPlanner.RESTRICTED);
+                ConnectModeler.RESTRICTED);
         Storage storage = new Storage(
                 List.of(), List.of(new Storage.Scratch("tmp", "/tmp", "64Mi", false)), workers.secrets(), libraries);
         return new DesiredState(

@@ -3,7 +3,7 @@ package dev.statefulstack.connect;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.plan.ImageReference;
+import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.Connections;
 import dev.statefulstack.stack.KeyValue;

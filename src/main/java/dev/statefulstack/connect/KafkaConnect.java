@@ -1,9 +1,9 @@
 package dev.statefulstack.connect;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.EmbeddedJson;
 import dev.statefulstack.change.Relocation;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.analysis.diff.EmbeddedJson;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.systems.system.SystemSpec;
@@ -34,7 +34,7 @@ public final class KafkaConnect {
     private KafkaConnect() {}
 
     static boolean isWorker(Workload set) {
-        return Nodes.contains(set.mainContainer(), ConnectPlanner.API);
+        return Nodes.contains(set.mainContainer(), ConnectModeler.API);
     }
 
     /** Returns null unless the text is a JSON object. */

@@ -5,13 +5,13 @@ import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.rules.SettingRules;
+import dev.statefulstack.internal.model.stack.DesiredState;
+import dev.statefulstack.internal.model.stack.Releases;
+import dev.statefulstack.internal.model.stack.StackModel;
 import dev.statefulstack.kafka.Kafka;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.monitoring.Signals;
-import dev.statefulstack.plan.DesiredState;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.Releases;
 import dev.statefulstack.postgresql.PostgreSqlStack;
 import dev.statefulstack.stack.Connections;
 import dev.statefulstack.stack.DevelopmentShape;
@@ -244,8 +244,8 @@ public final class KafkaConnectStack extends WorkerBase<KafkaConnectStack> {
     }
 
     @Override
-    protected Plan plan(Settings settings) {
-        return new ConnectPlanner(settings).plan();
+    protected StackModel model(Settings settings) {
+        return new ConnectModeler(settings).model();
     }
 
     @Override

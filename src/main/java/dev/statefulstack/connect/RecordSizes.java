@@ -1,7 +1,7 @@
 package dev.statefulstack.connect;
 
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.kafka.DeclaredTopics;
-import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.stack.Connections;
 import dev.statefulstack.stack.Settings;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.statefulstack.connect;
 
-import dev.statefulstack.plan.Connection;
+import dev.statefulstack.internal.model.stack.Connection;
+import dev.statefulstack.internal.model.stack.Identity;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Identity;
 import dev.statefulstack.stack.Settings;
 import java.util.HexFormat;
 import java.util.List;

@@ -5,9 +5,9 @@ import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.rules.QuorumRules;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
+import dev.statefulstack.internal.model.stack.PodRole;
+import dev.statefulstack.internal.model.stack.StackModel;
 import dev.statefulstack.internal.systems.system.SystemSpec;
-import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.ProcessBase;
 import dev.statefulstack.stack.ProcessValidator;
@@ -109,7 +109,7 @@ public final class CustomStack extends ProcessBase<CustomStack> {
     }
 
     @Override
-    protected Plan plan(Settings settings) {
-        return CustomPlanner.plan(settings, system, role);
+    protected StackModel model(Settings settings) {
+        return CustomModeler.model(settings, system, role);
     }
 }

@@ -3,7 +3,7 @@ package dev.statefulstack.custom;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.rules.QuorumRules;
-import dev.statefulstack.plan.Group;
+import dev.statefulstack.internal.model.stack.Group;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.ProcessValidator;
 import dev.statefulstack.stack.Setting;

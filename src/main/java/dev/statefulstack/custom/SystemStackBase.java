@@ -7,13 +7,13 @@ import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.rules.QuorumRules;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.model.stack.PodRole;
+import dev.statefulstack.internal.model.stack.Releases;
+import dev.statefulstack.internal.model.stack.StackModel;
 import dev.statefulstack.internal.systems.system.SystemSpec;
-import dev.statefulstack.plan.Group;
-import dev.statefulstack.plan.ImageReference;
-import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.PodRole;
-import dev.statefulstack.plan.Releases;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.text.values.ImageReference;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.stack.Advisories;
 import dev.statefulstack.stack.ImageVersions;
 import dev.statefulstack.stack.Options;
@@ -66,7 +66,7 @@ public abstract class SystemStackBase<S extends SystemStackBase<S>> extends Serv
     }
 
     @Override
-    protected final Plan plan(Settings settings) {
+    protected final StackModel model(Settings settings) {
         CustomStack members = new CustomStack(withoutEnv(), system.name(), role(settings), List.of());
         return complete(planOf(members(members, settings)), settings);
     }
@@ -87,8 +87,8 @@ public abstract class SystemStackBase<S extends SystemStackBase<S>> extends Serv
         return true;
     }
 
-    /** Adds the system's other objects to the plan of its members. */
-    protected Plan complete(Plan members, Settings settings) {
+    /** Adds the system's other objects to the model of its members. */
+    protected StackModel complete(StackModel members, Settings settings) {
         return members;
     }
 

@@ -3,8 +3,8 @@ package dev.statefulstack.deployment;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.plan.Identity;
-import dev.statefulstack.plan.Plan;
+import dev.statefulstack.internal.model.stack.Identity;
+import dev.statefulstack.internal.model.stack.StackModel;
 import dev.statefulstack.stack.Autoscaled;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
@@ -38,7 +38,7 @@ public final class DeploymentStack extends ProcessBase<DeploymentStack> {
     /** Creates a Deployment with this name, and the headless Service {@code <name>-headless}. */
     public static DeploymentStack named(String name) {
         return new DeploymentStack(options(name, DEFAULT_CPU, DEFAULT_MEMORY)
-                .orElse(DeploymentOptions.DRAIN, DeploymentPlanner.DRAIN)
+                .orElse(DeploymentOptions.DRAIN, DeploymentModeler.DRAIN)
                 .orElse(DeploymentOptions.CLIENT_SERVICE, true));
     }
 
@@ -67,7 +67,7 @@ public final class DeploymentStack extends ProcessBase<DeploymentStack> {
     public String target() {
         Settings settings = settings();
         return "dns:///" + settings.dns().service(Identity.headless(settings.name())) + ":"
-                + DeploymentPlanner.clientPorts(settings).get(0).number();
+                + DeploymentModeler.clientPorts(settings).get(0).number();
     }
 
     /** Omits {@code spec.replicas}, so that an autoscaler can set it. {@link #replicas} is then only the expected size. */
@@ -106,7 +106,7 @@ public final class DeploymentStack extends ProcessBase<DeploymentStack> {
     }
 
     @Override
-    protected Plan plan(Settings settings) {
-        return DeploymentPlanner.plan(settings);
+    protected StackModel model(Settings settings) {
+        return DeploymentModeler.model(settings);
     }
 }

@@ -3,8 +3,8 @@ package dev.statefulstack.deployment;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.stack.Group;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Group;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.ProcessValidator;
@@ -45,7 +45,7 @@ final class DeploymentValidator extends ChecksBase {
     void run() {
         ProcessValidator process = new ProcessValidator(settings, report, Group.Kind.STATELESS);
         process.run();
-        if (process.hasPorts() && DeploymentPlanner.clientPorts(settings).isEmpty()) {
+        if (process.hasPorts() && DeploymentModeler.clientPorts(settings).isEmpty()) {
             add(NO_CLIENT_PORT, null, "the stack has no TCP client port", "call .port(\"grpc\", 50051)");
         }
         identity();
@@ -94,7 +94,7 @@ final class DeploymentValidator extends ChecksBase {
                     grace,
                     "the grace period is " + Counts.of(grace.value(), "second") + ", and the drain takes "
                             + Counts.of(seconds, "second"),
-                    "call .grace(" + (seconds + DeploymentPlanner.IN_FLIGHT_SECONDS)
+                    "call .grace(" + (seconds + DeploymentModeler.IN_FLIGHT_SECONDS)
                             + ") or more, or a shorter .drain(seconds)");
         }
         if (seconds > 0 && version != null && !version.isAtLeast(KubernetesVersion.SLEEP_ACTION)) {

@@ -2,9 +2,9 @@ package dev.statefulstack.elasticsearch;
 
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.stack.Login;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.plan.Login;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
@@ -67,7 +67,7 @@ final class AccessValidator extends ChecksBase {
     }
 
     private void withTls(Setting<?> tls, boolean hasMonitoringPassword) {
-        reportMembersTrustIssuer(ElasticsearchPlanner.TRANSPORT_PORT);
+        reportMembersTrustIssuer(ElasticsearchModeler.TRANSPORT_PORT);
         Setting<?> exporter = hasMonitoringPassword ? null : settings.monitoring();
         if (settings.adminPasswordSetting() != null) {
             reportExporterAsAdministrator(

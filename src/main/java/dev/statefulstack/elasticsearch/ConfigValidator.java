@@ -3,8 +3,8 @@ package dev.statefulstack.elasticsearch;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.text.redact.Redactor;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Setting;
@@ -37,7 +37,7 @@ final class ConfigValidator extends ChecksBase {
 
     ConfigValidator(Settings settings, Report report) {
         super(settings, report);
-        ElasticsearchImage image = ElasticsearchPlanner.image(settings);
+        ElasticsearchImage image = ElasticsearchModeler.image(settings);
         version = image == null ? null : image.version();
     }
 

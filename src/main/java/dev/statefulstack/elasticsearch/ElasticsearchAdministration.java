@@ -16,7 +16,7 @@ import dev.statefulstack.internal.model.health.UsageCheck;
 import dev.statefulstack.internal.model.health.UserComparison;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Template;
+import dev.statefulstack.internal.text.values.Template;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,19 +1,19 @@
 package dev.statefulstack.elasticsearch;
 
-import dev.statefulstack.plan.AdminClient;
-import dev.statefulstack.plan.BackupMethod;
-import dev.statefulstack.plan.BackupSettings;
-import dev.statefulstack.plan.BackupStore;
-import dev.statefulstack.plan.Container;
+import dev.statefulstack.internal.model.stack.AdminClient;
+import dev.statefulstack.internal.model.stack.BackupMethod;
+import dev.statefulstack.internal.model.stack.BackupSettings;
+import dev.statefulstack.internal.model.stack.BackupStore;
+import dev.statefulstack.internal.model.stack.Container;
+import dev.statefulstack.internal.model.stack.GcsStore;
+import dev.statefulstack.internal.model.stack.Lifecycle;
+import dev.statefulstack.internal.model.stack.RestoreSettings;
+import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.GcsStore;
-import dev.statefulstack.plan.Lifecycle;
-import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.RestoreSettings;
-import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.Security;
-import dev.statefulstack.plan.Storage;
-import dev.statefulstack.plan.Template;
 import dev.statefulstack.stack.BackupGap;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
@@ -62,7 +62,7 @@ final class ElasticsearchBackup {
                 : null;
     }
 
-    static BackupMethod method(Settings settings, Plan plan) {
+    static BackupMethod method(Settings settings, StackModel model) {
         Security security = settings.security();
         boolean hasTls = ElasticsearchSecurityMode.of(security).isEnabled();
         String script = Template.load("elasticsearch/backup.sh")
@@ -74,19 +74,19 @@ final class ElasticsearchBackup {
                         "scratch",
                         SCRATCH_INDEX,
                         "url",
-                        ElasticsearchPlanner.url(settings));
+                        ElasticsearchModeler.url(settings));
         List<Storage.Files> files =
                 hasTls ? List.of(security.caFiles(), Security.adminPasswordFile(security.adminPassword())) : List.of();
         AdminClient client = BackupMethod.clientOf(
-                plan.groups().get(0),
+                model.groups().get(0),
                 List.of(),
                 new Storage(List.of(), List.of(), files),
-                List.of(ElasticsearchPlanner.http(settings)));
+                List.of(ElasticsearchModeler.http(settings)));
         return new BackupMethod(
                 "elasticsearch",
                 client,
                 Collections.singletonMap(BackupMethod.SCRIPT, script),
-                plan.groups(),
+                model.groups(),
                 null,
                 null,
                 EnumSet.of(BackupMethod.Need.RESTORE_JOB, BackupMethod.Need.SAMPLE));

@@ -2,8 +2,8 @@ package dev.statefulstack.elasticsearch;
 
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.internal.analysis.rules.ServerSettings;
-import dev.statefulstack.plan.Names;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.text.values.Names;
+import dev.statefulstack.internal.text.values.Version;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;

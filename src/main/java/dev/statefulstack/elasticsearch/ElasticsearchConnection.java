@@ -1,9 +1,9 @@
 package dev.statefulstack.elasticsearch;
 
-import static dev.statefulstack.plan.Framework.QUARKUS;
-import static dev.statefulstack.plan.Framework.SPRING_BOOT;
+import static dev.statefulstack.internal.model.stack.Framework.QUARKUS;
+import static dev.statefulstack.internal.model.stack.Framework.SPRING_BOOT;
 
-import dev.statefulstack.plan.Connection;
+import dev.statefulstack.internal.model.stack.Connection;
 
 /**
  * What an application gets from Elasticsearch. Sources: Spring Boot 4.2.1 ElasticsearchProperties; Quarkus 3.33.2

@@ -1,9 +1,9 @@
 package dev.statefulstack.elasticsearch;
 
-import dev.statefulstack.change.EmbeddedJson;
 import dev.statefulstack.change.StackContent;
+import dev.statefulstack.internal.analysis.diff.EmbeddedJson;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.plan.SecurePaths;
+import dev.statefulstack.internal.model.stack.SecurePaths;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import java.util.Locale;

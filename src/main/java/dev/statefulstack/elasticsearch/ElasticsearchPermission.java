@@ -1,8 +1,8 @@
 package dev.statefulstack.elasticsearch;
 
-import dev.statefulstack.change.EmbeddedJson;
+import dev.statefulstack.internal.analysis.diff.EmbeddedJson;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.plan.PermissionBase;
+import dev.statefulstack.internal.model.stack.PermissionBase;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.statefulstack.elasticsearch;
 
-import dev.statefulstack.plan.Security;
+import dev.statefulstack.internal.model.stack.Security;
 import java.util.List;
 
 /**

@@ -1,16 +1,16 @@
 package dev.statefulstack.elasticsearch;
 
+import dev.statefulstack.internal.model.stack.Exporter;
+import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.model.stack.Storage;
 import dev.statefulstack.monitoring.Alert;
 import dev.statefulstack.monitoring.CapacityAlerts;
 import dev.statefulstack.monitoring.Panel;
 import dev.statefulstack.monitoring.Panel.Unit;
 import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Exporter;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.Security;
-import dev.statefulstack.plan.Storage;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,11 +98,11 @@ final class ElasticsearchSignals {
 
     /** One exporter queries any node for the metrics of all nodes. */
     static Signals of(Settings settings) {
-        Port http = ElasticsearchPlanner.http(settings);
-        List<String> arguments = new ArrayList<>(List.of("--es.uri=" + ElasticsearchPlanner.url(settings), "--es.all"));
+        Port http = ElasticsearchModeler.http(settings);
+        List<String> arguments = new ArrayList<>(List.of("--es.uri=" + ElasticsearchModeler.url(settings), "--es.all"));
         List<Storage.Files> files = new ArrayList<>();
         List<Env> env = new ArrayList<>();
-        Env.SecretKey ca = ElasticsearchPlanner.clientNeeds(settings).ca();
+        Env.SecretKey ca = ElasticsearchModeler.clientNeeds(settings).ca();
         Security security = settings.security();
         if (ElasticsearchSecurityMode.of(security).managesUsers()) {
             arguments.add("--es.ca=" + SecurePaths.CA + "/ca.crt");

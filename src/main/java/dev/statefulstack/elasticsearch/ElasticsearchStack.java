@@ -6,26 +6,26 @@ import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
+import dev.statefulstack.internal.model.stack.BackupMethod;
+import dev.statefulstack.internal.model.stack.BackupStore;
+import dev.statefulstack.internal.model.stack.Certificate;
+import dev.statefulstack.internal.model.stack.ClientNeeds;
+import dev.statefulstack.internal.model.stack.Connection;
+import dev.statefulstack.internal.model.stack.DesiredState;
+import dev.statefulstack.internal.model.stack.Encryption;
+import dev.statefulstack.internal.model.stack.PermissionBase;
+import dev.statefulstack.internal.model.stack.Releases;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.Backup;
-import dev.statefulstack.plan.BackupMethod;
 import dev.statefulstack.plan.BackupSource;
-import dev.statefulstack.plan.BackupStore;
 import dev.statefulstack.plan.BitnamiRelease;
-import dev.statefulstack.plan.Certificate;
-import dev.statefulstack.plan.ClientNeeds;
-import dev.statefulstack.plan.Connection;
-import dev.statefulstack.plan.DesiredState;
-import dev.statefulstack.plan.Encryption;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Issuer;
-import dev.statefulstack.plan.NodeConstraints;
 import dev.statefulstack.plan.NodePool;
-import dev.statefulstack.plan.PermissionBase;
-import dev.statefulstack.plan.Plan;
+import dev.statefulstack.plan.OptionValues;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.Releases;
-import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.Advisories;
 import dev.statefulstack.stack.BackupGap;
 import dev.statefulstack.stack.ConfigContract;
@@ -261,7 +261,7 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
 
     /** Runs the dedicated masters on these Kubernetes nodes. The pool replaces all node selectors and tolerations for them. */
     public ElasticsearchStack masterNodes(NodePool pool) {
-        return record(ElasticsearchOptions.MASTER_NODES, NodeConstraints.of(pool), pool);
+        return record(ElasticsearchOptions.MASTER_NODES, OptionValues.constraints(pool), pool);
     }
 
     /**
@@ -376,7 +376,7 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
      * @throws InvalidStackException if there is a finding of severity error
      */
     public String url() {
-        return ElasticsearchPlanner.url(settings());
+        return ElasticsearchModeler.url(settings());
     }
 
     /**
@@ -404,7 +404,7 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
     @Override
     protected Encryption encryption(Settings settings) {
         return new Encryption(
-                ElasticsearchPlanner.certificateNames(settings),
+                ElasticsearchModeler.certificateNames(settings),
                 ElasticsearchSecurityMode.of(settings.security()).hasMembersCertificate()
                         ? EnumSet.of(Certificate.Need.ISSUER)
                         : EnumSet.of(Certificate.Need.CLIENT, Certificate.Need.ISSUER),
@@ -417,7 +417,7 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
     }
 
     @Override
-    protected @Nullable DesiredState desiredState(Settings settings, Plan plan) {
+    protected @Nullable DesiredState desiredState(Settings settings, StackModel model) {
         return ElasticsearchUsers.desiredState(settings);
     }
 
@@ -453,8 +453,8 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
     }
 
     @Override
-    protected BackupMethod backupMethod(Settings settings, Plan plan) {
-        return ElasticsearchBackup.method(settings, plan);
+    protected BackupMethod backupMethod(Settings settings, StackModel model) {
+        return ElasticsearchBackup.method(settings, model);
     }
 
     @Override
@@ -488,7 +488,7 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
 
     @Override
     protected ClientNeeds clientNeeds(Settings settings, Port port) {
-        return ElasticsearchPlanner.clientNeeds(settings);
+        return ElasticsearchModeler.clientNeeds(settings);
     }
 
     @Override
@@ -539,7 +539,7 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
 
     @Override
     protected void check(Settings settings, Report report) {
-        ElasticsearchImage image = ElasticsearchPlanner.image(settings);
+        ElasticsearchImage image = ElasticsearchModeler.image(settings);
         Version version = image == null ? null : image.version();
         if (version != null) {
             new Advisories(ElasticsearchImage.RELEASES, version).check("Elasticsearch", settings, report);
@@ -549,11 +549,11 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
     }
 
     @Override
-    protected Plan plan(Settings settings) {
-        Plan plan = new ElasticsearchPlanner(settings).plan();
+    protected StackModel model(Settings settings) {
+        StackModel model = new ElasticsearchModeler(settings).model();
         return settings.options().find(ElasticsearchOptions.MASTERS) == null
-                ? plan
-                : plan.withFirstGroupOn(settings.options().find(ElasticsearchOptions.MASTER_NODES));
+                ? model
+                : model.withFirstGroupOn(settings.options().find(ElasticsearchOptions.MASTER_NODES));
     }
 
     @Override

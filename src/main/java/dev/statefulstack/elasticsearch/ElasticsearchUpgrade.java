@@ -9,8 +9,8 @@ import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.change.Verdicts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Actions;
-import dev.statefulstack.plan.Releases;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.model.stack.Releases;
+import dev.statefulstack.internal.text.values.Version;
 import java.util.List;
 
 /** The rules for another version of one StatefulSet. No upgrade has a rollback, not even to an earlier patch release. */

@@ -1,15 +1,15 @@
 package dev.statefulstack.elasticsearch;
 
-import dev.statefulstack.plan.AdminClient;
-import dev.statefulstack.plan.Container;
-import dev.statefulstack.plan.DesiredState;
+import dev.statefulstack.internal.model.stack.AdminClient;
+import dev.statefulstack.internal.model.stack.Container;
+import dev.statefulstack.internal.model.stack.DesiredState;
+import dev.statefulstack.internal.model.stack.Login;
+import dev.statefulstack.internal.model.stack.Resources;
+import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.plan.Login;
-import dev.statefulstack.plan.Resources;
-import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.Security;
-import dev.statefulstack.plan.Storage;
-import dev.statefulstack.plan.Template;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +73,7 @@ final class ElasticsearchUsers {
                                 "roles",
                                 DesiredState.path(ROLES),
                                 "url",
-                                ElasticsearchPlanner.url(settings)));
+                                ElasticsearchModeler.url(settings)));
         Container container = new Container(
                 DesiredState.JOB,
                 settings.image(),
@@ -85,7 +85,7 @@ final class ElasticsearchUsers {
                 new AdminClient(
                         container,
                         new Storage(List.of(), List.of(), mounts),
-                        List.of(ElasticsearchPlanner.http(settings))),
+                        List.of(ElasticsearchModeler.http(settings))),
                 files,
                 List.of("bash", DesiredState.path(SCRIPT)));
     }

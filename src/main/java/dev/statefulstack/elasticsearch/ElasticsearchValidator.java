@@ -2,9 +2,9 @@ package dev.statefulstack.elasticsearch;
 
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.plan.ImageReference;
-import dev.statefulstack.plan.Security;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.text.values.ImageReference;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.ImageVersions;
 import dev.statefulstack.stack.Setting;
@@ -63,7 +63,7 @@ final class ElasticsearchValidator extends ChecksBase {
     }
 
     private void image() {
-        ElasticsearchImage image = ElasticsearchPlanner.image(settings);
+        ElasticsearchImage image = ElasticsearchModeler.image(settings);
         Version version = image == null ? null : image.version();
         String text = settings.imageText();
         ImageReference reference = settings.imageReference();

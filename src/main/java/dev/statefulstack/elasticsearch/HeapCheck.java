@@ -6,7 +6,7 @@ import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.JvmSizes;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.internal.text.values.Quantities;
 import java.util.List;
 
 /** Checks that the heap fits the memory limit. */

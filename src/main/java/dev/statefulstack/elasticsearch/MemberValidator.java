@@ -3,7 +3,7 @@ package dev.statefulstack.elasticsearch;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.plan.Identity;
+import dev.statefulstack.internal.model.stack.Identity;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Setting;

@@ -1,7 +1,7 @@
 package dev.statefulstack.elasticsearch;
 
 import dev.statefulstack.internal.model.health.Fact;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.text.values.Version;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

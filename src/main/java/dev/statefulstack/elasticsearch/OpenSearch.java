@@ -7,7 +7,7 @@ import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.manifest.ServerFacts;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.systems.system.SystemSpec;
-import dev.statefulstack.plan.ImageReference;
+import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.List;

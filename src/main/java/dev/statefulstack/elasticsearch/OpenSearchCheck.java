@@ -3,7 +3,7 @@ package dev.statefulstack.elasticsearch;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.text.values.Version;
 
 /** Checks OpenSearch's security. Its image installs a demo configuration unless that is disabled. */
 final class OpenSearchCheck implements ManifestCheck {

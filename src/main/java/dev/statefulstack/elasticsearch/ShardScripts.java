@@ -1,11 +1,11 @@
 package dev.statefulstack.elasticsearch;
 
-import dev.statefulstack.plan.CatchUp;
-import dev.statefulstack.plan.ConfigData;
-import dev.statefulstack.plan.Lifecycle;
+import dev.statefulstack.internal.model.stack.CatchUp;
+import dev.statefulstack.internal.model.stack.ConfigData;
+import dev.statefulstack.internal.model.stack.Lifecycle;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.plan.Probe;
-import dev.statefulstack.plan.Storage;
-import dev.statefulstack.plan.Template;
 import dev.statefulstack.stack.Settings;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ record ShardScripts(Settings settings) {
     private static final String BEFORE_STOP = "before-stop.sh";
 
     ConfigData config() {
-        String url = ElasticsearchPlanner.http(settings).name() + "://localhost:" + ElasticsearchPlanner.HTTP_PORT;
+        String url = ElasticsearchModeler.http(settings).name() + "://localhost:" + ElasticsearchModeler.HTTP_PORT;
         Map<String, String> files = new TreeMap<>();
         files.put(SHARDS, template(SHARDS).fill("url", url));
         files.put(CAUGHT_UP, template(CAUGHT_UP).fill("alone", Integer.toString(CatchUp.ALONE)));

@@ -1,9 +1,9 @@
 package dev.statefulstack.elasticsearch;
 
-import dev.statefulstack.plan.AzureStore;
-import dev.statefulstack.plan.BackupStore;
+import dev.statefulstack.internal.model.stack.AzureStore;
+import dev.statefulstack.internal.model.stack.BackupStore;
+import dev.statefulstack.internal.model.stack.S3Store;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.S3Store;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.statefulstack.elasticsearch;
 
-import dev.statefulstack.plan.Identity;
-import dev.statefulstack.plan.Member;
-import dev.statefulstack.plan.PodRole;
-import dev.statefulstack.plan.Quantities;
-import dev.statefulstack.plan.Resources;
-import dev.statefulstack.plan.Storage;
+import dev.statefulstack.internal.model.stack.Identity;
+import dev.statefulstack.internal.model.stack.Member;
+import dev.statefulstack.internal.model.stack.PodRole;
+import dev.statefulstack.internal.model.stack.Resources;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Settings;
 import java.util.List;

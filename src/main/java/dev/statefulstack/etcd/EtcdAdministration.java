@@ -16,7 +16,7 @@ import dev.statefulstack.internal.model.health.UserComparison;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.SecurePaths;
+import dev.statefulstack.internal.model.stack.SecurePaths;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -7,7 +7,7 @@ import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.systems.system.Probes;
 import dev.statefulstack.internal.systems.system.ServerConfiguration;
-import dev.statefulstack.plan.ImageReference;
+import dev.statefulstack.internal.text.values.ImageReference;
 
 /** Checks any etcd for the protective settings of {@link EtcdStack}. */
 final class EtcdCheck implements ManifestCheck {

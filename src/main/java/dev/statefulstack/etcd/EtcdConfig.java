@@ -1,7 +1,7 @@
 package dev.statefulstack.etcd;
 
-import dev.statefulstack.plan.ImageReference;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.text.values.ImageReference;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Settings;

@@ -1,18 +1,18 @@
 package dev.statefulstack.etcd;
 
-import dev.statefulstack.plan.AdminClient;
-import dev.statefulstack.plan.Container;
-import dev.statefulstack.plan.DesiredState;
+import dev.statefulstack.internal.model.stack.AdminClient;
+import dev.statefulstack.internal.model.stack.Container;
+import dev.statefulstack.internal.model.stack.DesiredState;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.model.stack.Login;
+import dev.statefulstack.internal.model.stack.Resources;
+import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.plan.Group;
-import dev.statefulstack.plan.Login;
-import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.Resources;
-import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.Storage;
-import dev.statefulstack.plan.Template;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,7 @@ final class EtcdLogins {
         return "/" + login + "/";
     }
 
-    static DesiredState desiredState(Settings settings, Plan plan) {
+    static DesiredState desiredState(Settings settings, StackModel model) {
         StringBuilder permissions = new StringBuilder();
         for (Login login : settings.security().logins()) {
             permissions.append(line(login)).append('\n');
@@ -50,7 +50,7 @@ final class EtcdLogins {
                 PROGRAM,
                 Template.load("etcd/" + PROGRAM)
                         .fill("busybox", BUSYBOX, "state", SecurePaths.DESIRED_STATE, "secrets", SecurePaths.LOGINS));
-        return new DesiredState(client(settings, plan), files, List.of(BUSYBOX, "sh", DesiredState.path(PROGRAM)));
+        return new DesiredState(client(settings, model), files, List.of(BUSYBOX, "sh", DesiredState.path(PROGRAM)));
     }
 
     /** A role has one permission for each prefix: {@code mailer readwrite:/mailer/ read:/orders/}. */
@@ -67,8 +67,8 @@ final class EtcdLogins {
     }
 
     /** The first member answers before the client Service has endpoints, and the Service while that member is down. */
-    private static AdminClient client(Settings settings, Plan plan) {
-        Group members = plan.groups().get(0);
+    private static AdminClient client(Settings settings, StackModel model) {
+        Group members = model.groups().get(0);
         Port port = Port.tcpClientPorts(members.ports()).get(0);
         String first = members.identity().members(settings.dns()).get(0).host();
         String service = settings.dns().service(settings.name());

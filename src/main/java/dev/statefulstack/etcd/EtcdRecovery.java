@@ -5,7 +5,7 @@ import dev.statefulstack.internal.model.health.Recovery;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.ImageReference;
+import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.tree.Node;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,18 +2,18 @@ package dev.statefulstack.etcd;
 
 import dev.statefulstack.internal.model.credential.Credential;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.plan.Certificate;
-import dev.statefulstack.plan.ClientNeeds;
-import dev.statefulstack.plan.Encryption;
+import dev.statefulstack.internal.model.stack.Certificate;
+import dev.statefulstack.internal.model.stack.ClientNeeds;
+import dev.statefulstack.internal.model.stack.Encryption;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.model.stack.Identity;
+import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.text.values.ImageReference;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Group;
-import dev.statefulstack.plan.Identity;
-import dev.statefulstack.plan.ImageReference;
-import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.Security;
-import dev.statefulstack.plan.Storage;
-import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.Settings;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
@@ -96,12 +96,12 @@ final class EtcdSecurity {
     }
 
     /** Mounts the certificates, and configures etcdctl for people and for {@code doctor} and {@code apply}. */
-    static Plan addTo(Plan plan, Security security) {
+    static StackModel addTo(StackModel model, Security security) {
         EtcdSecurityMode mode = EtcdSecurityMode.of(security);
         if (!mode.hasClientTls()) {
-            return plan;
+            return model;
         }
-        Group members = plan.groups().get(0);
+        Group members = model.groups().get(0);
         Storage storage = members.storage();
         List<Storage.Files> files = new ArrayList<>(storage.files());
         files.add(security.tlsFiles());
@@ -110,7 +110,7 @@ final class EtcdSecurity {
         }
         List<Env> env = new ArrayList<>(members.container().env());
         env.addAll(etcdctlVariables(security, CA));
-        return plan.withGroups(
+        return model.withGroups(
                 List.of(members.withEnv(env).withStorage(new Storage(storage.claims(), storage.scratch(), files))));
     }
 

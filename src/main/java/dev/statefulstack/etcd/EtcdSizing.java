@@ -1,6 +1,6 @@
 package dev.statefulstack.etcd;
 
-import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Settings;
 import dev.statefulstack.stack.Sizing;

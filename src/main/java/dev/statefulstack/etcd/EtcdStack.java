@@ -7,21 +7,21 @@ import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.custom.SystemStackBase;
 import dev.statefulstack.internal.analysis.rules.AmountRules;
 import dev.statefulstack.internal.analysis.rules.SettingRules;
+import dev.statefulstack.internal.model.stack.BackupMethod;
+import dev.statefulstack.internal.model.stack.ClientNeeds;
+import dev.statefulstack.internal.model.stack.Connection;
+import dev.statefulstack.internal.model.stack.DesiredState;
+import dev.statefulstack.internal.model.stack.Encryption;
+import dev.statefulstack.internal.model.stack.Lifecycle;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.Backup;
-import dev.statefulstack.plan.BackupMethod;
 import dev.statefulstack.plan.BackupSource;
 import dev.statefulstack.plan.BitnamiRelease;
-import dev.statefulstack.plan.ClientNeeds;
-import dev.statefulstack.plan.Connection;
-import dev.statefulstack.plan.DesiredState;
-import dev.statefulstack.plan.Encryption;
-import dev.statefulstack.plan.Lifecycle;
 import dev.statefulstack.plan.Peers;
-import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
-import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.Option;
@@ -147,8 +147,8 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
     }
 
     @Override
-    protected BackupMethod backupMethod(Settings settings, Plan plan) {
-        return EtcdBackup.method(settings, plan.groups().get(0), quota(settings));
+    protected BackupMethod backupMethod(Settings settings, StackModel model) {
+        return EtcdBackup.method(settings, model.groups().get(0), quota(settings));
     }
 
     @Override
@@ -177,8 +177,8 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
     }
 
     @Override
-    protected @Nullable DesiredState desiredState(Settings settings, Plan plan) {
-        return EtcdSecurityMode.of(settings.security()).hasUsers() ? EtcdLogins.desiredState(settings, plan) : null;
+    protected @Nullable DesiredState desiredState(Settings settings, StackModel model) {
+        return EtcdSecurityMode.of(settings.security()).hasUsers() ? EtcdLogins.desiredState(settings, model) : null;
     }
 
     @Override
@@ -308,7 +308,7 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
     }
 
     @Override
-    protected Plan complete(Plan members, Settings settings) {
+    protected StackModel complete(StackModel members, Settings settings) {
         return EtcdSecurity.addTo(members, settings.security());
     }
 

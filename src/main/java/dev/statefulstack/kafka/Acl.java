@@ -1,9 +1,10 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.model.stack.GrantKind;
+import dev.statefulstack.internal.model.stack.Login;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.plan.GrantKind;
-import dev.statefulstack.plan.Login;
+import dev.statefulstack.plan.OptionValues;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -21,7 +22,7 @@ public record Acl(boolean isPrefix, String operation, String type, String name) 
         List<String> groups = Stream.concat(
                         Stream.of(login.name()),
                         login.grants().stream()
-                                .filter(grant -> GrantKind.of(grant) == GrantKind.GROUP)
+                                .filter(grant -> OptionValues.kind(grant) == GrantKind.GROUP)
                                 .map(Grant::name))
                 .toList();
         return Stream.concat(
@@ -40,7 +41,7 @@ public record Acl(boolean isPrefix, String operation, String type, String name) 
     static Stream<Acl> ofGrant(Grant grant, List<String> groups) {
         String name = grant.name();
         boolean isPrefix = grant.isPrefix();
-        return switch (GrantKind.of(grant)) {
+        return switch (OptionValues.kind(grant)) {
             case READ, READ_PREFIX -> on(isPrefix, TOPIC, name, "READ", "DESCRIBE_CONFIGS");
             case WRITE, WRITE_PREFIX -> on(isPrefix, TOPIC, name, "WRITE", "DESCRIBE_CONFIGS");
             case GROUP, GROUP_PREFIX -> on(isPrefix, GROUP, name, "READ");

@@ -7,8 +7,9 @@ import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.plan.Template;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.text.values.Lists;
+import dev.statefulstack.internal.text.values.Template;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -221,7 +222,7 @@ final class AdminCommands {
     private Action move(String... options) {
         return call(
                         "kafka-reassign-partitions",
-                        Actions.concat(List.of("--reassignment-json-file", "/tmp/moves.json"), List.of(options))
+                        Lists.concat(List.of("--reassignment-json-file", "/tmp/moves.json"), List.of(options))
                                 .toArray(String[]::new))
                 .needingPrevious()
                 .doneIf("reassignment list cannot be empty");

@@ -1,16 +1,16 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.plan.AdminClient;
-import dev.statefulstack.plan.Container;
+import dev.statefulstack.internal.model.stack.AdminClient;
+import dev.statefulstack.internal.model.stack.Container;
+import dev.statefulstack.internal.model.stack.Member;
+import dev.statefulstack.internal.model.stack.PeerExpression;
+import dev.statefulstack.internal.model.stack.Resources;
+import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.model.stack.Task;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Member;
-import dev.statefulstack.plan.PeerExpression;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.Resources;
-import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.Storage;
-import dev.statefulstack.plan.Task;
-import dev.statefulstack.plan.Template;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,7 @@ record AdminJobs(Settings settings, KafkaImage image, NodeGroup brokers) {
             env.add(Env.of(SecurePaths.TAKEN_USERS, String.join(" ", Passwords.formerUsers(settings))));
         }
         Container container = new Container(
-                KafkaPlanner.CONTAINER,
+                KafkaModeler.CONTAINER,
                 runsIn,
                 Container.Command.OF_IMAGE,
                 env,

@@ -1,9 +1,9 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.plan.Advisory;
-import dev.statefulstack.plan.Storage;
-import dev.statefulstack.plan.Template;
+import dev.statefulstack.internal.model.stack.Advisory;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.internal.model.stack.Identity;
+import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.stack.PodRole;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Identity;
-import dev.statefulstack.plan.Labels;
-import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.stack.Options;
 import java.util.Collections;
 import java.util.List;
@@ -40,10 +40,10 @@ final class BitnamiChart {
 
     /** Broker-only nodes have node ids from 100, but pod ordinals from 0. */
     static Identity identity(String stack, boolean controllers, int count) {
-        String group = stack + "-" + (controllers ? KafkaPlanner.CONTROLLER : KafkaPlanner.BROKER);
-        PodRole role = PodRole.component(controllers ? "controller-eligible" : KafkaPlanner.BROKER)
+        String group = stack + "-" + (controllers ? KafkaModeler.CONTROLLER : KafkaModeler.BROKER);
+        PodRole role = PodRole.component(controllers ? "controller-eligible" : KafkaModeler.BROKER)
                 .with(Labels.PART_OF, "kafka");
         return new Identity(
-                group, role, Identity.headless(group), count, 0, controllers ? 0 : KafkaPlanner.FIRST_BROKER);
+                group, role, Identity.headless(group), count, 0, controllers ? 0 : KafkaModeler.FIRST_BROKER);
     }
 }

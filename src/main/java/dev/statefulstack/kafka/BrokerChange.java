@@ -17,7 +17,7 @@ import dev.statefulstack.internal.model.action.Preconditions;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.Collection;

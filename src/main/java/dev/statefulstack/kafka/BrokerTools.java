@@ -1,10 +1,10 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.action.Operation;
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.text.values.Lists;
+import dev.statefulstack.internal.text.values.Names;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -80,7 +80,7 @@ record BrokerTools(Console console, Server broker, String pod) {
     private String run(String call, List<String> input, List<String> command) {
         String script =
                 new AdminCommands(broker, pod).shellFunctions() + "\n" + call + " && printf '\\nend of output\\n'";
-        List<String> program = Actions.concat(List.of("bash", "-c", script, "bash"), command);
+        List<String> program = Lists.concat(List.of("bash", "-c", script, "bash"), command);
         return console.ask(new Operation.Exec(pod, broker.text("name"), program, input), "(?m)^end of output$");
     }
 
@@ -94,7 +94,7 @@ record BrokerTools(Console console, Server broker, String pod) {
         return run(
                 "moves=$(cat) && \"$@\" --reassignment-json-file <(echo \"$moves\")",
                 List.of(json),
-                Actions.concat(List.of("kafka-reassign-partitions"), List.of(options)));
+                Lists.concat(List.of("kafka-reassign-partitions"), List.of(options)));
     }
 
     /** Adds a voter. The tool reads a node's files, and a dedicated controller cannot run it, so it gets a copy of them. */

@@ -2,7 +2,7 @@ package dev.statefulstack.kafka;
 
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.plan.Login;
+import dev.statefulstack.internal.model.stack.Login;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;

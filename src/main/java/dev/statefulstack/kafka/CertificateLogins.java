@@ -1,10 +1,10 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.plan.Certificate;
-import dev.statefulstack.plan.ClientNeeds;
-import dev.statefulstack.plan.Login;
+import dev.statefulstack.internal.model.stack.Certificate;
+import dev.statefulstack.internal.model.stack.ClientNeeds;
+import dev.statefulstack.internal.model.stack.Login;
+import dev.statefulstack.internal.model.stack.SecurePaths;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.SecurePaths;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.EnumSet;

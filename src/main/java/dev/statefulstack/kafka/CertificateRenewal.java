@@ -1,10 +1,10 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.internal.model.stack.Identity;
+import dev.statefulstack.internal.model.stack.Member;
+import dev.statefulstack.internal.model.stack.PeerExpression;
+import dev.statefulstack.internal.model.stack.Task;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Identity;
-import dev.statefulstack.plan.Member;
-import dev.statefulstack.plan.PeerExpression;
-import dev.statefulstack.plan.Task;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

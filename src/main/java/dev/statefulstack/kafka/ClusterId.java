@@ -1,7 +1,7 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.plan.Names;
-import dev.statefulstack.plan.Sha256;
+import dev.statefulstack.internal.text.values.Names;
+import dev.statefulstack.internal.text.values.Sha256;
 import java.util.Arrays;
 import java.util.Base64;
 

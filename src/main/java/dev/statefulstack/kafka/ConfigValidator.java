@@ -2,8 +2,8 @@ package dev.statefulstack.kafka;
 
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Setting;

@@ -3,7 +3,7 @@ package dev.statefulstack.kafka;
 import dev.statefulstack.internal.model.health.ConsumerCheck;
 import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.model.manifest.Groups;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.text.values.Version;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

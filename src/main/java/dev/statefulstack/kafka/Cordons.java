@@ -2,8 +2,8 @@ package dev.statefulstack.kafka;
 
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.action.Console;
-import dev.statefulstack.plan.Names;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.text.values.Names;
+import dev.statefulstack.internal.text.values.Version;
 import java.util.List;
 import java.util.Map;
 

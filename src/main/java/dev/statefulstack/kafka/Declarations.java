@@ -1,9 +1,9 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.plan.Login;
-import dev.statefulstack.plan.Quantities;
-import dev.statefulstack.plan.Security;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.model.stack.Login;
+import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.text.values.Quantities;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
@@ -62,7 +62,7 @@ final class Declarations {
                 all.addConfig(line.topic(), line.key(), TopicKeys.canonical(line.key(), line.value()));
             }
         }
-        KafkaImage image = all.configs.isEmpty() ? null : KafkaPlanner.image(settings);
+        KafkaImage image = all.configs.isEmpty() ? null : KafkaModeler.image(settings);
         Version version = image == null ? null : image.kafka();
         if (version != null) {
             all.configs.values().forEach(new RecordLimits(settings, version)::addTo);

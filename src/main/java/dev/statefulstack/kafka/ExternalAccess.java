@@ -1,7 +1,7 @@
 package dev.statefulstack.kafka;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.plan.ServicePlan;
+import dev.statefulstack.internal.model.stack.ServiceModel;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,7 +22,7 @@ public final class ExternalAccess {
     private final @Nullable Integer firstPort;
     private final boolean keepsClientAddress;
     private final Map<String, String> annotations;
-    private final ServicePlan.@Nullable Gateway gateway;
+    private final ServiceModel.@Nullable Gateway gateway;
     private final @Nullable String className;
     private final String expression;
 
@@ -31,7 +31,7 @@ public final class ExternalAccess {
             @Nullable Integer firstPort,
             boolean keepsClientAddress,
             Map<String, String> annotations,
-            ServicePlan.@Nullable Gateway gateway,
+            ServiceModel.@Nullable Gateway gateway,
             @Nullable String className,
             String typed) {
         this.className = className;
@@ -97,7 +97,7 @@ public final class ExternalAccess {
                 null,
                 false,
                 new TreeMap<>(),
-                new ServicePlan.Gateway(textOf(namespace), textOf(name), port),
+                new ServiceModel.Gateway(textOf(namespace), textOf(name), port),
                 null,
                 "gateway(" + quote(hosts) + ", " + quote(namespace) + ", " + quote(name) + typedPort + ")");
     }
@@ -164,7 +164,7 @@ public final class ExternalAccess {
     }
 
     /** Null unless the brokers are behind a Gateway. */
-    ServicePlan.@Nullable Gateway parent() {
+    ServiceModel.@Nullable Gateway parent() {
         return gateway;
     }
 

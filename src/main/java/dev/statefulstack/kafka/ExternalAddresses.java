@@ -3,12 +3,12 @@ package dev.statefulstack.kafka;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.model.stack.Identity;
+import dev.statefulstack.internal.model.stack.Member;
+import dev.statefulstack.internal.model.stack.PeerExpression;
+import dev.statefulstack.internal.model.stack.ServiceModel;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Identity;
-import dev.statefulstack.plan.Member;
-import dev.statefulstack.plan.PeerExpression;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.ServicePlan;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -78,14 +78,14 @@ final class ExternalAddresses {
 
     /** Returns the start of the second range. It does not depend on the number of those brokers, so scaling moves no port. */
     static int firstPortOfMoreBrokers(Settings settings, int first) {
-        int near = first / 1000 * 1000 + KafkaPlanner.FIRST_BROKER;
+        int near = first / 1000 * 1000 + KafkaModeler.FIRST_BROKER;
         boolean isFree = first + settings.replicas() <= near || first > near + 100;
         int next = near + 1000 <= ExternalValidator.HIGHEST_NODE_PORT ? near + 1000 : near - 1000;
         return Objects.requireNonNullElse(settings.options().find(KafkaOptions.MORE_NODE_PORT), isFree ? near : next);
     }
 
     private int publicPort() {
-        ServicePlan.Gateway gateway = access.parent();
+        ServiceModel.Gateway gateway = access.parent();
         return gateway == null ? port : gateway.port();
     }
 
@@ -140,8 +140,8 @@ final class ExternalAddresses {
     }
 
     /** The bootstrap Service, and one Service per broker. */
-    List<ServicePlan> services(List<Identity> brokers) {
-        List<ServicePlan> accesses = new ArrayList<>();
+    List<ServiceModel> services(List<Identity> brokers) {
+        List<ServiceModel> accesses = new ArrayList<>();
         Integer first = access.firstPort();
         accesses.add(access(brokers.get(0), bootstrapMember(settings.name()), null, first == null ? null : first - 1));
         for (Identity identity : brokers) {
@@ -154,25 +154,25 @@ final class ExternalAddresses {
         return accesses;
     }
 
-    private ServicePlan access(Identity brokers, Member member, @Nullable String pod, @Nullable Integer nodePort) {
+    private ServiceModel access(Identity brokers, Member member, @Nullable String pod, @Nullable Integer nodePort) {
         Member outside = new Member(member.id(), member.name(), host(access, member));
         Map<String, String> annotations = new TreeMap<>();
         access.annotations()
                 .forEach((key, text) ->
                         annotations.put(key, PeerExpression.of(text).forOne(outside, List.of())));
-        ServicePlan.Gateway gateway = access.parent();
-        return ServicePlan.external(
+        ServiceModel.Gateway gateway = access.parent();
+        return ServiceModel.external(
                 service(settings.name(), member.id()),
                 brokers.role(),
                 port(port),
-                new ServicePlan.ExternalExposure(
+                new ServiceModel.ExternalExposure(
                         pod,
                         nodePort,
                         access.keepsClientAddress(),
                         annotations,
                         access.className(),
                         List.of(),
-                        gateway == null ? null : new ServicePlan.Route(gateway, host(access, member))));
+                        gateway == null ? null : new ServiceModel.Route(gateway, host(access, member))));
     }
 
     /** A client port, so the NetworkPolicy treats it like the internal one. */

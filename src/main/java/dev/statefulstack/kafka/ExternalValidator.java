@@ -4,12 +4,12 @@ import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.rules.NameRules;
 import dev.statefulstack.internal.analysis.rules.PortRules;
+import dev.statefulstack.internal.model.stack.Member;
+import dev.statefulstack.internal.model.stack.PeerExpression;
+import dev.statefulstack.internal.model.stack.ServiceModel;
+import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.plan.KubernetesVersion;
-import dev.statefulstack.plan.Member;
-import dev.statefulstack.plan.Names;
-import dev.statefulstack.plan.PeerExpression;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.ServicePlan;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.LoadBalancerRules;
 import dev.statefulstack.stack.Options;
@@ -79,7 +79,7 @@ final class ExternalValidator extends ChecksBase {
         this.setting = setting;
         this.access = access;
         this.dedicated = settings.options().setting(KafkaOptions.CONTROLLERS) != null;
-        this.firstId = dedicated ? KafkaPlanner.FIRST_BROKER : valueOf(settings.firstOrdinalSetting());
+        this.firstId = dedicated ? KafkaModeler.FIRST_BROKER : valueOf(settings.firstOrdinalSetting());
         this.count = valueOf(settings.replicasSetting());
     }
 
@@ -103,7 +103,7 @@ final class ExternalValidator extends ChecksBase {
         name();
         annotations();
         loadBalancerClass();
-        ServicePlan.Gateway gateway = access.parent();
+        ServiceModel.Gateway gateway = access.parent();
         if (gateway != null) {
             gateway(gateway);
         }
@@ -131,7 +131,7 @@ final class ExternalValidator extends ChecksBase {
                         + " a firewall, and call .allow(\"kafka-external-plaintext\", reason)");
     }
 
-    private void gateway(ServicePlan.Gateway gateway) {
+    private void gateway(ServiceModel.Gateway gateway) {
         if (settings.security().tlsSecret() == null) {
             add(GATEWAY, "the listener EXTERNAL has no TLS", "call .secure() or .clientTls(secret)");
         }
@@ -256,7 +256,7 @@ final class ExternalValidator extends ChecksBase {
                     (dedicated
                                     ? "use fewer brokers"
                                     : "use .dedicatedControllers(3), which numbers brokers from "
-                                            + KafkaPlanner.FIRST_BROKER)
+                                            + KafkaModeler.FIRST_BROKER)
                             + ", or load balancers");
         } else if (!Integer.toString(first).endsWith(digits)) {
             add(
@@ -283,7 +283,7 @@ final class ExternalValidator extends ChecksBase {
         long last = (long) first + more - 1;
         String ports = "the node ports of .moreBrokers(n) are " + first + " to " + last;
         String fix = "call .moreBrokersNodePort(port) with a free one of 30100, 31100 and 32100";
-        if (first % 1000 != KafkaPlanner.FIRST_BROKER || last > Port.HIGHEST) {
+        if (first % 1000 != KafkaModeler.FIRST_BROKER || last > Port.HIGHEST) {
             add(DIGITS, call, ports + ", but must be valid ports that end in the node ids, which start at 100", fix);
         } else if (first < (long) firstOfOthers + count && last >= firstOfOthers - 1L) {
             add(DIGITS, call, ports + ", which overlap those of the other brokers", fix);

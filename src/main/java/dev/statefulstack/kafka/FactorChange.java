@@ -10,7 +10,7 @@ import dev.statefulstack.change.Versions;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.text.values.Names;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

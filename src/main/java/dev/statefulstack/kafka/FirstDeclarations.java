@@ -1,12 +1,12 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.change.Effect;
-import dev.statefulstack.change.EmbeddedJson;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.Spot;
 import dev.statefulstack.change.Verdicts;
 import dev.statefulstack.change.Versions;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.analysis.diff.EmbeddedJson;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.action.Preconditions;

@@ -3,7 +3,7 @@ package dev.statefulstack.kafka;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Groups;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.plan.ServicePlan;
+import dev.statefulstack.internal.model.stack.ServiceModel;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ final class GatewayRoutes {
 
     GatewayRoutes(List<Document> resources) {
         for (Document route : resources) {
-            if (!route.kind().equals(ServicePlan.Route.KIND) && !route.kind().equals("TCPRoute")) {
+            if (!route.kind().equals(ServiceModel.Route.KIND) && !route.kind().equals("TCPRoute")) {
                 continue;
             }
             for (MapNode rule : Nodes.maps(route.root(), "spec", "rules")) {

@@ -1,7 +1,7 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.plan.Storage;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.text.values.Version;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

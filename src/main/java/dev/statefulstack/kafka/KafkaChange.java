@@ -21,7 +21,7 @@ import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.systems.system.SystemSpec;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -228,7 +228,7 @@ public final class KafkaChange implements SystemComparison {
             verdicts.add(
                     Effect.AT_RISK,
                     rule,
-                    set.variable(KafkaPlanner.CONTAINER, name, before, after),
+                    set.variable(KafkaModeler.CONTAINER, name, before, after),
                     text(old) + " -> " + text(now),
                     instead);
         }
@@ -254,7 +254,7 @@ public final class KafkaChange implements SystemComparison {
                 verdicts.add(
                         Effect.AT_RISK,
                         VOTERS,
-                        set.variable(KafkaPlanner.CONTAINER, name, before, after),
+                        set.variable(KafkaModeler.CONTAINER, name, before, after),
                         lost.size() + " of " + Counts.of(old.size(), "voter") + " changed: " + String.join(", ", lost)
                                 + (lost.size() * 2 > old.size() ? "; no majority of the old voters is left" : ""),
                         "keep the voters' ids, host names and port; a new name, namespace, cluster domain, first"
@@ -293,7 +293,7 @@ public final class KafkaChange implements SystemComparison {
                     verdicts.add(
                             Effect.IGNORED,
                             INTERNAL_TOPICS,
-                            set.variable(KafkaPlanner.CONTAINER, after.variableOf(key), before, after),
+                            set.variable(KafkaModeler.CONTAINER, after.variableOf(key), before, after),
                             key.name() + " " + old + " -> " + now + ": an existing topic keeps " + old,
                             isFactor
                                     ? "also change the replicas of the topic's partitions with kafka-reassign-partitions"
@@ -342,7 +342,7 @@ public final class KafkaChange implements SystemComparison {
             verdicts.add(
                     Effect.AT_RISK,
                     PROTOCOL,
-                    set.variable(KafkaPlanner.CONTAINER, after.variableOf(ConfigKey.PROTOCOLS), before, after),
+                    set.variable(KafkaModeler.CONTAINER, after.variableOf(ConfigKey.PROTOCOLS), before, after),
                     changes.toString(),
                     remedy);
         }
@@ -363,7 +363,7 @@ public final class KafkaChange implements SystemComparison {
             verdicts.add(
                     Effect.IN_PLACE,
                     NEWER,
-                    set.image(KafkaPlanner.CONTAINER, before, after),
+                    set.image(KafkaModeler.CONTAINER, before, after),
                     "Kafka " + was + " -> " + is,
                     Remedy.steps()
                             .partOf(ProcedureKind.UPGRADE)
@@ -390,7 +390,7 @@ public final class KafkaChange implements SystemComparison {
                     verdicts.add(
                             Effect.AT_RISK,
                             SystemSpec.VERSION_REFUSED,
-                            set.image(KafkaPlanner.CONTAINER, before, after),
+                            set.image(KafkaModeler.CONTAINER, before, after),
                             "Kafka " + was + " -> " + is,
                             refusal);
                 }
@@ -399,7 +399,7 @@ public final class KafkaChange implements SystemComparison {
                 verdicts.add(
                         Effect.AT_RISK,
                         OLDER,
-                        set.image(KafkaPlanner.CONTAINER, before, after),
+                        set.image(KafkaModeler.CONTAINER, before, after),
                         "Kafka " + was + " -> " + is,
                         "downgrade only if the older version supports the cluster's metadata.version. Check it with: "
                                 + tools(before, versions.before()).printed("kafka-features", "describe"));

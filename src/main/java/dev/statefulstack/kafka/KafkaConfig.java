@@ -1,6 +1,6 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.stack.Settings;
 import java.util.Locale;
 import java.util.Map;

@@ -5,7 +5,7 @@ import dev.statefulstack.internal.model.credential.Credential.Format;
 import dev.statefulstack.internal.model.credential.Credential.Read;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.SecurePaths;
+import dev.statefulstack.internal.model.stack.SecurePaths;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

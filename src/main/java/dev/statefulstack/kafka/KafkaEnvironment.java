@@ -1,9 +1,9 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.internal.model.stack.PeerExpression;
+import dev.statefulstack.internal.text.values.Quantities;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.PeerExpression;
-import dev.statefulstack.plan.Quantities;
-import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Settings;
 import java.util.LinkedHashMap;

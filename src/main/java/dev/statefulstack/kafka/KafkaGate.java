@@ -1,8 +1,8 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.plan.BootstrapGate;
-import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.Template;
+import dev.statefulstack.internal.model.stack.BootstrapGate;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.text.values.Template;
 import java.util.List;
 
 /**
@@ -14,18 +14,18 @@ import java.util.List;
 final class KafkaGate {
     private KafkaGate() {}
 
-    static Plan applyTo(Plan plan, NodeGroup voters, KafkaImage image, List<Listener> listeners) {
-        Listener internal = Listener.at(KafkaPlanner.INTERNAL, listeners);
+    static StackModel applyTo(StackModel model, NodeGroup voters, KafkaImage image, List<Listener> listeners) {
+        Listener internal = Listener.at(KafkaModeler.INTERNAL, listeners);
         BootstrapGate gate = new BootstrapGate(
                 "[[ -d ${KAFKA_METADATA_LOG_DIR:-$KAFKA_LOG_DIRS}/__cluster_metadata-0 ]]",
-                KafkaPlanner.CONTROLLER,
+                KafkaModeler.CONTROLLER,
                 Template.load("kafka/has-joined.sh").fill("port", port(internal)),
                 true,
                 voters.kind().isBroker()
-                        ? recover(internal, Listener.at(KafkaPlanner.CONTROLLER, listeners), image)
+                        ? recover(internal, Listener.at(KafkaModeler.CONTROLLER, listeners), image)
                         : "");
         return gate.applyTo(
-                plan,
+                model,
                 group -> !group.identity().group().equals(voters.identity().group()));
     }
 

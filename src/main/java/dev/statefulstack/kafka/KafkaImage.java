@@ -1,9 +1,9 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.plan.Advisory;
-import dev.statefulstack.plan.ImageReference;
-import dev.statefulstack.plan.Releases;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.model.stack.Advisory;
+import dev.statefulstack.internal.model.stack.Releases;
+import dev.statefulstack.internal.text.values.ImageReference;
+import dev.statefulstack.internal.text.values.Version;
 import org.jspecify.annotations.Nullable;
 
 /**

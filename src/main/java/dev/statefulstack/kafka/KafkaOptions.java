@@ -1,7 +1,7 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.internal.model.stack.NodeConstraints;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.NodeConstraints;
 import dev.statefulstack.plan.SecretKeys;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.NamedImage;

@@ -1,6 +1,6 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.plan.PermissionBase;
+import dev.statefulstack.internal.model.stack.PermissionBase;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

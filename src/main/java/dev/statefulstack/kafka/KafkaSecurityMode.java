@@ -1,6 +1,6 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.plan.SecureState;
+import dev.statefulstack.internal.model.stack.SecureState;
 import dev.statefulstack.stack.Settings;
 import org.jspecify.annotations.Nullable;
 

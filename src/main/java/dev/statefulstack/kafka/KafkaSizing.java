@@ -1,8 +1,8 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Settings;

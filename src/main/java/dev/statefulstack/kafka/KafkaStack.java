@@ -6,22 +6,22 @@ import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.rules.SizeRules;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
+import dev.statefulstack.internal.model.stack.Certificate;
+import dev.statefulstack.internal.model.stack.ClientNeeds;
+import dev.statefulstack.internal.model.stack.Connection;
+import dev.statefulstack.internal.model.stack.DesiredState;
+import dev.statefulstack.internal.model.stack.Encryption;
+import dev.statefulstack.internal.model.stack.GrantKind;
+import dev.statefulstack.internal.model.stack.PermissionBase;
+import dev.statefulstack.internal.model.stack.Releases;
+import dev.statefulstack.internal.model.stack.StackModel;
 import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.BitnamiRelease;
-import dev.statefulstack.plan.Certificate;
-import dev.statefulstack.plan.ClientNeeds;
-import dev.statefulstack.plan.Connection;
-import dev.statefulstack.plan.DesiredState;
-import dev.statefulstack.plan.Encryption;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.GrantKind;
 import dev.statefulstack.plan.Issuer;
-import dev.statefulstack.plan.NodeConstraints;
 import dev.statefulstack.plan.NodePool;
-import dev.statefulstack.plan.PermissionBase;
-import dev.statefulstack.plan.Plan;
+import dev.statefulstack.plan.OptionValues;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.Releases;
 import dev.statefulstack.stack.BackupGap;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
@@ -69,18 +69,18 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
 
     private KafkaStack(Options options) {
         super(withPorts(options)
-                .orElse(KafkaOptions.EXTERNAL_PORT, KafkaPlanner.EXTERNAL_PORT)
+                .orElse(KafkaOptions.EXTERNAL_PORT, KafkaModeler.EXTERNAL_PORT)
                 .orElse(KafkaOptions.CONTROLLER_SIZE, new KafkaOptions.Size("500m", DEFAULT_MEMORY, "10Gi")));
     }
 
     /** During the phases of {@code secure}, the options have the ports of the former listeners. */
     private static Options withPorts(Options options) {
         Options usual =
-                withPorts(options, KafkaPlanner.CLIENT_PORT, KafkaPlanner.INTERNAL_PORT, KafkaPlanner.CONTROLLER_PORT);
+                withPorts(options, KafkaModeler.CLIENT_PORT, KafkaModeler.INTERNAL_PORT, KafkaModeler.CONTROLLER_PORT);
         Options former = isTakenOver(options) ? BitnamiChart.defaults(usual) : usual;
         return KafkaSecurityMode.of(secureState(options)).hasBasicListeners()
                 ? former
-                : withPorts(former, KafkaPlanner.SECURE_PORT, KafkaPlanner.MEMBERS_PORT, KafkaPlanner.QUORUM_PORT);
+                : withPorts(former, KafkaModeler.SECURE_PORT, KafkaModeler.MEMBERS_PORT, KafkaModeler.QUORUM_PORT);
     }
 
     private static Options withPorts(Options options, int client, int internal, int controller) {
@@ -201,7 +201,7 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
 
     /** Runs the dedicated controllers on these Kubernetes nodes. The pool replaces all node selectors and tolerations for them. */
     public KafkaStack controllerNodes(NodePool pool) {
-        return record(KafkaOptions.CONTROLLER_NODES, NodeConstraints.of(pool), pool);
+        return record(KafkaOptions.CONTROLLER_NODES, OptionValues.constraints(pool), pool);
     }
 
     /** Sets the StorageClass of the dedicated controllers. Default: that of the brokers. */
@@ -827,7 +827,7 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
 
     @Override
     protected Encryption encryption(Settings settings) {
-        return new Encryption(new KafkaPlanner(settings).certificateNames(), EnumSet.of(Certificate.Need.PKCS8), true);
+        return new Encryption(new KafkaModeler(settings).certificateNames(), EnumSet.of(Certificate.Need.PKCS8), true);
     }
 
     @Override
@@ -836,7 +836,7 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
     }
 
     @Override
-    protected @Nullable DesiredState desiredState(Settings settings, Plan plan) {
+    protected @Nullable DesiredState desiredState(Settings settings, StackModel model) {
         return KafkaState.of(settings);
     }
 
@@ -888,11 +888,11 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
     }
 
     @Override
-    protected Plan plan(Settings settings) {
-        Plan plan = new KafkaPlanner(settings).plan();
+    protected StackModel model(Settings settings) {
+        StackModel model = new KafkaModeler(settings).model();
         return settings.options().find(KafkaOptions.CONTROLLERS) == null
-                ? plan
-                : plan.withFirstGroupOn(settings.options().find(KafkaOptions.CONTROLLER_NODES));
+                ? model
+                : model.withFirstGroupOn(settings.options().find(KafkaOptions.CONTROLLER_NODES));
     }
 
     @Override

@@ -1,9 +1,9 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.plan.DesiredState;
-import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.Security;
-import dev.statefulstack.plan.Storage;
+import dev.statefulstack.internal.model.stack.DesiredState;
+import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.model.stack.Storage;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +43,7 @@ final class KafkaState {
                 && settings.options().setting(KafkaOptions.QUOTA) == null) {
             return null;
         }
-        AdminJobs jobs = new KafkaPlanner(settings).adminJobs();
+        AdminJobs jobs = new KafkaModeler(settings).adminJobs();
         Map<String, String> files = AdminProgram.files(
                 "Reconcile", "Declared", "Ledger", "Topics", "Users", "Acls", "Quotas", "Report", "Clients");
         files.put(Declarations.FILE, Declarations.of(settings).text());

@@ -1,7 +1,7 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.health.UserComparison;
+import dev.statefulstack.internal.text.values.Lists;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -116,7 +116,7 @@ final class KafkaUserComparison implements UserComparison {
         }
         return Stream.of(line.group(3).split(", ", -1))
                 .map(quota -> Loss.fixedBy(
-                        "the quota " + quota + scope, Actions.concat(command, List.of("--add-config", quota))))
+                        "the quota " + quota + scope, Lists.concat(command, List.of("--add-config", quota))))
                 .toList();
     }
 

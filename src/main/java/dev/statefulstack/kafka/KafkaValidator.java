@@ -6,15 +6,15 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.rules.AmountRules;
 import dev.statefulstack.internal.analysis.rules.EnvRules;
 import dev.statefulstack.internal.analysis.rules.PortRules;
+import dev.statefulstack.internal.model.stack.Login;
+import dev.statefulstack.internal.text.values.ImageReference;
+import dev.statefulstack.internal.text.values.Names;
+import dev.statefulstack.internal.text.values.Quantities;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.monitoring.JmxAgent;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.KubernetesVersion;
-import dev.statefulstack.plan.Login;
-import dev.statefulstack.plan.Names;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.Quantities;
-import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.Advisories;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.ImageVersions;
@@ -52,7 +52,7 @@ final class KafkaValidator extends ChecksBase {
             .replacing("quorum-even");
     private static final Rule CONTROLLERS = Rule.fatal(
             "kafka-controllers-out-of-range",
-            "a KRaft quorum needs at least one controller, and broker ids start at " + KafkaPlanner.FIRST_BROKER,
+            "a KRaft quorum needs at least one controller, and broker ids start at " + KafkaModeler.FIRST_BROKER,
             "Apache Kafka documentation, KRaft: three or five controllers");
     private static final Rule ORDINAL = Rule.fatal(
             "kafka-first-ordinal-with-controllers",
@@ -103,7 +103,7 @@ final class KafkaValidator extends ChecksBase {
 
     KafkaValidator(Settings settings, Report report) {
         super(settings, report);
-        this.image = KafkaPlanner.image(settings);
+        this.image = KafkaModeler.image(settings);
     }
 
     void run() {
@@ -198,12 +198,12 @@ final class KafkaValidator extends ChecksBase {
                     "first reassign the partitions of the release's broker-only nodes, and remove those nodes");
         } else if (count < 1 || count > MAX_BROKERS) {
             add(MORE_BROKERS, setting, Counts.of(count, "more broker"), "use a number from 1 to " + MAX_BROKERS);
-        } else if (next > KafkaPlanner.FIRST_BROKER) {
+        } else if (next > KafkaModeler.FIRST_BROKER) {
             add(
                     MORE_BROKERS,
                     setting,
                     "the combined nodes have ids up to " + (next - 1) + ", and the ids of additional brokers start at "
-                            + KafkaPlanner.FIRST_BROKER,
+                            + KafkaModeler.FIRST_BROKER,
                     "use a lower .firstOrdinal(n)");
         }
     }
@@ -275,7 +275,7 @@ final class KafkaValidator extends ChecksBase {
             return;
         }
         String call = controllers == null ? ".replicas(" : ".dedicatedControllers(";
-        if (controllers != null && (voters < 1 || voters > KafkaPlanner.FIRST_BROKER)) {
+        if (controllers != null && (voters < 1 || voters > KafkaModeler.FIRST_BROKER)) {
             add(CONTROLLERS, setting, Counts.of(voters, "controller"), "use .dedicatedControllers(3)");
         } else if (voters == 1) {
             add(SINGLE, setting, "the KRaft quorum has one voter", "use " + call + "3) for anything but development");
@@ -311,7 +311,7 @@ final class KafkaValidator extends ChecksBase {
             add(
                     ORDINAL,
                     ordinal,
-                    "brokers are numbered from " + KafkaPlanner.FIRST_BROKER + " and controllers from 0",
+                    "brokers are numbered from " + KafkaModeler.FIRST_BROKER + " and controllers from 0",
                     "remove the call");
         }
         Setting<Integer> replicas = settings.replicasSetting();

@@ -1,16 +1,16 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.plan.ConfigData;
-import dev.statefulstack.plan.Container;
+import dev.statefulstack.internal.model.stack.ConfigData;
+import dev.statefulstack.internal.model.stack.Container;
+import dev.statefulstack.internal.model.stack.Exporter;
+import dev.statefulstack.internal.model.stack.Monitor;
+import dev.statefulstack.internal.model.stack.Resources;
+import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.model.stack.Task;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Exporter;
-import dev.statefulstack.plan.Monitor;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.Resources;
-import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.Security;
-import dev.statefulstack.plan.Storage;
-import dev.statefulstack.plan.Task;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -59,7 +59,7 @@ final class LagExporter {
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow();
-        KafkaImage image = Objects.requireNonNull(KafkaPlanner.image(settings));
+        KafkaImage image = Objects.requireNonNull(KafkaModeler.image(settings));
         List<Storage.Files> files = new ArrayList<>(List.of(new Storage.Files(
                 "program", DIRECTORY, Storage.Files.Source.CONFIG_MAP, Task.name(settings.name(), PURPOSE))));
         if (listener.isEncrypted()) {

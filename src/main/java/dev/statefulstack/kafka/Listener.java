@@ -1,11 +1,11 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.internal.model.stack.Certificate;
+import dev.statefulstack.internal.model.stack.ClientNeeds;
+import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.model.stack.Storage;
 import dev.statefulstack.kafka.KafkaSecurityMode.Listeners;
-import dev.statefulstack.plan.Certificate;
-import dev.statefulstack.plan.ClientNeeds;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.Storage;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
@@ -95,9 +95,9 @@ record Listener(String name, Port port, Security security) {
         }
         List<Listener> secure = ofOneKind(settings);
         secure.replaceAll(listener -> switch (listener.name) {
-            case SECURE -> listener.at(KafkaPlanner.SECURE_PORT);
-            case MEMBERS -> listener.at(KafkaPlanner.MEMBERS_PORT);
-            case QUORUM -> listener.at(KafkaPlanner.QUORUM_PORT);
+            case SECURE -> listener.at(KafkaModeler.SECURE_PORT);
+            case MEMBERS -> listener.at(KafkaModeler.MEMBERS_PORT);
+            case QUORUM -> listener.at(KafkaModeler.QUORUM_PORT);
             default -> listener;
         });
         return secure;
@@ -119,7 +119,7 @@ record Listener(String name, Port port, Security security) {
                 Passwords.ofClients(settings));
         all.add(new Listener(
                 isSecure ? SECURE : CLIENT,
-                port(KafkaPlanner.CLIENT, options.get(KafkaOptions.CLIENT_PORT), Port.Role.CLIENT),
+                port(KafkaModeler.CLIENT, options.get(KafkaOptions.CLIENT_PORT), Port.Role.CLIENT),
                 ofClients));
         if (isSecure && !CertificateLogins.of(settings).isEmpty()) {
             all.add(new Listener(
@@ -139,7 +139,7 @@ record Listener(String name, Port port, Security security) {
         // Any client of this listener is trusted as a broker, so TLS is always mutual.
         all.add(new Listener(
                 isSecure ? MEMBERS : INTERNAL,
-                port(KafkaPlanner.INTERNAL, options.get(KafkaOptions.INTERNAL_PORT), Port.Role.PEER),
+                port(KafkaModeler.INTERNAL, options.get(KafkaOptions.INTERNAL_PORT), Port.Role.PEER),
                 isSecure
                         ? ofMembers
                         : new Security(options.find(KafkaOptions.INTERNAL_TLS), true, Passwords.ofBrokers(settings))));
@@ -152,7 +152,7 @@ record Listener(String name, Port port, Security security) {
         }
         all.add(new Listener(
                 isSecure ? QUORUM : CONTROLLER,
-                port(KafkaPlanner.CONTROLLER, options.get(KafkaOptions.CONTROLLER_PORT), Port.Role.PEER),
+                port(KafkaModeler.CONTROLLER, options.get(KafkaOptions.CONTROLLER_PORT), Port.Role.PEER),
                 isSecure ? ofMembers : new Security(null, false, Passwords.ofControllers(settings))));
         return all;
     }
@@ -188,7 +188,7 @@ record Listener(String name, Port port, Security security) {
 
     /** Whether every cluster has it. */
     boolean isStandard() {
-        return port.name().equals(KafkaPlanner.CLIENT) || port.role() == Port.Role.PEER;
+        return port.name().equals(KafkaModeler.CLIENT) || port.role() == Port.Role.PEER;
     }
 
     boolean isController() {

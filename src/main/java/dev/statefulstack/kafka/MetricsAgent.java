@@ -1,8 +1,8 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.internal.model.stack.Monitor;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.monitoring.JmxAgent;
-import dev.statefulstack.plan.Monitor;
-import dev.statefulstack.plan.Template;
 import dev.statefulstack.stack.Settings;
 import java.util.List;
 

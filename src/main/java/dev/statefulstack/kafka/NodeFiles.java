@@ -1,13 +1,13 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.plan.CatchUp;
-import dev.statefulstack.plan.ConfigData;
-import dev.statefulstack.plan.Lifecycle;
-import dev.statefulstack.plan.PeerExpression;
+import dev.statefulstack.internal.model.stack.CatchUp;
+import dev.statefulstack.internal.model.stack.ConfigData;
+import dev.statefulstack.internal.model.stack.Lifecycle;
+import dev.statefulstack.internal.model.stack.PeerExpression;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.text.values.Template;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.plan.Probe;
-import dev.statefulstack.plan.Storage;
-import dev.statefulstack.plan.Template;
-import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.Settings;
 import java.util.HexFormat;
 import java.util.List;
@@ -78,7 +78,7 @@ record NodeFiles(Settings settings, KafkaImage image) {
     /** Returns the readiness probe. A combined node needs only the broker's check, because both roles share one metadata log. */
     Probe readiness(NodeGroup nodes) {
         boolean isBroker = nodes.kind().isBroker();
-        Listener listener = Listener.at(isBroker ? KafkaPlanner.CLIENT : KafkaPlanner.CONTROLLER, nodes.listeners());
+        Listener listener = Listener.at(isBroker ? KafkaModeler.CLIENT : KafkaModeler.CONTROLLER, nodes.listeners());
         int port = listener.port().number();
         // At max.connections, a new connection waits. The state 0A means that a socket listens.
         return new CatchUp(
@@ -155,7 +155,7 @@ record NodeFiles(Settings settings, KafkaImage image) {
             return "${POD_NAME%-*}-$((other - " + KafkaEnvironment.ID_BASE + "))";
         }
         return hasMoreBrokers(serving)
-                ? settings.name() + "$( ((other < " + KafkaPlanner.FIRST_BROKER + ")) || echo -" + KafkaPlanner.BROKER
+                ? settings.name() + "$( ((other < " + KafkaModeler.FIRST_BROKER + ")) || echo -" + KafkaModeler.BROKER
                         + ")-$other"
                 : "${POD_NAME%-*}-$other";
     }

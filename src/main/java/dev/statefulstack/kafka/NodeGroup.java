@@ -1,10 +1,10 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.internal.model.stack.Identity;
+import dev.statefulstack.internal.model.stack.Resources;
+import dev.statefulstack.internal.model.stack.Storage;
 import dev.statefulstack.monitoring.JmxAgent;
-import dev.statefulstack.plan.Identity;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.Resources;
-import dev.statefulstack.plan.Storage;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +57,7 @@ record NodeGroup(
 
     /** The inter-broker listener of brokers. */
     Listener internal() {
-        return Listener.at(KafkaPlanner.INTERNAL, listeners);
+        return Listener.at(KafkaModeler.INTERNAL, listeners);
     }
 
     /** The listener for Jobs: the secure one as soon as it exists. */

@@ -1,8 +1,8 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.plan.ClientNeeds;
+import dev.statefulstack.internal.model.stack.ClientNeeds;
+import dev.statefulstack.internal.model.stack.Storage;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Storage;
 import dev.statefulstack.stack.Settings;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.text.values.Names;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -248,7 +248,7 @@ final class QuorumCheck implements ManifestCheck {
                             "the node id " + id + " is also used in "
                                     + owner.set().name(),
                             "use the pod's ordinal as the id, and start the brokers' ordinals at "
-                                    + KafkaPlanner.FIRST_BROKER);
+                                    + KafkaModeler.FIRST_BROKER);
                     return;
                 }
             }

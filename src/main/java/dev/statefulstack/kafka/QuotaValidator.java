@@ -3,7 +3,7 @@ package dev.statefulstack.kafka;
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;

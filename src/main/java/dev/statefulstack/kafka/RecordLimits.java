@@ -1,7 +1,7 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.plan.Advisory;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.model.stack.Advisory;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.stack.Advisories;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.Settings;

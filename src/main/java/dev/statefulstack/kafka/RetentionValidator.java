@@ -2,7 +2,7 @@ package dev.statefulstack.kafka;
 
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.Setting;

@@ -1,6 +1,6 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.plan.Storage;
+import dev.statefulstack.internal.model.stack.Storage;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

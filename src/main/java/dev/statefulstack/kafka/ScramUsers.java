@@ -1,7 +1,7 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.internal.model.stack.Task;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Task;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;

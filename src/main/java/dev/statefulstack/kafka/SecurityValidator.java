@@ -2,11 +2,11 @@ package dev.statefulstack.kafka;
 
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.plan.Certificate;
+import dev.statefulstack.internal.model.stack.Certificate;
+import dev.statefulstack.internal.model.stack.Login;
+import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.plan.Issuer;
-import dev.statefulstack.plan.Login;
-import dev.statefulstack.plan.Names;
-import dev.statefulstack.plan.Security;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Setting;

@@ -5,9 +5,9 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.ServerContainer;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.ImageReference;
-import dev.statefulstack.plan.Names;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.text.values.ImageReference;
+import dev.statefulstack.internal.text.values.Names;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +41,7 @@ final class Server extends ServerContainer {
         List<Server> servers = new ArrayList<>();
         for (Workload set : Workload.statefulSetsIn(documents)) {
             for (MapNode container : set.serverCandidates()) {
-                if (Nodes.text(container, "name").equals(KafkaPlanner.CONTAINER)
+                if (Nodes.text(container, "name").equals(KafkaModeler.CONTAINER)
                         || (set.document().isFromFile()
                                 && Kafka.isKnownImage(container)
                                 && !Kafka.CONNECT.equals(set.document().system()))) {

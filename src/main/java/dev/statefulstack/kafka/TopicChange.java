@@ -10,7 +10,7 @@ import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.plan.DesiredState;
+import dev.statefulstack.internal.model.stack.DesiredState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

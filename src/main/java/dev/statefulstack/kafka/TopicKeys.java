@@ -1,7 +1,7 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.check.Nearest;
-import dev.statefulstack.plan.Texts;
+import dev.statefulstack.internal.text.values.Texts;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;

@@ -4,10 +4,11 @@ import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.stack.GrantKind;
+import dev.statefulstack.internal.model.stack.Login;
+import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.plan.GrantKind;
-import dev.statefulstack.plan.Login;
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.plan.OptionValues;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
@@ -188,7 +189,7 @@ final class TopicValidator extends ChecksBase {
         String prefix = grant.name();
         if (INTERNAL.stream().anyMatch(topic -> topic.startsWith(prefix))) {
             add(ILLEGAL, setting, grant + " covers a reserved topic", "use a longer prefix");
-        } else if (GrantKind.of(grant) == GrantKind.OWN_PREFIX) {
+        } else if (OptionValues.kind(grant) == GrantKind.OWN_PREFIX) {
             logins.stream()
                     .filter(login -> !login.equals(setting.get().name())
                             && (login.startsWith(prefix) || prefix.startsWith(login + ".")))

@@ -7,7 +7,7 @@ import dev.statefulstack.internal.analysis.rules.SettingRules;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.tree.MapNode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -4,7 +4,7 @@ import dev.statefulstack.check.Finding;
 import dev.statefulstack.internal.analysis.rules.SettingRules;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.text.redact.Redactor;
-import dev.statefulstack.plan.Sha256;
+import dev.statefulstack.internal.text.values.Sha256;
 import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;

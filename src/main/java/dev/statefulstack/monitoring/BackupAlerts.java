@@ -1,8 +1,8 @@
 package dev.statefulstack.monitoring;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.plan.BackupSchedule;
-import dev.statefulstack.plan.BackupSettings;
+import dev.statefulstack.internal.model.stack.BackupSchedule;
+import dev.statefulstack.internal.model.stack.BackupSettings;
 import java.util.List;
 
 /** The alerts about a stack's backups. They need only kube-state-metrics. */

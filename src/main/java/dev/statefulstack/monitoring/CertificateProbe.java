@@ -1,14 +1,14 @@
 package dev.statefulstack.monitoring;
 
-import dev.statefulstack.plan.ConfigData;
-import dev.statefulstack.plan.Dns;
-import dev.statefulstack.plan.Exporter;
-import dev.statefulstack.plan.Monitor;
-import dev.statefulstack.plan.Plan;
+import dev.statefulstack.internal.model.stack.ConfigData;
+import dev.statefulstack.internal.model.stack.Dns;
+import dev.statefulstack.internal.model.stack.Exporter;
+import dev.statefulstack.internal.model.stack.Monitor;
+import dev.statefulstack.internal.model.stack.ServiceModel;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.stack.Task;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.ServicePlan;
-import dev.statefulstack.plan.Task;
-import dev.statefulstack.plan.Template;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
@@ -26,22 +26,22 @@ final class CertificateProbe {
     private static final String FOLDER = "/etc/tls-probe";
     private static final String FILE = "modules.yaml";
 
-    private final Plan plan;
+    private final StackModel model;
     private final String service;
     private final Port port;
 
-    private CertificateProbe(Plan plan, String service, Port port) {
-        this.plan = plan;
+    private CertificateProbe(StackModel model, String service, Port port) {
+        this.model = model;
         this.service = service;
         this.port = port;
     }
 
     /** Returns a probe of the first client port with TLS, or null if there is none. */
-    static @Nullable CertificateProbe of(Plan plan, Predicate<Port> hasTls) {
-        for (ServicePlan access : plan.parts().services()) {
+    static @Nullable CertificateProbe of(StackModel model, Predicate<Port> hasTls) {
+        for (ServiceModel access : model.parts().services()) {
             for (Port port : access.ports()) {
-                if (access.kind() == ServicePlan.Kind.CLIENTS && hasTls.test(port)) {
-                    return new CertificateProbe(plan, access.name(), port);
+                if (access.kind() == ServiceModel.Kind.CLIENTS && hasTls.test(port)) {
+                    return new CertificateProbe(model, access.name(), port);
                 }
             }
         }
@@ -50,7 +50,7 @@ final class CertificateProbe {
 
     /** By default, cert-manager renews only when 30 days are left, so its certificates are late only after that. */
     Alert alert() {
-        int days = plan.parts().certificates().stream().anyMatch(certificate -> certificate.issuer() != null) ? 7 : 30;
+        int days = model.parts().certificates().stream().anyMatch(certificate -> certificate.issuer() != null) ? 7 : 30;
         // Each probe reaches only one member, so the query covers several minutes.
         return Alert.warning(
                 "CertificateEndsSoon",
@@ -68,7 +68,7 @@ final class CertificateProbe {
     }
 
     Monitor.Endpoint endpoint() {
-        return new Monitor.Endpoint(PURPOSE, new Dns(plan.target()).service(service) + ":" + port.number());
+        return new Monitor.Endpoint(PURPOSE, new Dns(model.target()).service(service) + ":" + port.number());
     }
 
     private ConfigData config(String beforeTls) {
@@ -82,6 +82,6 @@ final class CertificateProbe {
     }
 
     private String name() {
-        return Task.name(plan.labels().stack(), PURPOSE);
+        return Task.name(model.labels().stack(), PURPOSE);
     }
 }

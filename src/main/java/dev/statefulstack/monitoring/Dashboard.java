@@ -1,10 +1,10 @@
 package dev.statefulstack.monitoring;
 
+import dev.statefulstack.internal.model.stack.ConfigData;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.text.values.Sha256;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.internal.text.yaml.Json;
-import dev.statefulstack.plan.ConfigData;
-import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.Sha256;
-import dev.statefulstack.plan.Template;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
@@ -21,9 +21,9 @@ final class Dashboard {
     private Dashboard() {}
 
     /** @param own the label matchers that select the stack's metrics */
-    static ConfigData of(Plan plan, String system, List<Panel> panels, String own) {
-        String stack = plan.labels().stack();
-        String namespace = plan.target().namespace();
+    static ConfigData of(StackModel model, String system, List<Panel> panels, String own) {
+        String stack = model.labels().stack();
+        String namespace = model.target().namespace();
         // One line per panel keeps the manifest readable in pull requests.
         StringJoiner lines = new StringJoiner(",\n    ");
         for (int i = 0; i < panels.size(); i++) {

@@ -1,9 +1,9 @@
 package dev.statefulstack.monitoring;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.plan.ConfigData;
+import dev.statefulstack.internal.model.stack.ConfigData;
+import dev.statefulstack.internal.model.stack.Storage;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.Storage;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

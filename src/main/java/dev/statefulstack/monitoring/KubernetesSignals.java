@@ -1,10 +1,10 @@
 package dev.statefulstack.monitoring;
 
-import dev.statefulstack.plan.Group;
-import dev.statefulstack.plan.Plan;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.model.stack.Safeguards;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.stack.Storage;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.Safeguards;
-import dev.statefulstack.plan.Storage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -21,11 +21,11 @@ final class KubernetesSignals {
     private final List<String> claims = new ArrayList<>();
     private final List<String> budgets = new ArrayList<>();
 
-    KubernetesSignals(Plan plan) {
-        namespace = plan.target().namespace();
-        for (Group group : plan.groups()) {
+    KubernetesSignals(StackModel model) {
+        namespace = model.target().namespace();
+        for (Group group : model.groups()) {
             if (Port.withRole(group.ports(), Port.Role.METRICS).equals(group.ports())
-                    && plan.groups().size() > 1) {
+                    && model.groups().size() > 1) {
                 // Skip exporters: clients do not depend on them.
                 continue;
             }
@@ -41,8 +41,8 @@ final class KubernetesSignals {
                 claims.add(claim.name() + "-" + name + "-[0-9]+");
             }
         }
-        for (Safeguards guard : plan.parts().safeguards()) {
-            if (plan.hasDisruptionBudget(guard)) {
+        for (Safeguards guard : model.parts().safeguards()) {
+            if (model.hasDisruptionBudget(guard)) {
                 budgets.add(guard.name());
             }
         }

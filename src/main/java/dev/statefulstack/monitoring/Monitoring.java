@@ -1,14 +1,14 @@
 package dev.statefulstack.monitoring;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.model.stack.ConfigData;
+import dev.statefulstack.internal.model.stack.Exporter;
+import dev.statefulstack.internal.model.stack.Monitor;
+import dev.statefulstack.internal.model.stack.PrometheusSettings;
+import dev.statefulstack.internal.model.stack.ServiceModel;
+import dev.statefulstack.internal.model.stack.StackModel;
 import dev.statefulstack.internal.text.yaml.Json;
-import dev.statefulstack.plan.ConfigData;
-import dev.statefulstack.plan.Exporter;
-import dev.statefulstack.plan.Monitor;
-import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.PrometheusSettings;
-import dev.statefulstack.plan.ServicePlan;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** The monitoring of one stack: its system's signals, combined with those that all stacks share. */
 @Internal
 public final class Monitoring {
-    private final Plan plan;
+    private final StackModel model;
     private final PrometheusSettings prometheus;
     private final Signals signals;
     private final KubernetesSignals kubernetes;
@@ -33,18 +33,18 @@ public final class Monitoring {
     private final @Nullable CertificateProbe probe;
 
     /** @param hasTls tests whether a client port uses TLS */
-    public Monitoring(Plan plan, PrometheusSettings watcher, Signals signals, Predicate<Port> hasTls) {
-        this.plan = plan;
+    public Monitoring(StackModel model, PrometheusSettings watcher, Signals signals, Predicate<Port> hasTls) {
+        this.model = model;
         this.prometheus = watcher;
         this.signals = signals;
-        kubernetes = new KubernetesSignals(plan);
+        kubernetes = new KubernetesSignals(model);
         exporters = new ArrayList<>(signals.exporters());
-        probe = CertificateProbe.of(plan, hasTls);
+        probe = CertificateProbe.of(model, hasTls);
 
-        List<ServicePlan> accesses = new ArrayList<>(plan.parts().services());
+        List<ServiceModel> accesses = new ArrayList<>(model.parts().services());
         exporters.forEach(
-                exporter -> accesses.add(exporter.service(plan.labels().stack())));
-        for (ServicePlan access : accesses) {
+                exporter -> accesses.add(exporter.service(model.labels().stack())));
+        for (ServiceModel access : accesses) {
             for (Port port : access.ports()) {
                 boolean hasOtherRole = signals.ports().contains(port.name());
                 if (port.role() == Port.Role.METRICS || hasOtherRole) {
@@ -58,7 +58,7 @@ public final class Monitoring {
             Exporter prober = probe.exporter(signals.startTls());
             exporters.add(prober);
             endpoints.add(probe.endpoint());
-            services.add(prober.service(plan.labels().stack()).name());
+            services.add(prober.service(model.labels().stack()).name());
             alerts.add(probe.alert());
         }
         alerts.addAll(0, kubernetes.alerts(services, probe != null));
@@ -76,16 +76,16 @@ public final class Monitoring {
     }
 
     /**
-     * Returns the plan with monitoring added.
+     * Returns the model with monitoring added.
      *
      * @param isStopped whether the stack has no pods, and so no alerts
      */
-    public Plan plan(boolean isStopped) {
+    public StackModel model(boolean isStopped) {
         // A system-specific option may already have added a monitor.
         Set<String> scrapers = new TreeSet<>(prometheus.namespaces());
         Map<String, String> labels = new TreeMap<>(prometheus.labels());
         boolean hasOperator = prometheus.hasOperator();
-        for (Monitor earlier : plan.parts().monitors()) {
+        for (Monitor earlier : model.parts().monitors()) {
             scrapers.addAll(earlier.scrapers());
             if (earlier.labels() != null) {
                 labels.putAll(earlier.labels());
@@ -106,14 +106,14 @@ public final class Monitoring {
             }
         }
         if (!prometheus.hasOperator()) {
-            configs.add(StandaloneConfig.of(plan, monitor, List.copyOf(services)));
+            configs.add(StandaloneConfig.of(model, monitor, List.copyOf(services)));
         }
         if (prometheus.hasDashboard() && !signals.panels().isEmpty()) {
             List<Panel> panels = new ArrayList<>(kubernetes.panels());
             panels.addAll(signals.panels());
-            configs.add(Dashboard.of(plan, signals.title(), panels, labelMatchers()));
+            configs.add(Dashboard.of(model, signals.title(), panels, labelMatchers()));
         }
-        return plan.withMonitor(monitor, configs);
+        return model.withMonitor(monitor, configs);
     }
 
     /** By Service, not by job: without the Prometheus Operator, each port is a job. */
@@ -133,11 +133,11 @@ public final class Monitoring {
     }
 
     private Object rule(Alert alert) {
-        String namespace = plan.target().namespace();
+        String namespace = model.target().namespace();
         String query = alert.query().replace(Signals.OWN, labelMatchers());
         Map<String, String> labels = new TreeMap<>();
         labels.put("namespace", namespace);
-        labels.put("stack", plan.labels().stack());
+        labels.put("stack", model.labels().stack());
         labels.put("severity", alert.severity());
         // Prometheus reads each value as a template.
         prometheus
@@ -161,7 +161,7 @@ public final class Monitoring {
     }
 
     private String id() {
-        return plan.target().namespace() + "/" + plan.labels().stack();
+        return model.target().namespace() + "/" + model.labels().stack();
     }
 
     private String name(Alert alert) {

@@ -1,8 +1,8 @@
 package dev.statefulstack.monitoring;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.plan.Exporter;
-import dev.statefulstack.plan.Monitor;
+import dev.statefulstack.internal.model.stack.Exporter;
+import dev.statefulstack.internal.model.stack.Monitor;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package dev.statefulstack.monitoring;
 
+import dev.statefulstack.internal.model.stack.ConfigData;
+import dev.statefulstack.internal.model.stack.Monitor;
+import dev.statefulstack.internal.model.stack.StackModel;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
-import dev.statefulstack.plan.ConfigData;
-import dev.statefulstack.plan.Monitor;
-import dev.statefulstack.plan.Plan;
 import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
@@ -21,21 +21,21 @@ final class StandaloneConfig {
 
     private StandaloneConfig() {}
 
-    static ConfigData of(Plan plan, Monitor monitor, List<String> services) {
+    static ConfigData of(StackModel model, Monitor monitor, List<String> services) {
         List<Object> jobs = new ArrayList<>();
         for (Monitor.Endpoint endpoint : monitor.endpoints()) {
-            jobs.add(job(plan, endpoint, services));
+            jobs.add(job(model, endpoint, services));
         }
         Map<String, String> files = new TreeMap<>();
         files.put("scrape.yaml", text("scrape_configs", jobs));
         files.put("rules.yaml", text("groups", monitor.ruleGroups()));
-        return new ConfigData(plan.labels().stack() + "-prometheus", files).inPlace();
+        return new ConfigData(model.labels().stack() + "-prometheus", files).inPlace();
     }
 
-    private static Object job(Plan plan, Monitor.Endpoint endpoint, List<String> services) {
-        String namespace = plan.target().namespace();
+    private static Object job(StackModel model, Monitor.Endpoint endpoint, List<String> services) {
+        String namespace = model.target().namespace();
         Map<String, @Nullable Object> job =
-                Json.object("job_name", namespace + "/" + plan.labels().stack() + "/" + endpoint.port());
+                Json.object("job_name", namespace + "/" + model.labels().stack() + "/" + endpoint.port());
         if (endpoint.target() != null) {
             job.put("metrics_path", Monitor.Endpoint.PROBE);
             job.put("params", endpoint.parameters());

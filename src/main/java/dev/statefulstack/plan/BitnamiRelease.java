@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.internal.text.values.Names;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,14 @@
 package dev.statefulstack.plan;
 
 import com.google.errorprone.annotations.CheckReturnValue;
+import dev.statefulstack.internal.model.stack.ClientNeeds;
+import dev.statefulstack.internal.model.stack.Dns;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.stack.Member;
+import dev.statefulstack.internal.model.stack.ServiceModel;
+import dev.statefulstack.internal.model.stack.SqlAddresses;
+import dev.statefulstack.internal.model.stack.StackModel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -52,18 +60,18 @@ public final class ClientView implements Env.Source {
     }
 
     /**
-     * Returns the view of the first port of the first client Service, or null if the plan has none.
+     * Returns the view of the first port of the first client Service, or null if the model has none.
      *
      * @param needs returns the connection details of a port
      */
-    public static @Nullable ClientView of(Plan plan, Function<Port, ClientNeeds> needs) {
-        ServicePlan access = clientService(plan);
+    public static @Nullable ClientView of(StackModel model, Function<Port, ClientNeeds> needs) {
+        ServiceModel access = clientService(model);
         if (access == null) {
             return null;
         }
-        Dns dns = new Dns(plan.target());
+        Dns dns = new Dns(model.target());
         List<String> hosts = new ArrayList<>();
-        for (Group group : plan.groups()) {
+        for (Group group : model.groups()) {
             if (group.kind() == Group.Kind.STATEFUL
                     && access.role().covers(group.identity().role())) {
                 for (Member member : group.identity().members(dns)) {
@@ -76,14 +84,14 @@ public final class ClientView implements Env.Source {
                 hosts,
                 access.ports(),
                 access.ports().get(0),
-                plan.target().namespace(),
-                plan.labels().annotations().containsKey(Labels.SECURE),
+                model.target().namespace(),
+                model.labels().annotations().containsKey(Labels.SECURE),
                 needs);
     }
 
-    private static @Nullable ServicePlan clientService(Plan plan) {
-        for (ServicePlan.Kind kind : List.of(ServicePlan.Kind.CLIENTS, ServicePlan.Kind.BACKENDS)) {
-            for (ServicePlan access : plan.parts().services()) {
+    private static @Nullable ServiceModel clientService(StackModel model) {
+        for (ServiceModel.Kind kind : List.of(ServiceModel.Kind.CLIENTS, ServiceModel.Kind.BACKENDS)) {
+            for (ServiceModel access : model.parts().services()) {
                 if (access.kind() == kind && !access.ports().isEmpty()) {
                     return access;
                 }

@@ -1,5 +1,6 @@
 package dev.statefulstack.plan;
 
+import dev.statefulstack.internal.model.stack.GrantKind;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,9 @@
 package dev.statefulstack.plan;
 
 import com.google.errorprone.annotations.CheckReturnValue;
+import dev.statefulstack.internal.model.stack.NodeConstraints;
+import dev.statefulstack.internal.model.stack.NodeLabel;
+import dev.statefulstack.internal.text.values.Lists;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +52,7 @@ public final class NodePool {
                 constraints == null || label == null
                         ? null
                         : new NodeConstraints(
-                                Plan.concat(constraints.labels(), List.of(label)), constraints.tolerations()));
+                                Lists.concat(constraints.labels(), List.of(label)), constraints.tolerations()));
     }
 
     private NodePool tolerating(@Nullable Toleration toleration) {
@@ -57,7 +60,7 @@ public final class NodePool {
                 constraints == null || toleration == null
                         ? null
                         : new NodeConstraints(
-                                constraints.labels(), Plan.concat(constraints.tolerations(), List.of(toleration))));
+                                constraints.labels(), Lists.concat(constraints.tolerations(), List.of(toleration))));
     }
 
     /** Returns how findings quote it. */

@@ -2,11 +2,11 @@ package dev.statefulstack.postgresql;
 
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.health.Fact;
+import dev.statefulstack.internal.model.stack.ConfigData;
+import dev.statefulstack.internal.model.stack.Exporter;
+import dev.statefulstack.internal.model.stack.Task;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.monitoring.Alert;
-import dev.statefulstack.plan.ConfigData;
-import dev.statefulstack.plan.Exporter;
-import dev.statefulstack.plan.Task;
-import dev.statefulstack.plan.Template;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

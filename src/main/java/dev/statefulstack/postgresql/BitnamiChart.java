@@ -1,7 +1,7 @@
 package dev.statefulstack.postgresql;
 
+import dev.statefulstack.internal.model.stack.PodRole;
 import dev.statefulstack.plan.BitnamiRelease;
-import dev.statefulstack.plan.PodRole;
 import java.util.List;
 
 /** The architectures of Bitnami's PostgreSQL charts. Source: bitnami/charts, postgresql 17.1 and postgresql-ha 16.3. */

@@ -2,7 +2,7 @@ package dev.statefulstack.postgresql;
 
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Report;
-import dev.statefulstack.plan.Login;
+import dev.statefulstack.internal.model.stack.Login;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Setting;

@@ -2,10 +2,10 @@ package dev.statefulstack.postgresql;
 
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.internal.model.manifest.Server;
-import dev.statefulstack.plan.ClientNeeds;
+import dev.statefulstack.internal.model.stack.ClientNeeds;
+import dev.statefulstack.internal.model.stack.Storage;
 import dev.statefulstack.plan.ClientView;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Storage;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

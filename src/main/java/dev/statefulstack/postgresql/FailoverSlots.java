@@ -2,9 +2,9 @@ package dev.statefulstack.postgresql;
 
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.DesiredState;
-import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.Template;
+import dev.statefulstack.internal.model.stack.DesiredState;
+import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Setting;

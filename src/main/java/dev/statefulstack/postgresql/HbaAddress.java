@@ -1,6 +1,6 @@
 package dev.statefulstack.postgresql;
 
-import dev.statefulstack.plan.IpAddresses;
+import dev.statefulstack.internal.text.values.IpAddresses;
 import org.jspecify.annotations.Nullable;
 
 /** The address and the netmask of a line of {@code pg_hba.conf}. */

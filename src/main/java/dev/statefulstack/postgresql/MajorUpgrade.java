@@ -24,10 +24,11 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.model.stack.BackupPaths;
 import dev.statefulstack.internal.systems.system.SystemSpec;
 import dev.statefulstack.internal.text.redact.Redactor;
-import dev.statefulstack.plan.BackupPaths;
-import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.internal.text.values.Lists;
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -365,7 +366,7 @@ final class MajorUpgrade {
     }
 
     private Action atPrimary(String... program) {
-        return exec(Actions.concat(List.of("sh", Patroni.FOLDER + "primary.sh"), List.of(program))
+        return exec(Lists.concat(List.of("sh", Patroni.FOLDER + "primary.sh"), List.of(program))
                 .toArray(String[]::new));
     }
 

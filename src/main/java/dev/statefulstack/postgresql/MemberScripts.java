@@ -1,9 +1,9 @@
 package dev.statefulstack.postgresql;
 
 import dev.statefulstack.custom.CustomStack;
-import dev.statefulstack.plan.MembersFile;
-import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.Template;
+import dev.statefulstack.internal.model.stack.MembersFile;
+import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.text.values.Template;
 
 /** The scripts in a member's pod. Their placeholders leave no trace unless the stack has the option. */
 final class MemberScripts {

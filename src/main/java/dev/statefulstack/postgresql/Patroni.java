@@ -1,9 +1,9 @@
 package dev.statefulstack.postgresql;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.EmbeddedJson;
 import dev.statefulstack.change.Relocation;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.analysis.diff.EmbeddedJson;
 import dev.statefulstack.internal.model.health.FatalMessage;
 import dev.statefulstack.internal.model.manifest.ConfigNames;
 import dev.statefulstack.internal.model.manifest.Document;
@@ -11,13 +11,13 @@ import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.model.stack.Advisory;
+import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.stack.Releases;
+import dev.statefulstack.internal.model.stack.Storage;
 import dev.statefulstack.internal.systems.system.SystemSpec;
-import dev.statefulstack.plan.Advisory;
+import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.ImageReference;
-import dev.statefulstack.plan.Labels;
-import dev.statefulstack.plan.Releases;
-import dev.statefulstack.plan.Storage;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import java.util.List;
@@ -171,7 +171,7 @@ public final class Patroni {
         if (server == null) {
             return List.of();
         }
-        String reads = PostgreSqlPlanner.readService(stack);
+        String reads = PostgreSqlModeler.readService(stack);
         return server.variable(ETCD) == null ? List.of(stack, reads) : List.of(reads);
     }
 

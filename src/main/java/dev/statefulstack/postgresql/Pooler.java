@@ -1,17 +1,17 @@
 package dev.statefulstack.postgresql;
 
 import dev.statefulstack.custom.CustomStack;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.model.stack.Identity;
+import dev.statefulstack.internal.model.stack.OpenFiles;
+import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.model.stack.ServiceModel;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.model.stack.TlsMode;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Group;
-import dev.statefulstack.plan.Identity;
-import dev.statefulstack.plan.OpenFiles;
-import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.ServicePlan;
-import dev.statefulstack.plan.Storage;
-import dev.statefulstack.plan.Template;
-import dev.statefulstack.plan.TlsMode;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Settings;
 import java.util.List;
@@ -105,19 +105,20 @@ record Pooler(Settings settings) {
                 .memory(memory.request, Objects.requireNonNullElse(memory.limit, memory.request));
     }
 
-    Plan complete(Plan pods) {
+    StackModel complete(StackModel pods) {
         Group group = pods.groups().get(0);
         Storage more = new Storage(
                 List.of(),
                 List.of(Storage.Scratch.ofMemory("run", PostgreSqlConfig.RUN, "1Mi")),
                 List.of(passwordFile(settings)));
-        Plan plan = pods.withGroups(List.of(group.withStorage(group.storage().with(more))))
+        StackModel model = pods.withGroups(
+                        List.of(group.withStorage(group.storage().with(more))))
                 .stateless();
         return settings.monitoring() == null
-                ? plan
-                : plan.withService(new ServicePlan(
+                ? model
+                : model.withService(new ServiceModel(
                         Identity.headless(name(settings.name())),
-                        ServicePlan.Kind.BACKENDS,
+                        ServiceModel.Kind.BACKENDS,
                         group.identity().role(),
                         Port.withRole(group.ports(), Port.Role.METRICS)));
     }

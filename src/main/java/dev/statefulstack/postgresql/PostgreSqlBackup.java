@@ -1,13 +1,13 @@
 package dev.statefulstack.postgresql;
 
-import dev.statefulstack.plan.AdminClient;
-import dev.statefulstack.plan.AzureStore;
-import dev.statefulstack.plan.BackupMethod;
-import dev.statefulstack.plan.BackupPaths;
-import dev.statefulstack.plan.BackupStore;
-import dev.statefulstack.plan.Group;
-import dev.statefulstack.plan.Storage;
-import dev.statefulstack.plan.Template;
+import dev.statefulstack.internal.model.stack.AdminClient;
+import dev.statefulstack.internal.model.stack.AzureStore;
+import dev.statefulstack.internal.model.stack.BackupMethod;
+import dev.statefulstack.internal.model.stack.BackupPaths;
+import dev.statefulstack.internal.model.stack.BackupStore;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.stack.BackupGap;
 import dev.statefulstack.stack.Settings;
 import java.util.EnumSet;

@@ -1,14 +1,14 @@
 package dev.statefulstack.postgresql;
 
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.plan.ClientView;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Labels;
-import dev.statefulstack.plan.Quantities;
-import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.Security;
-import dev.statefulstack.plan.Storage;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Settings;
 import dev.statefulstack.tree.MapNode;

@@ -1,10 +1,10 @@
 package dev.statefulstack.postgresql;
 
-import static dev.statefulstack.plan.Framework.QUARKUS;
-import static dev.statefulstack.plan.Framework.SPRING_BOOT;
+import static dev.statefulstack.internal.model.stack.Framework.QUARKUS;
+import static dev.statefulstack.internal.model.stack.Framework.SPRING_BOOT;
 
+import dev.statefulstack.internal.model.stack.Connection;
 import dev.statefulstack.plan.ClientView;
-import dev.statefulstack.plan.Connection;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
 

@@ -4,23 +4,23 @@ import dev.statefulstack.change.OwnedData;
 import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.model.stack.AdminClient;
+import dev.statefulstack.internal.model.stack.Container;
+import dev.statefulstack.internal.model.stack.DesiredState;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.model.stack.Identity;
+import dev.statefulstack.internal.model.stack.Login;
+import dev.statefulstack.internal.model.stack.Resources;
+import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.model.stack.Task;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.internal.text.yaml.Json;
-import dev.statefulstack.plan.AdminClient;
-import dev.statefulstack.plan.Container;
-import dev.statefulstack.plan.DesiredState;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.plan.Group;
-import dev.statefulstack.plan.Identity;
-import dev.statefulstack.plan.Login;
-import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.Resources;
-import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.Security;
-import dev.statefulstack.plan.Storage;
-import dev.statefulstack.plan.Task;
-import dev.statefulstack.plan.Template;
 import dev.statefulstack.stack.Settings;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
@@ -93,7 +93,7 @@ final class PostgreSqlLogins {
 
     /** Returns null if the Job would have nothing to do. */
     @Nullable
-    DesiredState desiredState(Plan plan) {
+    DesiredState desiredState(StackModel model) {
         if (!mode.managesRoles()
                 && security.logins().isEmpty()
                 && DatabaseLocale.byDatabase(settings.options()).isEmpty()
@@ -106,7 +106,7 @@ final class PostgreSqlLogins {
         files.put(PROGRAM, Template.load("postgresql/" + PROGRAM).fill(Timeouts.PLACEHOLDER, Timeouts.PRINT_OPTIONS));
         files.put(STATE, state());
         DesiredState logins = new DesiredState(
-                client(plan.groups().get(0)), files, List.of("python3", "-u", DesiredState.path(PROGRAM)));
+                client(model.groups().get(0)), files, List.of("python3", "-u", DesiredState.path(PROGRAM)));
         return FailoverSlots.areIn(settings.options()) ? FailoverSlots.addTo(logins, settings.options()) : logins;
     }
 
@@ -147,7 +147,7 @@ final class PostgreSqlLogins {
                         "dns",
                         settings.dns().service(Identity.headless(settings.name())),
                         "certificateName",
-                        settings.dns().service(PostgreSqlPlanner.readService(settings.name()))),
+                        settings.dns().service(PostgreSqlModeler.readService(settings.name()))),
                 "logins",
                 logins,
                 "monitoring",
@@ -171,7 +171,7 @@ final class PostgreSqlLogins {
 
     private AdminClient client(Group members) {
         List<Env> env = new ArrayList<>(List.of(
-                Env.of("PGHOST", String.join(",", new PostgreSqlPlanner(settings).primaryHosts())),
+                Env.of("PGHOST", String.join(",", new PostgreSqlModeler(settings).primaryHosts())),
                 Env.of("PGTARGETSESSIONATTRS", "primary"),
                 Env.of("PGUSER", PostgreSqlConfig.SUPERUSER)));
         List<Storage.Files> files = new ArrayList<>(List.of(Security.adminPasswordFile(security.adminPassword())));

@@ -1,9 +1,9 @@
 package dev.statefulstack.postgresql;
 
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.SecureState;
-import dev.statefulstack.plan.Security;
-import dev.statefulstack.plan.TlsMode;
+import dev.statefulstack.internal.model.stack.SecureState;
+import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.model.stack.TlsMode;
 
 /**
  * What PostgreSQL and Patroni accept in each state of {@code secure}.

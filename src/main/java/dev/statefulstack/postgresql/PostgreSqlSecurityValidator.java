@@ -2,10 +2,10 @@ package dev.statefulstack.postgresql;
 
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.stack.Login;
+import dev.statefulstack.internal.model.stack.Security;
 import dev.statefulstack.plan.ClientView;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.plan.Login;
-import dev.statefulstack.plan.Security;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Setting;

@@ -6,7 +6,7 @@ import dev.statefulstack.internal.model.health.Usage;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Template;
+import dev.statefulstack.internal.text.values.Template;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -1,16 +1,16 @@
 package dev.statefulstack.postgresql;
 
+import dev.statefulstack.internal.model.stack.Exporter;
+import dev.statefulstack.internal.model.stack.Monitor;
+import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.model.stack.Storage;
 import dev.statefulstack.monitoring.Alert;
 import dev.statefulstack.monitoring.Panel;
 import dev.statefulstack.monitoring.Panel.Unit;
 import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Exporter;
-import dev.statefulstack.plan.Monitor;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.Security;
-import dev.statefulstack.plan.Storage;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.List;
@@ -130,7 +130,7 @@ final class PostgreSqlSignals {
     static Signals of(Settings settings) {
         boolean hasService = settings.options().find(PostgreSqlStack.ETCD) == null;
         List<Exporter> exporters = new ArrayList<>();
-        for (String host : new PostgreSqlPlanner(settings).primaryHosts()) {
+        for (String host : new PostgreSqlModeler(settings).primaryHosts()) {
             exporters.add(exporter(hasService ? "metrics" : "metrics-" + exporters.size(), host, settings.security()));
         }
         Security security = settings.security();
@@ -138,7 +138,7 @@ final class PostgreSqlSignals {
         Monitor.Tls tls = mode.membersUseTls()
                 ? new Monitor.Tls(
                         new Env.SecretKey(security.membersSecret(), "ca.crt"),
-                        settings.dns().service(PostgreSqlPlanner.readService(settings.name())))
+                        settings.dns().service(PostgreSqlModeler.readService(settings.name())))
                 : null;
         List<Alert> alerts = new ArrayList<>(ALERTS);
         alerts.add(loginFails(mode.managesRoles()));
@@ -154,7 +154,7 @@ final class PostgreSqlSignals {
             alerts.add(POOL_EXHAUSTED);
             panels.addAll(POOLER_PANELS);
         }
-        return new Signals("PostgreSQL", alerts, panels, exporters, List.of(PostgreSqlPlanner.API), BEFORE_TLS, tls);
+        return new Signals("PostgreSQL", alerts, panels, exporters, List.of(PostgreSqlModeler.API), BEFORE_TLS, tls);
     }
 
     private static Alert loginFails(boolean hasOwnRole) {
@@ -196,6 +196,6 @@ final class PostgreSqlSignals {
                 List.of(),
                 env,
                 files,
-                Port.named(PostgreSqlPlanner.SQL, Patroni.SQL_PORT, Port.Role.CLIENT, Port.Protocol.TCP));
+                Port.named(PostgreSqlModeler.SQL, Patroni.SQL_PORT, Port.Role.CLIENT, Port.Protocol.TCP));
     }
 }

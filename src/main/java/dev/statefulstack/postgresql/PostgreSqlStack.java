@@ -6,25 +6,25 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.custom.SystemStackBase;
 import dev.statefulstack.internal.analysis.rules.SettingRules;
+import dev.statefulstack.internal.model.stack.BackupMethod;
+import dev.statefulstack.internal.model.stack.BackupStore;
+import dev.statefulstack.internal.model.stack.Certificate;
+import dev.statefulstack.internal.model.stack.ClientNeeds;
+import dev.statefulstack.internal.model.stack.Connection;
+import dev.statefulstack.internal.model.stack.DesiredState;
+import dev.statefulstack.internal.model.stack.Encryption;
+import dev.statefulstack.internal.model.stack.PodRole;
+import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.Backup;
-import dev.statefulstack.plan.BackupMethod;
 import dev.statefulstack.plan.BackupSource;
-import dev.statefulstack.plan.BackupStore;
 import dev.statefulstack.plan.BitnamiRelease;
-import dev.statefulstack.plan.Certificate;
-import dev.statefulstack.plan.ClientNeeds;
 import dev.statefulstack.plan.ClientView;
-import dev.statefulstack.plan.Connection;
-import dev.statefulstack.plan.DesiredState;
-import dev.statefulstack.plan.Encryption;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Issuer;
-import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.BackupGap;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
@@ -435,7 +435,7 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
     @Override
     protected Encryption encryption(Settings settings) {
         return new Encryption(
-                new PostgreSqlPlanner(settings).certificateNames(), EnumSet.noneOf(Certificate.Need.class), true);
+                new PostgreSqlModeler(settings).certificateNames(), EnumSet.noneOf(Certificate.Need.class), true);
     }
 
     @Override
@@ -451,8 +451,8 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
     }
 
     @Override
-    protected @Nullable DesiredState desiredState(Settings settings, Plan plan) {
-        return new PostgreSqlLogins(settings).desiredState(plan);
+    protected @Nullable DesiredState desiredState(Settings settings, StackModel model) {
+        return new PostgreSqlLogins(settings).desiredState(model);
     }
 
     @Override
@@ -471,8 +471,8 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
     }
 
     @Override
-    protected BackupMethod backupMethod(Settings settings, Plan plan) {
-        return PostgreSqlBackup.method(settings, plan.groups().get(0));
+    protected BackupMethod backupMethod(Settings settings, StackModel model) {
+        return PostgreSqlBackup.method(settings, model.groups().get(0));
     }
 
     @Override
@@ -507,22 +507,22 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
 
     @Override
     protected CustomStack members(CustomStack members, Settings settings) {
-        return new PostgreSqlPlanner(settings).members(members);
+        return new PostgreSqlModeler(settings).members(members);
     }
 
     @Override
-    protected Plan complete(Plan members, Settings settings) {
-        Plan plan = new PostgreSqlPlanner(settings).complete(members);
+    protected StackModel complete(StackModel members, Settings settings) {
+        StackModel model = new PostgreSqlModeler(settings).complete(members);
         if (!Pooler.isIn(settings)) {
-            return plan;
+            return model;
         }
         Pooler pooler = new Pooler(settings);
-        return plan.with(pooler.complete(planOf(pooler.pods(componentStack(settings, Pooler.COMPONENT)))));
+        return model.with(pooler.complete(planOf(pooler.pods(componentStack(settings, Pooler.COMPONENT)))));
     }
 
     @Override
     protected ClientNeeds clientNeeds(Settings settings, Port port) {
-        return new PostgreSqlPlanner(settings).clientNeeds();
+        return new PostgreSqlModeler(settings).clientNeeds();
     }
 
     @Override

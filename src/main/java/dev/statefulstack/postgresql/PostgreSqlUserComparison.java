@@ -1,9 +1,9 @@
 package dev.statefulstack.postgresql;
 
-import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.health.UserComparison;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.plan.Template;
+import dev.statefulstack.internal.text.values.Lists;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.tree.Node;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,7 @@ final class PostgreSqlUserComparison implements UserComparison {
                 ? Loss.fixedBy(Nodes.text(row, "what"), psql)
                 : Loss.fixedBy(
                         Nodes.text(row, "what") + " in the database " + database,
-                        Actions.concat(List.of("env", "PGDATABASE=" + database), psql));
+                        Lists.concat(List.of("env", "PGDATABASE=" + database), psql));
     }
 
     /** A standby may lack the latest grants. */

@@ -1,7 +1,7 @@
 package dev.statefulstack.postgresql;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.plan.Sha256;
+import dev.statefulstack.internal.text.values.Sha256;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
 import java.util.Comparator;

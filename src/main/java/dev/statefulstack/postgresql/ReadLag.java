@@ -1,6 +1,6 @@
 package dev.statefulstack.postgresql;
 
-import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
 import java.util.Objects;

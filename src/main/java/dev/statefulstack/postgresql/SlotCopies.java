@@ -3,7 +3,7 @@ package dev.statefulstack.postgresql;
 import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.health.RoleCheck;
-import dev.statefulstack.plan.Template;
+import dev.statefulstack.internal.text.values.Template;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

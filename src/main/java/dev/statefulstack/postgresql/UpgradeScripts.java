@@ -1,6 +1,6 @@
 package dev.statefulstack.postgresql;
 
-import dev.statefulstack.plan.Template;
+import dev.statefulstack.internal.text.values.Template;
 
 /** The scripts of a major upgrade. The rehearsal embeds those of later steps, so it fails where they would. */
 final class UpgradeScripts {

@@ -2,8 +2,8 @@ package dev.statefulstack.rabbitmq;
 
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.internal.model.manifest.Server;
-import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.Template;
+import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.stack.Settings;
 
 /**

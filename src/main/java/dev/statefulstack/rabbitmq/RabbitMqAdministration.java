@@ -14,7 +14,7 @@ import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Template;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.List;

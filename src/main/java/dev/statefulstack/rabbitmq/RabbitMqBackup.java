@@ -1,11 +1,11 @@
 package dev.statefulstack.rabbitmq;
 
-import dev.statefulstack.plan.AdminClient;
-import dev.statefulstack.plan.BackupMethod;
-import dev.statefulstack.plan.BackupPaths;
+import dev.statefulstack.internal.model.stack.AdminClient;
+import dev.statefulstack.internal.model.stack.BackupMethod;
+import dev.statefulstack.internal.model.stack.BackupPaths;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Group;
-import dev.statefulstack.plan.Template;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -1,10 +1,10 @@
 package dev.statefulstack.rabbitmq;
 
-import dev.statefulstack.plan.ImageReference;
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.text.values.ImageReference;
+import dev.statefulstack.internal.text.values.Names;
+import dev.statefulstack.internal.text.values.PortRange;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.plan.Peers;
-import dev.statefulstack.plan.PortRange;
-import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Settings;

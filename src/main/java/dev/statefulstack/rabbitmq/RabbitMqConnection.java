@@ -1,9 +1,9 @@
 package dev.statefulstack.rabbitmq;
 
-import static dev.statefulstack.plan.Framework.QUARKUS;
-import static dev.statefulstack.plan.Framework.SPRING_BOOT;
+import static dev.statefulstack.internal.model.stack.Framework.QUARKUS;
+import static dev.statefulstack.internal.model.stack.Framework.SPRING_BOOT;
 
-import dev.statefulstack.plan.Connection;
+import dev.statefulstack.internal.model.stack.Connection;
 
 /**
  * What an application gets from RabbitMQ. Sources: Spring Boot 4.2.1 RabbitProperties; the aliases in SmallRye Reactive Messaging's

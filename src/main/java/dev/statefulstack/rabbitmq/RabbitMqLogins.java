@@ -1,20 +1,20 @@
 package dev.statefulstack.rabbitmq;
 
 import dev.statefulstack.change.OwnedData;
-import dev.statefulstack.plan.AdminClient;
-import dev.statefulstack.plan.Container;
-import dev.statefulstack.plan.DesiredState;
+import dev.statefulstack.internal.model.stack.AdminClient;
+import dev.statefulstack.internal.model.stack.Container;
+import dev.statefulstack.internal.model.stack.DesiredState;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.model.stack.Login;
+import dev.statefulstack.internal.model.stack.Resources;
+import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.plan.Group;
-import dev.statefulstack.plan.Login;
-import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.Resources;
-import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.Security;
-import dev.statefulstack.plan.Storage;
-import dev.statefulstack.plan.Template;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +46,7 @@ final class RabbitMqLogins {
         return login;
     }
 
-    static DesiredState desiredState(Settings settings, Plan plan) {
+    static DesiredState desiredState(Settings settings, StackModel model) {
         StringBuilder state = new StringBuilder();
         settings.security().logins().forEach(login -> state.append(term(login)));
         Map<String, String> files = new TreeMap<>();
@@ -64,7 +64,7 @@ final class RabbitMqLogins {
         if (RabbitMqSecurityMode.of(settings.security()).hasDistributionTls()) {
             files.put(Distribution.TLS_FILE, Distribution.tlsOptions());
         }
-        Group nodes = plan.groups().get(0);
+        Group nodes = model.groups().get(0);
         List<String> command = new ArrayList<>(List.of("escript", DesiredState.path(PROGRAM)));
         nodes.identity().members(settings.dns()).stream()
                 .limit(NODES)

@@ -1,6 +1,6 @@
 package dev.statefulstack.rabbitmq;
 
-import dev.statefulstack.plan.PermissionBase;
+import dev.statefulstack.internal.model.stack.PermissionBase;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -3,8 +3,8 @@ package dev.statefulstack.rabbitmq;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Template;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.text.values.Template;
+import dev.statefulstack.internal.text.values.Version;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

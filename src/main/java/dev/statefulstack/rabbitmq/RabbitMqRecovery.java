@@ -3,7 +3,7 @@ package dev.statefulstack.rabbitmq;
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.health.Recovery;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.text.values.Version;
 import java.util.ArrayList;
 import java.util.List;
 

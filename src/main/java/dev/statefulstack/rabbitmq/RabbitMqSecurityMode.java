@@ -1,7 +1,7 @@
 package dev.statefulstack.rabbitmq;
 
-import dev.statefulstack.plan.Security;
-import dev.statefulstack.plan.TlsMode;
+import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.model.stack.TlsMode;
 
 /**
  * What RabbitMQ's listeners accept in each state of {@code secure}.

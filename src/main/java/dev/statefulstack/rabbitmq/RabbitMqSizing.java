@@ -1,6 +1,6 @@
 package dev.statefulstack.rabbitmq;
 
-import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Settings;

@@ -6,32 +6,32 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.custom.SystemStackBase;
 import dev.statefulstack.internal.analysis.rules.SettingRules;
+import dev.statefulstack.internal.model.stack.BackupMethod;
+import dev.statefulstack.internal.model.stack.BootstrapGate;
+import dev.statefulstack.internal.model.stack.Certificate;
+import dev.statefulstack.internal.model.stack.ClientNeeds;
+import dev.statefulstack.internal.model.stack.Connection;
+import dev.statefulstack.internal.model.stack.DesiredState;
+import dev.statefulstack.internal.model.stack.Encryption;
+import dev.statefulstack.internal.model.stack.Identity;
+import dev.statefulstack.internal.model.stack.OpenFiles;
+import dev.statefulstack.internal.model.stack.PermissionBase;
+import dev.statefulstack.internal.model.stack.PodRole;
+import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.stack.TlsMode;
+import dev.statefulstack.internal.text.values.ImageReference;
+import dev.statefulstack.internal.text.values.Template;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.Backup;
-import dev.statefulstack.plan.BackupMethod;
 import dev.statefulstack.plan.BackupSource;
 import dev.statefulstack.plan.BitnamiRelease;
-import dev.statefulstack.plan.BootstrapGate;
-import dev.statefulstack.plan.Certificate;
-import dev.statefulstack.plan.ClientNeeds;
-import dev.statefulstack.plan.Connection;
-import dev.statefulstack.plan.DesiredState;
-import dev.statefulstack.plan.Encryption;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Identity;
-import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.Issuer;
-import dev.statefulstack.plan.OpenFiles;
 import dev.statefulstack.plan.Peers;
-import dev.statefulstack.plan.PermissionBase;
-import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
-import dev.statefulstack.plan.Security;
-import dev.statefulstack.plan.Template;
-import dev.statefulstack.plan.TlsMode;
-import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.BackupGap;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
@@ -294,12 +294,12 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     }
 
     @Override
-    protected @Nullable DesiredState desiredState(Settings settings, Plan plan) {
+    protected @Nullable DesiredState desiredState(Settings settings, StackModel model) {
         Security security = settings.security();
         return RabbitMqSecurityMode.of(security).alwaysHasJob()
                         || !security.logins().isEmpty()
                         || settings.options().find(DEFINITIONS) != null
-                ? RabbitMqLogins.desiredState(settings, plan)
+                ? RabbitMqLogins.desiredState(settings, model)
                 : null;
     }
 
@@ -315,9 +315,9 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     }
 
     @Override
-    protected Plan complete(Plan members, Settings settings) {
+    protected StackModel complete(StackModel members, Settings settings) {
         TlsMode tls = RabbitMqSecurityMode.of(settings.security()).clientTls();
-        Plan nodes = gate(tls.acceptsTls() ? AMQPS : 5672)
+        StackModel nodes = gate(tls.acceptsTls() ? AMQPS : 5672)
                 .applyTo(members)
                 .withPeerPorts(new RabbitMqConfig(settings).streamReplication());
         return settings.hasIpv6() ? nodes.withIpv6Members() : nodes;
@@ -334,8 +334,8 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     }
 
     @Override
-    protected BackupMethod backupMethod(Settings settings, Plan plan) {
-        return RabbitMqBackup.method(settings, plan.groups().get(0));
+    protected BackupMethod backupMethod(Settings settings, StackModel model) {
+        return RabbitMqBackup.method(settings, model.groups().get(0));
     }
 
     @Override

@@ -1,9 +1,9 @@
 package dev.statefulstack.rabbitmq;
 
-import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.health.UserComparison;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.plan.Template;
+import dev.statefulstack.internal.text.values.Lists;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +33,7 @@ final class RabbitMqUserComparison implements UserComparison {
         if (!lost.isEmpty()) {
             losses.add(Loss.fixedBy(
                     "the tag " + String.join(" and ", lost),
-                    Actions.concat(List.of("rabbitmqctl", "set_user_tags", "--", users.next()), kept, lost)));
+                    Lists.concat(List.of("rabbitmqctl", "set_user_tags", "--", users.next()), kept, lost)));
         }
         return losses;
     }
@@ -64,7 +64,7 @@ final class RabbitMqUserComparison implements UserComparison {
     }
 
     private static List<String> command(String verb, String user, MapNode permission, String firstField) {
-        return Actions.concat(
+        return Lists.concat(
                 List.of("rabbitmqctl", verb, "--vhost=" + Nodes.text(permission, "vhost"), "--", user),
                 Stream.of(firstField, "write", "read")
                         .map(field -> Nodes.text(permission, field))

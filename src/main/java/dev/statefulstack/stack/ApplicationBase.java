@@ -1,8 +1,8 @@
 package dev.statefulstack.stack;
 
 import com.google.errorprone.annotations.CheckReturnValue;
+import dev.statefulstack.internal.model.stack.Framework;
 import dev.statefulstack.plan.ClientView;
-import dev.statefulstack.plan.Framework;
 import dev.statefulstack.plan.Grant;
 import java.util.Arrays;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.plan.Framework;
+import dev.statefulstack.internal.model.stack.Framework;
 import java.util.List;
 
 /** The options of {@link ApplicationBase}. */

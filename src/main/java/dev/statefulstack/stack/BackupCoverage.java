@@ -2,8 +2,8 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.plan.BackupSettings;
-import dev.statefulstack.plan.BackupStore;
+import dev.statefulstack.internal.model.stack.BackupSettings;
+import dev.statefulstack.internal.model.stack.BackupStore;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,21 +1,21 @@
 package dev.statefulstack.stack;
 
-import static dev.statefulstack.plan.BackupMethod.setting;
+import static dev.statefulstack.internal.model.stack.BackupMethod.setting;
 
-import dev.statefulstack.plan.BackupMethod;
-import dev.statefulstack.plan.BackupPaths;
-import dev.statefulstack.plan.BackupSettings;
-import dev.statefulstack.plan.BackupStore;
-import dev.statefulstack.plan.ConfigData;
+import dev.statefulstack.internal.model.stack.BackupMethod;
+import dev.statefulstack.internal.model.stack.BackupPaths;
+import dev.statefulstack.internal.model.stack.BackupSettings;
+import dev.statefulstack.internal.model.stack.BackupStore;
+import dev.statefulstack.internal.model.stack.ConfigData;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.model.stack.RestoreSettings;
+import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.model.stack.Task;
+import dev.statefulstack.internal.text.values.ImageReference;
+import dev.statefulstack.internal.text.values.Template;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Group;
-import dev.statefulstack.plan.ImageReference;
-import dev.statefulstack.plan.RestoreSettings;
-import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.Storage;
-import dev.statefulstack.plan.Task;
-import dev.statefulstack.plan.Template;
-import dev.statefulstack.plan.Version;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

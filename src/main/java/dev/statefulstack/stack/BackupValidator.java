@@ -2,13 +2,13 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.plan.BackupRetention;
-import dev.statefulstack.plan.BackupSchedule;
-import dev.statefulstack.plan.BackupSettings;
-import dev.statefulstack.plan.BackupStore;
+import dev.statefulstack.internal.model.stack.BackupRetention;
+import dev.statefulstack.internal.model.stack.BackupSchedule;
+import dev.statefulstack.internal.model.stack.BackupSettings;
+import dev.statefulstack.internal.model.stack.BackupStore;
+import dev.statefulstack.internal.model.stack.RestoreSettings;
+import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Names;
-import dev.statefulstack.plan.RestoreSettings;
 import org.jspecify.annotations.Nullable;
 
 /** Validates {@code backup} and {@code restoredFrom}. Their values reach scripts, URLs and JSON, so each has a narrow grammar. */

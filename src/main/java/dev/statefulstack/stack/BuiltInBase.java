@@ -1,9 +1,9 @@
 package dev.statefulstack.stack;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.plan.Group;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.model.stack.Releases;
 import dev.statefulstack.plan.Probe;
-import dev.statefulstack.plan.Releases;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

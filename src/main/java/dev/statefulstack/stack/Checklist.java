@@ -1,7 +1,7 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.plan.Certificate;
+import dev.statefulstack.internal.model.stack.Certificate;
 import dev.statefulstack.stack.Requirement.Kind;
 import java.util.ArrayList;
 import java.util.Collections;

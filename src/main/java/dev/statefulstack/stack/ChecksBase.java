@@ -6,12 +6,12 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.rules.AmountRules;
 import dev.statefulstack.internal.analysis.rules.NameRules;
 import dev.statefulstack.internal.analysis.rules.ServerSettings;
-import dev.statefulstack.plan.ImageReference;
+import dev.statefulstack.internal.model.stack.SecureState;
+import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.text.values.ImageReference;
+import dev.statefulstack.internal.text.values.Names;
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.plan.KubernetesVersion;
-import dev.statefulstack.plan.Names;
-import dev.statefulstack.plan.Quantities;
-import dev.statefulstack.plan.SecureState;
-import dev.statefulstack.plan.Security;
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 

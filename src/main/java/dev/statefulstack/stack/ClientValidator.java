@@ -2,10 +2,10 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.plan.ClientNeeds;
+import dev.statefulstack.internal.model.stack.ClientNeeds;
+import dev.statefulstack.internal.model.stack.Storage;
 import dev.statefulstack.plan.ClientView;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Storage;
 import java.util.Set;
 
 /** Validates how a stack uses another stack's client view. */

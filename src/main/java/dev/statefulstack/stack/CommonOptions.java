@@ -1,19 +1,20 @@
 package dev.statefulstack.stack;
 
+import dev.statefulstack.internal.model.stack.BackupSettings;
+import dev.statefulstack.internal.model.stack.Client;
+import dev.statefulstack.internal.model.stack.Login;
+import dev.statefulstack.internal.model.stack.NodeLabel;
+import dev.statefulstack.internal.model.stack.Placement;
+import dev.statefulstack.internal.model.stack.PrometheusSettings;
+import dev.statefulstack.internal.model.stack.RestoreSettings;
+import dev.statefulstack.internal.model.stack.SecureState;
 import dev.statefulstack.plan.Backup;
-import dev.statefulstack.plan.BackupSettings;
 import dev.statefulstack.plan.BitnamiRelease;
-import dev.statefulstack.plan.Client;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.plan.KubernetesVersion;
-import dev.statefulstack.plan.Login;
-import dev.statefulstack.plan.NodeLabel;
-import dev.statefulstack.plan.Placement;
+import dev.statefulstack.plan.OptionValues;
 import dev.statefulstack.plan.Prometheus;
-import dev.statefulstack.plan.PrometheusSettings;
-import dev.statefulstack.plan.RestoreSettings;
-import dev.statefulstack.plan.SecureState;
 import dev.statefulstack.plan.Toleration;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -127,14 +128,14 @@ final class CommonOptions {
     /** The value of {@link #MONITORING}. */
     @SuppressWarnings("NullableOptional") // null stands for a null argument, as in all options
     static @Nullable Optional<PrometheusSettings> monitoring(@Nullable Prometheus prometheus) {
-        PrometheusSettings watcher = PrometheusSettings.of(prometheus);
+        PrometheusSettings watcher = OptionValues.prometheus(prometheus);
         return watcher == null ? null : Optional.of(watcher);
     }
 
     /** The value of {@link #BACKUP}. */
     @SuppressWarnings("NullableOptional") // null stands for a null argument, as in all options
     static @Nullable Optional<BackupSettings> backup(@Nullable Backup backup) {
-        BackupSettings settings = BackupSettings.of(backup);
+        BackupSettings settings = OptionValues.backup(backup);
         return settings == null ? null : Optional.of(settings);
     }
 

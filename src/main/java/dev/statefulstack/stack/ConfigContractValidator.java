@@ -2,7 +2,7 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.stack.ConfigContract.Budget;
 import dev.statefulstack.stack.ConfigContract.Capacity;
 import dev.statefulstack.stack.ConfigContract.Dependency;

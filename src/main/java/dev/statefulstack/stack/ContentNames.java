@@ -7,10 +7,10 @@ import dev.statefulstack.internal.model.manifest.Pruning;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.model.resources.ConfigReferences;
 import dev.statefulstack.internal.model.resources.ResourceFactory;
-import dev.statefulstack.plan.BackupPaths;
-import dev.statefulstack.plan.ConfigData;
-import dev.statefulstack.plan.Labels;
-import dev.statefulstack.plan.Plan;
+import dev.statefulstack.internal.model.stack.BackupPaths;
+import dev.statefulstack.internal.model.stack.ConfigData;
+import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.stack.StackModel;
 import dev.statefulstack.tree.MapNode;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -33,7 +33,7 @@ final class ContentNames {
     /** By base name. */
     private final Map<String, String> names = new TreeMap<>();
 
-    private final Plan plan;
+    private final StackModel model;
     private final Edits edits;
 
     /**
@@ -43,15 +43,15 @@ final class ContentNames {
      */
     ContentNames(
             Settings settings,
-            Plan plan,
+            StackModel model,
             List<HasMetadata> resources,
             Edits edits,
             FluxSubstitution flux,
             boolean hasPrograms,
             Report report) {
-        this.plan = plan;
+        this.model = model;
         this.edits = edits;
-        for (ConfigData config : plan.parts().configMaps()) {
+        for (ConfigData config : model.parts().configMaps()) {
             // Skip a ConfigMap that an edit renamed: the user controls its name.
             int index = indexOf(config.name(), resources);
             if (index < 0) {
@@ -59,7 +59,7 @@ final class ContentNames {
             }
             ConfigMap map = (ConfigMap) resources.get(index);
             if ((!config.changesInPlace() || isOfBackups(config)) && isKept(config.name(), settings.options())) {
-                resources.add(index, edits.replay(ResourceFactory.configMap(plan, config)));
+                resources.add(index, edits.replay(ResourceFactory.configMap(model, config)));
             }
             Programs programs = new Programs(config, map);
             if (hasPrograms && programs.areMixed()) {
@@ -111,7 +111,7 @@ final class ContentNames {
         return config.rolling().equals(config.data())
                 ? edited
                 : edits.replay(ResourceFactory.configMap(
-                        plan, new ConfigData(config.name(), config.rolling(), config.labels())));
+                        model, new ConfigData(config.name(), config.rolling(), config.labels())));
     }
 
     private static int indexOf(String name, List<HasMetadata> resources) {

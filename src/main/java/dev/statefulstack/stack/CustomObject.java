@@ -1,8 +1,8 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.change.ObjectText;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.analysis.diff.ObjectText;
 import dev.statefulstack.internal.analysis.rules.KeyRules;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;

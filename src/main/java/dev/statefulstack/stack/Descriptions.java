@@ -3,12 +3,12 @@ package dev.statefulstack.stack;
 import dev.statefulstack.internal.model.manifest.BackupLocation;
 import dev.statefulstack.internal.model.manifest.Description;
 import dev.statefulstack.internal.model.resources.Images;
-import dev.statefulstack.plan.BackupPaths;
-import dev.statefulstack.plan.BackupSettings;
-import dev.statefulstack.plan.ImageReference;
-import dev.statefulstack.plan.Labels;
-import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.Task;
+import dev.statefulstack.internal.model.stack.BackupPaths;
+import dev.statefulstack.internal.model.stack.BackupSettings;
+import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.stack.Task;
+import dev.statefulstack.internal.text.values.ImageReference;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -28,18 +28,18 @@ final class Descriptions {
     /** The parts of a workload. An edit may rename them, or put others before them. */
     private record Parts(Container main, String image, String volume, boolean usesBackups) {}
 
-    private final Plan plan;
+    private final StackModel model;
     private final @Nullable BackupLocation backup;
     private final IdentityHashMap<HasMetadata, Parts> workloads = new IdentityHashMap<>();
 
     /** Takes unedited objects, in which the server's container and the data volume come first. */
-    Descriptions(Settings settings, Plan plan, List<HasMetadata> resources) {
-        this.plan = plan;
+    Descriptions(Settings settings, StackModel model, List<HasMetadata> resources) {
+        this.model = model;
         BackupSettings backups = settings.backup();
         // An environment's store also reaches the systems that take no backups.
-        backup = backups == null || plan.parts().tasks().stream().noneMatch(Task::isBackup)
+        backup = backups == null || model.parts().tasks().stream().noneMatch(Task::isBackup)
                 ? null
-                : BackupLocation.of(backups.store(), plan.target().namespace(), settings.name());
+                : BackupLocation.of(backups.store(), model.target().namespace(), settings.name());
         for (HasMetadata resource : resources) {
             PodTemplateSpec template = Images.template(resource);
             if (template != null) {
@@ -72,10 +72,10 @@ final class Descriptions {
         Parts parts = workloads.get(resource);
         boolean isInDns = resource instanceof StatefulSet || resource instanceof Service;
         Description description = new Description(
-                plan.labels().instance(),
-                plan.labels().system(),
+                model.labels().instance(),
+                model.labels().system(),
                 Objects.requireNonNullElse(
-                        metadata.getNamespace(), plan.target().namespace()),
+                        metadata.getNamespace(), model.target().namespace()),
                 isInDns ? Objects.requireNonNullElse(metadata.getName(), "") : "",
                 parts == null ? Description.PodFacts.NONE : facts(parts),
                 parts != null && parts.usesBackups() ? backup : null);
@@ -87,7 +87,7 @@ final class Descriptions {
 
     private Description.PodFacts facts(Parts parts) {
         return new Description.PodFacts(
-                plan.target().clusterDomain(),
+                model.target().clusterDomain(),
                 Objects.requireNonNullElse(parts.main().getName(), ""),
                 parts.image(),
                 parts.volume());

@@ -7,9 +7,9 @@ import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.resources.Images;
 import dev.statefulstack.internal.model.resources.ModelWalker;
 import dev.statefulstack.internal.model.resources.ResourceFactory;
+import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.stack.StackModel;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
-import dev.statefulstack.plan.Labels;
-import dev.statefulstack.plan.Plan;
 import dev.statefulstack.tree.MapNode;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -111,11 +111,11 @@ final class Edits {
 
     /** Returns a stack's objects before all edits; none if there is no stack, or it cannot be generated. */
     private static List<HasMetadata> unedited(@Nullable StackBase<?> stack) {
-        Plan plan = stack == null
+        StackModel model = stack == null
                 ? null
                 : Pipeline.of(stack.unset(CommonOptions.EDIT).unset(CommonOptions.EDIT_PODS))
-                        .computedPlan();
-        return plan == null ? List.of() : ResourceFactory.build(plan);
+                        .computedModel();
+        return model == null ? List.of() : ResourceFactory.build(model);
     }
 
     /** Edits every pod template, and returns false if all are as before. An edit that fails counts as a change. */

@@ -2,11 +2,11 @@ package dev.statefulstack.stack;
 
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Counts;
+import dev.statefulstack.internal.model.stack.NodeLabel;
+import dev.statefulstack.internal.model.stack.SecureState;
 import dev.statefulstack.plan.Backup;
-import dev.statefulstack.plan.NodeLabel;
 import dev.statefulstack.plan.Phase;
 import dev.statefulstack.plan.Prometheus;
-import dev.statefulstack.plan.SecureState;
 import dev.statefulstack.plan.Toleration;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;

@@ -2,17 +2,17 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.manifest.ExternalPods;
-import dev.statefulstack.plan.ConfigData;
-import dev.statefulstack.plan.Container;
+import dev.statefulstack.internal.model.stack.ConfigData;
+import dev.statefulstack.internal.model.stack.Container;
+import dev.statefulstack.internal.model.stack.EnvReferences;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.model.stack.Identity;
+import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.stack.Lifecycle;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.EnvReferences;
-import dev.statefulstack.plan.Group;
-import dev.statefulstack.plan.Identity;
-import dev.statefulstack.plan.Labels;
-import dev.statefulstack.plan.Lifecycle;
-import dev.statefulstack.plan.Names;
-import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.Storage;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -67,8 +67,8 @@ public final class ExternalApplication {
                 .toList();
     }
 
-    /** Returns a plan with one group, to which the user's variables are added as in any stack. */
-    public static Plan plan(Settings settings) {
+    /** Returns a model with one group, to which the user's variables are added as in any stack. */
+    public static StackModel model(Settings settings) {
         Connections connections = new Connections(settings);
         List<Env> env = new ArrayList<>(List.of(Env.podName()));
         env.addAll(connections.env());
@@ -85,13 +85,15 @@ public final class ExternalApplication {
                 new Storage(List.of(), List.of(), connections.files()),
                 new Lifecycle(
                         Lifecycle.Start.PARALLEL, List.of(), Lifecycle.Probes.NONE, new Lifecycle.Stop(0, null), 0));
-        return settings.plan(
-                settings.name(), null, new Plan.Parts(List.of(pods.stateless()), List.of(), List.of(), List.of()));
+        return settings.model(
+                settings.name(),
+                null,
+                new StackModel.Parts(List.of(pods.stateless()), List.of(), List.of(), List.of()));
     }
 
     /** Replaces that group with the ConfigMap. Kubernetes expands nothing in its values, so each reference stays in the pod template. */
-    public static Plan withoutWorkload(Plan plan, Settings settings) {
-        Group group = plan.groups().get(0);
+    public static StackModel withoutWorkload(StackModel model, Settings settings) {
+        Group group = model.groups().get(0);
         Map<String, String> constants = new TreeMap<>();
         List<Env> others = new ArrayList<>();
         for (Env variable : group.container().env()) {
@@ -106,11 +108,11 @@ public final class ExternalApplication {
         ExternalPods pods = new ExternalPods(
                 selector(settings.options()), others, group.storage().files());
         ConfigData config = new ConfigData(settings.name() + "-connections", constants).inPlace();
-        return new Plan(
-                plan.target(),
-                plan.labels().withAnnotation(Labels.EXTERNAL_PODS, pods.text()),
-                plan.placement(),
-                plan.protection(),
-                new Plan.Parts(List.of(), List.of(), List.of(), List.of(config)));
+        return new StackModel(
+                model.target(),
+                model.labels().withAnnotation(Labels.EXTERNAL_PODS, pods.text()),
+                model.placement(),
+                model.protection(),
+                new StackModel.Parts(List.of(), List.of(), List.of(), List.of(config)));
     }
 }

@@ -4,14 +4,14 @@ import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.internal.analysis.rules.EnvRules;
 import dev.statefulstack.internal.analysis.rules.PeerRules;
+import dev.statefulstack.internal.model.stack.Dns;
+import dev.statefulstack.internal.model.stack.EnvReferences;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.stack.TargetCluster;
 import dev.statefulstack.plan.ClientView;
-import dev.statefulstack.plan.Dns;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.EnvReferences;
-import dev.statefulstack.plan.Group;
 import dev.statefulstack.plan.Peers;
-import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.TargetCluster;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.Set;
 /**
  * Inserts the user's environment variables after the generated ones, or before the first generated variable that references them.
  *
- * <p>Invalid variables are reported here, where the source location is known. They are omitted from the plan, so that the manifest checks
+ * <p>Invalid variables are reported here, where the source location is known. They are omitted from the model, so that the manifest checks
  * do not report them again.
  */
 final class ExtraEnv {
@@ -38,27 +38,27 @@ final class ExtraEnv {
         this.extra = settings.options().given(CommonOptions.ENV);
     }
 
-    static Plan addTo(Plan plan, Settings settings, Report report) {
-        return addTo(plan, new ExtraEnv(settings, report, false));
+    static StackModel addTo(StackModel model, Settings settings, Report report) {
+        return addTo(model, new ExtraEnv(settings, report, false));
     }
 
     /**
      * Adds the variables that a system computes. An option's value can put {@code $(NAME)} into them, and the user's variables,
-     * which may define it, are not in the plan yet.
+     * which may define it, are not in the model yet.
      */
-    static Plan addComputedTo(Plan plan, Settings settings, Report report) {
-        return addTo(plan, new ExtraEnv(settings, report, true));
+    static StackModel addComputedTo(StackModel model, Settings settings, Report report) {
+        return addTo(model, new ExtraEnv(settings, report, true));
     }
 
-    private static Plan addTo(Plan plan, ExtraEnv env) {
+    private static StackModel addTo(StackModel model, ExtraEnv env) {
         if (env.extra.isEmpty()) {
-            return plan;
+            return model;
         }
         List<Group> groups = new ArrayList<>();
-        for (Group group : plan.groups()) {
-            groups.add(group.withEnv(env.after(group, plan.target())));
+        for (Group group : model.groups()) {
+            groups.add(group.withEnv(env.after(group, model.target())));
         }
-        return plan.withGroups(groups);
+        return model.withGroups(groups);
     }
 
     private List<Env> after(Group group, TargetCluster site) {

@@ -10,9 +10,9 @@ import dev.statefulstack.internal.model.credential.SecretNeeds;
 import dev.statefulstack.internal.model.manifest.Description;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.stack.StackModel;
 import dev.statefulstack.internal.text.yaml.Json;
-import dev.statefulstack.plan.Labels;
-import dev.statefulstack.plan.Plan;
 import dev.statefulstack.tree.MapNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -62,11 +62,11 @@ final class GeneratedSecrets {
             if (any instanceof StackBase<?> stack) {
                 Pipeline pipeline = Pipeline.of(stack);
                 documents.addAll(pipeline.documents());
-                Plan plan = pipeline.computedPlan();
+                StackModel model = pipeline.computedModel();
                 SystemComparison system = stack.changes();
-                if (plan != null && system != null && plan.labels().release() == null) {
-                    systems.putIfAbsent(plan.labels().system(), system);
-                    secrets.labels.put(stack.namespace() + "/" + stack.name(), plan.labels());
+                if (model != null && system != null && model.labels().release() == null) {
+                    systems.putIfAbsent(model.labels().system(), system);
+                    secrets.labels.put(stack.namespace() + "/" + stack.name(), model.labels());
                 }
             }
         }

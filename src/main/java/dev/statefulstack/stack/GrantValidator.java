@@ -2,10 +2,11 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.stack.GrantKind;
+import dev.statefulstack.internal.model.stack.Login;
+import dev.statefulstack.internal.model.stack.PermissionBase;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.plan.GrantKind;
-import dev.statefulstack.plan.Login;
-import dev.statefulstack.plan.PermissionBase;
+import dev.statefulstack.plan.OptionValues;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
@@ -35,7 +36,7 @@ final class GrantValidator extends ChecksBase {
     void run() {
         for (Setting<Login> login : settings.options().given(CommonOptions.LOGIN)) {
             login.get().grants().stream()
-                    .filter(grant -> GrantKind.of(grant) != GrantKind.PERMISSION)
+                    .filter(grant -> OptionValues.kind(grant) != GrantKind.PERMISSION)
                     .forEach(grant -> checkGrant(login, grant));
             login.get().permissions().forEach(text -> checkPermission(login, text));
         }
@@ -45,7 +46,7 @@ final class GrantValidator extends ChecksBase {
     }
 
     private void checkGrant(Setting<Login> login, Grant grant) {
-        GrantKind kind = GrantKind.of(grant);
+        GrantKind kind = OptionValues.kind(grant);
         if (kind != GrantKind.READ && kind != GrantKind.WRITE && !server.hasGrant(kind)) {
             refuseKind(login, grant);
         } else if (kind.hasName() && !DATA.matcher(grant.name()).matches()) {
@@ -80,7 +81,7 @@ final class GrantValidator extends ChecksBase {
         add(
                 SecurityValidator.LOGIN,
                 login,
-                grant + " has a meaning only in " + GrantKind.of(grant).systems(),
+                grant + " has a meaning only in " + OptionValues.kind(grant).systems(),
                 grant.isOfGroup() || grant.isOfTransactions()
                         ? "remove the grant"
                         : "call Grant." + (grant.writes() ? "write" : "read")

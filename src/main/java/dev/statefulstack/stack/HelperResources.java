@@ -1,21 +1,21 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Report;
-import dev.statefulstack.plan.BackupPaths;
-import dev.statefulstack.plan.Container;
-import dev.statefulstack.plan.DesiredState;
-import dev.statefulstack.plan.Group;
-import dev.statefulstack.plan.Lifecycle;
-import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.Resources;
-import dev.statefulstack.plan.Sidecar;
-import dev.statefulstack.plan.Task;
+import dev.statefulstack.internal.model.stack.BackupPaths;
+import dev.statefulstack.internal.model.stack.Container;
+import dev.statefulstack.internal.model.stack.DesiredState;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.model.stack.Lifecycle;
+import dev.statefulstack.internal.model.stack.Resources;
+import dev.statefulstack.internal.model.stack.Sidecar;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.stack.Task;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Applies {@code helperResources} to the sidecars, exporters, Jobs and helper pods of a finished plan. */
+/** Applies {@code helperResources} to the sidecars, exporters, Jobs and helper pods of a finished model. */
 final class HelperResources extends ChecksBase {
     static final Option<Size> OPTION = Option.of("helperResources");
 
@@ -27,15 +27,15 @@ final class HelperResources extends ChecksBase {
         super(settings, report);
     }
 
-    Plan applyTo(Plan plan, BuiltInBase<?> stack) {
+    StackModel applyTo(StackModel model, BuiltInBase<?> stack) {
         List<Setting<Size>> calls = settings.options().given(OPTION);
         if (calls.isEmpty()) {
-            return plan;
+            return model;
         }
-        Plan sized = plan.withGroups(plan.groups().stream()
+        StackModel sized = model.withGroups(model.groups().stream()
                         .map(group -> sized(group, stack.helperName(settings, group)))
                         .toList())
-                .withTasks(plan.parts().tasks().stream().map(this::sized).toList())
+                .withTasks(model.parts().tasks().stream().map(this::sized).toList())
                 .withExporters(this::sized);
         for (Setting<Size> call : calls) {
             if (!helpers.contains(call.get().helper())) {

@@ -1,7 +1,7 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.plan.ImageReference;
-import dev.statefulstack.plan.Registries;
+import dev.statefulstack.internal.text.values.ImageReference;
+import dev.statefulstack.internal.text.values.Registries;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

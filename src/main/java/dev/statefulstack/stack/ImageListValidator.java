@@ -3,7 +3,7 @@ package dev.statefulstack.stack;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.plan.ImageReference;
+import dev.statefulstack.internal.text.values.ImageReference;
 import java.util.List;
 import java.util.Objects;
 

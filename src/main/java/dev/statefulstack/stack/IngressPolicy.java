@@ -2,7 +2,7 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.internal.model.manifest.LabelSelectors;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.stack.StackModel;
 import dev.statefulstack.plan.Issuer;
-import dev.statefulstack.plan.Plan;
 
 /** Validates the cert-manager issuer of a stack. */
 final class IssuerValidator extends ChecksBase {
@@ -14,16 +14,16 @@ final class IssuerValidator extends ChecksBase {
         super(settings, report);
     }
 
-    static void check(Settings settings, Plan plan, Report report) {
+    static void check(Settings settings, StackModel model, Report report) {
         Setting<Issuer> issuer = settings.options().setting(CommonOptions.ISSUER);
         if (issuer != null) {
-            new IssuerValidator(settings, report).run(issuer, plan);
+            new IssuerValidator(settings, report).run(issuer, model);
         }
     }
 
-    private void run(Setting<Issuer> issuer, Plan plan) {
+    private void run(Setting<Issuer> issuer, StackModel model) {
         objectName(issuer, issuer.get().name());
-        if (plan.parts().certificates().isEmpty()) {
+        if (model.parts().certificates().isEmpty()) {
             add(
                     WITHOUT_TLS,
                     issuer,

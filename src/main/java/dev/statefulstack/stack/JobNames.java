@@ -3,12 +3,12 @@ package dev.statefulstack.stack;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Pruning;
 import dev.statefulstack.internal.model.resources.ModelWalker;
+import dev.statefulstack.internal.model.stack.ConfigData;
+import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.stack.Task;
+import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
-import dev.statefulstack.plan.ConfigData;
-import dev.statefulstack.plan.Labels;
-import dev.statefulstack.plan.Names;
-import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.Task;
 import dev.statefulstack.tree.MapNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
@@ -28,19 +28,19 @@ final class JobNames {
     private JobNames() {}
 
     /** The object as a tree, with its final name and those of its ConfigMaps. */
-    static MapNode complete(MapNode walked, HasMetadata resource, Plan plan, ContentNames configMaps) {
+    static MapNode complete(MapNode walked, HasMetadata resource, StackModel model, ContentNames configMaps) {
         MapNode root = configMaps.follow(walked);
         String name = Nodes.text(root, "metadata", "name");
         String complete = name;
         if (resource instanceof Job
                 && Nodes.find(root, "spec", "template") instanceof MapNode template
-                && isTask(name, plan)) {
-            String files = plan.labels().podAnnotations().getOrDefault(Labels.CONFIG_CHECKSUM, "");
+                && isTask(name, model)) {
+            String files = model.labels().podAnnotations().getOrDefault(Labels.CONFIG_CHECKSUM, "");
             complete = name(name, Names.LABEL, files, YamlWriter.write(List.of(template)));
             Map<String, String> annotations = new LinkedHashMap<>(Nodes.strings(root, "metadata", "annotations"));
             annotations.putAll(Pruning.ofJob(annotations));
             resource.getMetadata().setAnnotations(annotations);
-        } else if (resource instanceof CronJob && isTask(name, plan)) {
+        } else if (resource instanceof CronJob && isTask(name, model)) {
             complete = ofCronJob(name);
         }
         if (complete.equals(name)) {
@@ -54,9 +54,9 @@ final class JobNames {
         return name.length() > Names.CRON_JOB ? name(name, Names.CRON_JOB, name, "") : name;
     }
 
-    private static boolean isTask(String name, Plan plan) {
-        return plan.parts().tasks().stream()
-                .anyMatch(task -> name.equals(Task.name(plan.labels().stack(), task.purpose())));
+    private static boolean isTask(String name, StackModel model) {
+        return model.parts().tasks().stream()
+                .anyMatch(task -> name.equals(Task.name(model.labels().stack(), task.purpose())));
     }
 
     /** Truncates the name to fit, and appends the checksum of the key and the text. */

@@ -5,12 +5,12 @@ import static dev.statefulstack.stack.LoadBalancerRules.UNFIT;
 
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.plan.IpAddresses;
-import dev.statefulstack.plan.Labels;
-import dev.statefulstack.plan.Names;
-import dev.statefulstack.plan.Plan;
+import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.stack.SecureState;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.text.values.IpAddresses;
+import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.SecureState;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,7 @@ final class LoadBalancerValidator extends ChecksBase {
     }
 
     static void check(Settings settings, Report report) {
-        List<Setting<LoadBalancer>> calls = LoadBalancerPlanner.calls(settings);
+        List<Setting<LoadBalancer>> calls = LoadBalancerModeler.calls(settings);
         for (Setting<LoadBalancer> call : calls) {
             new LoadBalancerValidator(settings, report).check(call);
         }
@@ -51,10 +51,10 @@ final class LoadBalancerValidator extends ChecksBase {
         }
     }
 
-    /** Checks the names of ports, which only the plan has. */
-    static void check(Settings settings, Plan plan, Report report) {
-        for (Setting<LoadBalancer> call : LoadBalancerPlanner.calls(settings)) {
-            List<String> known = LoadBalancerPlanner.target(call, plan, settings).ports().stream()
+    /** Checks the names of ports, which only the model has. */
+    static void check(Settings settings, StackModel model, Report report) {
+        for (Setting<LoadBalancer> call : LoadBalancerModeler.calls(settings)) {
+            List<String> known = LoadBalancerModeler.target(call, model, settings).ports().stream()
                     .map(Port::name)
                     .toList();
             for (String name : call.get().ports) {

@@ -1,9 +1,9 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Report;
-import dev.statefulstack.plan.Group;
-import dev.statefulstack.plan.Lifecycle;
-import dev.statefulstack.plan.Plan;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.model.stack.Lifecycle;
+import dev.statefulstack.internal.model.stack.StackModel;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
 import java.util.ArrayList;
@@ -19,13 +19,13 @@ final class MemberTimes extends ChecksBase {
         super(settings, report);
     }
 
-    Plan applyTo(Plan plan, BuiltInBase<?> stack) {
+    StackModel applyTo(StackModel model, BuiltInBase<?> stack) {
         Setting<Probe> startup = settings.options().setting(STARTUP);
         Setting<Integer> grace = settings.options().setting(GRACE);
         if (startup == null && grace == null) {
-            return plan;
+            return model;
         }
-        List<Group> members = plan.groups().stream()
+        List<Group> members = model.groups().stream()
                 .filter(group -> stack.helperName(settings, group) == null)
                 .toList();
         if (startup != null) {
@@ -34,7 +34,7 @@ final class MemberTimes extends ChecksBase {
         if (grace != null) {
             checkGrace(grace, members);
         }
-        return plan.withGroups(plan.groups().stream()
+        return model.withGroups(model.groups().stream()
                 .map(group -> members.contains(group) ? group.withLifecycle(changed(group.lifecycle())) : group)
                 .toList());
     }

@@ -2,8 +2,8 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.manifest.JvmSizes;
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Quantities;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -1,47 +1,48 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Report;
+import dev.statefulstack.internal.model.stack.BackupSettings;
+import dev.statefulstack.internal.model.stack.PrometheusSettings;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.stack.Task;
 import dev.statefulstack.monitoring.Alert;
 import dev.statefulstack.monitoring.BackupAlerts;
 import dev.statefulstack.monitoring.Monitoring;
-import dev.statefulstack.plan.BackupSettings;
-import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.PrometheusSettings;
-import dev.statefulstack.plan.Task;
 import java.util.List;
 import java.util.Objects;
 
-/** Adds monitoring to a plan, and reports disabled alerts that do not exist. */
+/** Adds monitoring to a model, and reports disabled alerts that do not exist. */
 final class Monitored extends ChecksBase {
     private Monitored(Settings settings, Report report) {
         super(settings, report);
     }
 
-    static Plan plan(StackBase<?> stack, Plan plan, PrometheusSettings watcher, Settings settings, Report report) {
-        Monitoring monitoring = monitoring(stack, plan, watcher, settings);
+    static StackModel model(
+            StackBase<?> stack, StackModel model, PrometheusSettings watcher, Settings settings, Report report) {
+        Monitoring monitoring = monitoring(stack, model, watcher, settings);
         new Monitored(settings, report).check(watcher, monitoring);
-        return monitoring.plan(settings.isStopped());
+        return monitoring.model(settings.isStopped());
     }
 
-    static Monitoring monitoring(StackBase<?> stack, Plan plan, PrometheusSettings watcher, Settings settings) {
+    static Monitoring monitoring(StackBase<?> stack, StackModel model, PrometheusSettings watcher, Settings settings) {
         // The certificate probe is a pod per stack, which takes too much of a laptop's memory.
         boolean probesTls = settings.options().find(CommonOptions.DEVELOPMENT) == null;
         return new Monitoring(
-                plan,
+                model,
                 watcher,
-                stack.signals(settings).with(backupAlerts(plan, settings)),
+                stack.signals(settings).with(backupAlerts(model, settings)),
                 port -> probesTls && stack.clientNeeds(settings, port).encrypted());
     }
 
-    private static List<Alert> backupAlerts(Plan plan, Settings settings) {
+    private static List<Alert> backupAlerts(StackModel model, Settings settings) {
         BackupSettings backup = settings.backup();
-        List<String> cronJobs = plan.parts().tasks().stream()
+        List<String> cronJobs = model.parts().tasks().stream()
                 .filter(Task::isBackup)
                 .map(task -> JobNames.ofCronJob(Task.name(settings.name(), task.purpose())))
                 .toList();
         return backup == null || cronJobs.isEmpty()
                 ? List.of()
-                : BackupAlerts.of(backup, plan.target().namespace(), cronJobs);
+                : BackupAlerts.of(backup, model.target().namespace(), cronJobs);
     }
 
     private void check(PrometheusSettings watcher, Monitoring monitoring) {

@@ -5,10 +5,10 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.rules.AmountRules;
 import dev.statefulstack.internal.analysis.rules.PeerRules;
 import dev.statefulstack.internal.analysis.rules.SizeRules;
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.text.values.Names;
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.plan.Peers;
-import dev.statefulstack.plan.Quantities;
-import dev.statefulstack.plan.Storage;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -161,11 +161,11 @@ final class MountValidator extends ChecksBase {
 
     private void placeholders(Setting<?> setting, ProcessOptions.File file) {
         for (Map.Entry<String, Peers> entry : file.peers().entrySet()) {
-            if (!file.text().contains(ProcessPlanner.placeholder(entry.getKey()))) {
+            if (!file.text().contains(ProcessModeler.placeholder(entry.getKey()))) {
                 add(
                         FILE_MARK_UNUSED,
                         setting,
-                        "the file has no placeholder " + ProcessPlanner.placeholder(entry.getKey()),
+                        "the file has no placeholder " + ProcessModeler.placeholder(entry.getKey()),
                         "add the placeholder to the file, or remove its value");
             }
             if (entry.getValue().isAboutReader()) {
@@ -187,7 +187,7 @@ final class MountValidator extends ChecksBase {
                         FILE_MARK,
                         setting,
                         "there is no value for the placeholder "
-                                + (close < 0 ? "@{ without a closing brace" : ProcessPlanner.placeholder(name)),
+                                + (close < 0 ? "@{ without a closing brace" : ProcessModeler.placeholder(name)),
                         "pass Map.of(\"" + name + "\", Peers.all(...)) as the third argument");
             }
         }

@@ -8,8 +8,8 @@ import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.resources.Images;
 import dev.statefulstack.internal.model.resources.ResourceFactory;
-import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.PrometheusSettings;
+import dev.statefulstack.internal.model.stack.PrometheusSettings;
+import dev.statefulstack.internal.model.stack.StackModel;
 import dev.statefulstack.tree.MapNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The result of generating one stack (options, plan, objects, document trees), with the findings of all stages. */
+/** The result of generating one stack (options, model, objects, document trees), with the findings of all stages. */
 record Pipeline(
         StackBase<?> stack,
         List<Finding> findings,
-        @Nullable Plan computedPlan,
+        @Nullable StackModel computedModel,
         List<HasMetadata> objects,
         List<Document> documents,
         @Nullable ContentNames names) {
@@ -53,28 +53,28 @@ record Pipeline(
         if (hasUnusable(report.findings())) {
             return withoutPlan(stack, settings, report);
         }
-        Plan plan = stack.finish(ExtraEnv.addTo(stack.completePlan(settings), settings, report), settings);
+        StackModel model = stack.finish(ExtraEnv.addTo(stack.completeModel(settings), settings, report), settings);
         PrometheusSettings watcher = settings.prometheus();
         if (watcher != null) {
-            plan = Monitored.plan(stack, plan, watcher, settings, report);
+            model = Monitored.model(stack, model, watcher, settings, report);
         }
         if (stack instanceof BuiltInBase<?> builtIn) {
-            plan = new HelperResources(settings, report)
-                    .applyTo(new MemberTimes(settings, report).applyTo(plan, builtIn), builtIn);
+            model = new HelperResources(settings, report)
+                    .applyTo(new MemberTimes(settings, report).applyTo(model, builtIn), builtIn);
             if (settings.options().find(MemberTimes.STARTUP) != null && hasUnusable(report.findings())) {
                 return withoutPlan(stack, settings, report);
             }
         }
-        ReleaseValidator.check(stack, settings, plan, report);
-        IssuerValidator.check(settings, plan, report);
-        LoadBalancerValidator.check(settings, plan, report);
+        ReleaseValidator.check(stack, settings, model, report);
+        IssuerValidator.check(settings, model, report);
+        LoadBalancerValidator.check(settings, model, report);
         ConfigContractValidator.check(stack, settings, report);
         new SizingValidator(stack.sizing(settings), settings, report).run();
-        SecurityValidator.check(stack, settings, plan, report);
-        List<HasMetadata> resources = ResourceFactory.build(plan);
+        SecurityValidator.check(stack, settings, model, report);
+        List<HasMetadata> resources = ResourceFactory.build(model);
         Autoscaled.applyTo(resources, settings);
         new StorageClassValidator(settings, report).run(resources);
-        Descriptions descriptions = new Descriptions(settings, plan, resources);
+        Descriptions descriptions = new Descriptions(settings, model, resources);
         Edits edits = new Edits(settings, report);
         FluxSubstitution flux = new FluxSubstitution(settings, resources, edits, report);
         edits.apply(resources);
@@ -84,13 +84,13 @@ record Pipeline(
             Images.rewrite(resources, images::pulled);
         }
         ContentNames names =
-                new ContentNames(settings, plan, resources, edits, flux, stack instanceof BuiltInBase, report);
+                new ContentNames(settings, model, resources, edits, flux, stack instanceof BuiltInBase, report);
         List<Document> documents = new ArrayList<>(resources.size());
         for (HasMetadata resource : resources) {
             descriptions.addTo(resource);
             MapNode root = edits.walk(resource);
             if (root != null) {
-                MapNode complete = JobNames.complete(flux.protect(root, resource), resource, plan, names);
+                MapNode complete = JobNames.complete(flux.protect(root, resource), resource, model, names);
                 documents.add(new Document(complete, edits.lineOf(resource)).reportingTo(report));
             }
         }
@@ -108,7 +108,7 @@ record Pipeline(
             check.check(all);
         }
         List<Finding> findings = UserCalls.in(Allow.filter(settings, report.findings()), settings);
-        return new Pipeline(stack, findings, plan, resources, documents, names);
+        return new Pipeline(stack, findings, model, resources, documents, names);
     }
 
     private static Pipeline withoutPlan(StackBase<?> stack, Settings settings, Report report) {
@@ -126,9 +126,9 @@ record Pipeline(
         return objects;
     }
 
-    Plan plan() {
+    StackModel model() {
         refuseErrors();
-        return Objects.requireNonNull(computedPlan);
+        return Objects.requireNonNull(computedModel);
     }
 
     void refuseErrors() {

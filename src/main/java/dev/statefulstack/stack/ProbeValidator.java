@@ -2,7 +2,7 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.plan.EnvReferences;
+import dev.statefulstack.internal.model.stack.EnvReferences;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
 import java.util.List;
@@ -117,7 +117,7 @@ final class ProbeValidator extends ChecksBase {
         Probe liveness = options.find(ProcessOptions.LIVENESS);
         Probe readiness = options.find(ProcessOptions.READINESS);
         if (readiness == null) {
-            readiness = ProcessPlanner.defaultReadiness(ports);
+            readiness = ProcessModeler.defaultReadiness(ports);
         }
         boolean same =
                 liveness != null && readiness != null && liveness.action().equals(readiness.action());

@@ -1,13 +1,13 @@
 package dev.statefulstack.stack;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.plan.Container;
+import dev.statefulstack.internal.model.stack.Container;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.model.stack.Storage.Files.Source;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Peers;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
-import dev.statefulstack.plan.Storage;
-import dev.statefulstack.plan.Storage.Files.Source;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

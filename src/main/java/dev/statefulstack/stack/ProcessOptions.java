@@ -1,10 +1,10 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.plan.Container;
+import dev.statefulstack.internal.model.stack.Container;
+import dev.statefulstack.internal.model.stack.Storage;
 import dev.statefulstack.plan.Peers;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
-import dev.statefulstack.plan.Storage;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -8,15 +8,15 @@ import dev.statefulstack.internal.analysis.rules.NameRules;
 import dev.statefulstack.internal.analysis.rules.PeerRules;
 import dev.statefulstack.internal.analysis.rules.PortRules;
 import dev.statefulstack.internal.analysis.rules.SizeRules;
-import dev.statefulstack.plan.Container;
+import dev.statefulstack.internal.model.stack.Container;
+import dev.statefulstack.internal.model.stack.EnvReferences;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.model.stack.Identity;
+import dev.statefulstack.internal.model.stack.Task;
+import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.EnvReferences;
-import dev.statefulstack.plan.Group;
-import dev.statefulstack.plan.Identity;
-import dev.statefulstack.plan.Names;
 import dev.statefulstack.plan.Peers;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.Task;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -188,7 +188,7 @@ public final class ProcessValidator extends ChecksBase {
         Set<String> defined = new HashSet<>(isJob ? List.of() : List.of(Env.POD_NAME));
         defined.addAll(generated);
         for (Setting<Env> env : settings.envSettings()) {
-            if (!isJob || ProcessPlanner.isReferenced(env.get())) {
+            if (!isJob || ProcessModeler.isReferenced(env.get())) {
                 defined.add(env.get().name());
             }
         }

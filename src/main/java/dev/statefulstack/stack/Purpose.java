@@ -1,7 +1,7 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.plan.Connection;
+import dev.statefulstack.internal.model.stack.Connection;
 import java.util.List;
 
 /** What a {@linkplain WorkerBase worker} uses a server for. */

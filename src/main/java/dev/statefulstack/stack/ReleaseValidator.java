@@ -4,10 +4,10 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.rules.NameRules;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.plan.BitnamiRelease;
-import dev.statefulstack.plan.Group;
-import dev.statefulstack.plan.Names;
-import dev.statefulstack.plan.Plan;
 import java.util.List;
 
 /** Validates that a stack matches the Helm release that it takes over. */
@@ -36,7 +36,7 @@ public final class ReleaseValidator extends ChecksBase {
         super(settings, report);
     }
 
-    /** Validates the options, before the plan is computed. */
+    /** Validates the options, before the model is computed. */
     static void check(Settings settings, Report report) {
         Setting<BitnamiRelease> setting = settings.options().setting(CommonOptions.RELEASE);
         if (setting != null && setting.value() != null) {
@@ -66,19 +66,19 @@ public final class ReleaseValidator extends ChecksBase {
         }
     }
 
-    /** Validates the names and labels in the plan. */
-    static void check(StackBase<?> stack, Settings settings, Plan plan, Report report) {
+    /** Validates the names and labels in the model. */
+    static void check(StackBase<?> stack, Settings settings, StackModel model, Report report) {
         Setting<BitnamiRelease> setting = settings.options().setting(CommonOptions.RELEASE);
         if (setting != null) {
             new ReleaseValidator(settings, report)
                     .run(
                             setting,
-                            plan,
-                            stack.namesOf(setting.get(), plan.labels().system()));
+                            model,
+                            stack.namesOf(setting.get(), model.labels().system()));
         }
     }
 
-    private void run(Setting<BitnamiRelease> setting, Plan plan, List<String> names) {
+    private void run(Setting<BitnamiRelease> setting, StackModel model, List<String> names) {
         String name = names.get(0);
         if (!names.contains(settings.name())) {
             add(
@@ -90,7 +90,7 @@ public final class ReleaseValidator extends ChecksBase {
                             + "', .allow(\"" + NAME.id() + "\", reason)");
         }
         for (Setting<KeyValue> label : settings.options().given(CommonOptions.LABEL)) {
-            for (Group group : plan.groups()) {
+            for (Group group : model.groups()) {
                 if (group.identity().role().labels().containsKey(label.get().key())) {
                     add(LABEL, label, label.get().key() + " is computed for this release", "use another key");
                     break;

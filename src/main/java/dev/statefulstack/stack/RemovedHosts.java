@@ -1,7 +1,7 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.plan.Dns;
-import dev.statefulstack.plan.Plan;
+import dev.statefulstack.internal.model.stack.Dns;
+import dev.statefulstack.internal.model.stack.StackModel;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -24,12 +24,12 @@ final class RemovedHosts {
 
     private static Set<String> hosts(StackBase<?> stack) {
         Set<String> hosts = new HashSet<>();
-        // An invalid stack has no plan, and has given out no address.
-        Plan plan = Pipeline.of(stack).computedPlan();
-        if (plan != null) {
-            Dns dns = new Dns(plan.target());
-            plan.parts().services().forEach(service -> hosts.add(withoutDomain(dns.service(service.name()))));
-            plan.groups()
+        // An invalid stack has no model, and has given out no address.
+        StackModel model = Pipeline.of(stack).computedModel();
+        if (model != null) {
+            Dns dns = new Dns(model.target());
+            model.parts().services().forEach(service -> hosts.add(withoutDomain(dns.service(service.name()))));
+            model.groups()
                     .forEach(group ->
                             group.identity().members(dns).forEach(member -> hosts.add(withoutDomain(member.host()))));
         }

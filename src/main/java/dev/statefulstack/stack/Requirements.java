@@ -7,14 +7,14 @@ import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Secrets;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.BackupSettings;
-import dev.statefulstack.plan.Certificate;
+import dev.statefulstack.internal.model.stack.BackupSettings;
+import dev.statefulstack.internal.model.stack.Certificate;
+import dev.statefulstack.internal.model.stack.RestoreSettings;
+import dev.statefulstack.internal.model.stack.ServiceModel;
+import dev.statefulstack.internal.model.stack.TargetCluster;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.KubernetesVersion;
-import dev.statefulstack.plan.RestoreSettings;
 import dev.statefulstack.plan.SecretKeys;
-import dev.statefulstack.plan.ServicePlan;
-import dev.statefulstack.plan.TargetCluster;
 import dev.statefulstack.stack.Requirement.Kind;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
@@ -93,7 +93,7 @@ final class Requirements {
             contents(stack, restore.store());
         }
         Set<String> loginCertificates = new HashSet<>();
-        for (Certificate certificate : stack.completePlan(settings).parts().certificates()) {
+        for (Certificate certificate : stack.completeModel(settings).parts().certificates()) {
             if (certificate.needs().contains(Certificate.Need.LOGIN)) {
                 loginCertificates.add(certificate.secret());
             }
@@ -145,7 +145,7 @@ final class Requirements {
     /** What an object needs by its kind. */
     private void object(Document document) {
         String apiVersion = Nodes.text(document.root(), "apiVersion");
-        if (!Inventory.isBuiltIn(apiVersion) || apiVersion.equals(ServicePlan.Route.API_VERSION)) {
+        if (!Inventory.isBuiltIn(apiVersion) || apiVersion.equals(ServiceModel.Route.API_VERSION)) {
             add(document, Kind.CUSTOM_RESOURCE, document.kind(), apiVersion);
         }
         if (!document.namespace().isEmpty() && !document.namespace().equals("default")) {

@@ -2,14 +2,14 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.plan.Login;
-import dev.statefulstack.plan.Names;
-import dev.statefulstack.plan.Plan;
+import dev.statefulstack.internal.model.stack.Login;
+import dev.statefulstack.internal.model.stack.Safeguards;
+import dev.statefulstack.internal.model.stack.SecureState;
+import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.model.stack.ServiceModel;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.Safeguards;
-import dev.statefulstack.plan.SecureState;
-import dev.statefulstack.plan.Security;
-import dev.statefulstack.plan.ServicePlan;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -73,12 +73,12 @@ final class SecurityValidator extends ChecksBase {
         }
     }
 
-    /** Reports what is open to everybody, given the plan with its monitoring. */
-    static void check(StackBase<?> stack, Settings settings, Plan plan, Report report) {
+    /** Reports what is open to everybody, given the model with its monitoring. */
+    static void check(StackBase<?> stack, Settings settings, StackModel model, Report report) {
         if (stack instanceof ServerBase<?> server && settings.security().state() == SecureState.NONE) {
             SecurityValidator validator = new SecurityValidator(settings, report);
             validator.authentication(server);
-            validator.openPorts(plan);
+            validator.openPorts(model);
         }
     }
 
@@ -92,17 +92,18 @@ final class SecurityValidator extends ChecksBase {
         }
     }
 
-    private void openPorts(Plan plan) {
-        if (plan.protection().clients().isEmpty() || !plan.protection().networkPolicies()) {
+    private void openPorts(StackModel model) {
+        if (model.protection().clients().isEmpty() || !model.protection().networkPolicies()) {
             return;
         }
         Set<Integer> metrics = new TreeSet<>();
-        for (Safeguards guard : plan.parts().monitors().isEmpty() ? plan.parts().safeguards() : List.<Safeguards>of()) {
-            plan.scrapedPorts(guard.ports()).forEach(port -> metrics.add(port.number()));
+        for (Safeguards guard :
+                model.parts().monitors().isEmpty() ? model.parts().safeguards() : List.<Safeguards>of()) {
+            model.scrapedPorts(guard.ports()).forEach(port -> metrics.add(port.number()));
         }
         Set<Integer> external = new TreeSet<>();
-        for (ServicePlan service : plan.parts().services()) {
-            for (Port port : service.kind() == ServicePlan.Kind.EXTERNAL ? service.ports() : List.<Port>of()) {
+        for (ServiceModel service : model.parts().services()) {
+            for (Port port : service.kind() == ServiceModel.Kind.EXTERNAL ? service.ports() : List.<Port>of()) {
                 external.add(port.number());
             }
         }

@@ -2,24 +2,24 @@ package dev.statefulstack.stack;
 
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.model.stack.BackupMethod;
+import dev.statefulstack.internal.model.stack.BackupStore;
+import dev.statefulstack.internal.model.stack.Connection;
+import dev.statefulstack.internal.model.stack.DesiredState;
+import dev.statefulstack.internal.model.stack.Encryption;
+import dev.statefulstack.internal.model.stack.GrantKind;
+import dev.statefulstack.internal.model.stack.Login;
+import dev.statefulstack.internal.model.stack.PermissionBase;
+import dev.statefulstack.internal.model.stack.SecureState;
+import dev.statefulstack.internal.model.stack.StackModel;
 import dev.statefulstack.plan.Backup;
-import dev.statefulstack.plan.BackupMethod;
 import dev.statefulstack.plan.BackupSource;
-import dev.statefulstack.plan.BackupStore;
-import dev.statefulstack.plan.Connection;
-import dev.statefulstack.plan.DesiredState;
-import dev.statefulstack.plan.Encryption;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.plan.GrantKind;
 import dev.statefulstack.plan.Issuer;
-import dev.statefulstack.plan.Login;
-import dev.statefulstack.plan.PermissionBase;
+import dev.statefulstack.plan.OptionValues;
 import dev.statefulstack.plan.Phase;
-import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.RestoreSettings;
-import dev.statefulstack.plan.SecureState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -78,8 +78,8 @@ public abstract class ServerBase<S extends ServerBase<S>> extends BuiltInBase<S>
         return settings.security().hasSecureCredentials();
     }
 
-    /** Returns the content that a Job maintains in the servers, given the plan of their pods; null if there is none. */
-    protected @Nullable DesiredState desiredState(Settings settings, Plan plan) {
+    /** Returns the content that a Job maintains in the servers, given the model of their pods; null if there is none. */
+    protected @Nullable DesiredState desiredState(Settings settings, StackModel model) {
         return null;
     }
 
@@ -108,8 +108,8 @@ public abstract class ServerBase<S extends ServerBase<S>> extends BuiltInBase<S>
         return Collections.emptySet();
     }
 
-    /** Returns how the system is backed up, given the plan of its pods; null if it cannot be. Called only for a backup or a restore. */
-    protected @Nullable BackupMethod backupMethod(Settings settings, Plan plan) {
+    /** Returns how the system is backed up, given the model of its pods; null if it cannot be. Called only for a backup or a restore. */
+    protected @Nullable BackupMethod backupMethod(Settings settings, StackModel model) {
         return null;
     }
 
@@ -139,8 +139,8 @@ public abstract class ServerBase<S extends ServerBase<S>> extends BuiltInBase<S>
     }
 
     @Override
-    final Plan completePlan(Settings settings) {
-        return ServerPlanner.complete(this, plan(settings), settings);
+    final StackModel completeModel(Settings settings) {
+        return ServerModeler.complete(this, model(settings), settings);
     }
 
     // ---- TLS
@@ -193,7 +193,7 @@ public abstract class ServerBase<S extends ServerBase<S>> extends BuiltInBase<S>
     final List<String> namesForClients(Settings settings) {
         List<String> names = new ArrayList<>(encryption(settings).names());
         names.addAll(proxyNames(settings));
-        for (Setting<LoadBalancer> call : LoadBalancerPlanner.calls(settings)) {
+        for (Setting<LoadBalancer> call : LoadBalancerModeler.calls(settings)) {
             names.add(call.get().host);
         }
         return List.copyOf(names);
@@ -315,7 +315,7 @@ public abstract class ServerBase<S extends ServerBase<S>> extends BuiltInBase<S>
 
     /** Records a restore under the system's name of the option. */
     protected final S restoredFrom(String method, @Nullable BackupSource source) {
-        return record(CommonOptions.RESTORE.called(method), RestoreSettings.of(source), source);
+        return record(CommonOptions.RESTORE.called(method), OptionValues.restore(source), source);
     }
 
     /** Reverts {@link #insecure}. */

@@ -1,7 +1,7 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.plan.Advisory;
+import dev.statefulstack.internal.model.stack.Advisory;
 import dev.statefulstack.plan.Env;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,35 +4,35 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.plan.BackupSettings;
+import dev.statefulstack.internal.model.stack.BackupSettings;
+import dev.statefulstack.internal.model.stack.Certificate;
+import dev.statefulstack.internal.model.stack.Dns;
+import dev.statefulstack.internal.model.stack.Framework;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.model.stack.Identity;
+import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.stack.Login;
+import dev.statefulstack.internal.model.stack.NodeConstraints;
+import dev.statefulstack.internal.model.stack.Placement;
+import dev.statefulstack.internal.model.stack.PrometheusSettings;
+import dev.statefulstack.internal.model.stack.Rbac;
+import dev.statefulstack.internal.model.stack.Resources;
+import dev.statefulstack.internal.model.stack.RestoreSettings;
+import dev.statefulstack.internal.model.stack.Safeguards;
+import dev.statefulstack.internal.model.stack.SecureState;
+import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.model.stack.ServiceModel;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.model.stack.TargetCluster;
+import dev.statefulstack.internal.text.values.ImageReference;
+import dev.statefulstack.internal.text.values.Quantities;
+import dev.statefulstack.internal.text.values.Registries;
 import dev.statefulstack.plan.BitnamiRelease;
-import dev.statefulstack.plan.Certificate;
-import dev.statefulstack.plan.Dns;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Framework;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.plan.Group;
-import dev.statefulstack.plan.Identity;
-import dev.statefulstack.plan.ImageReference;
 import dev.statefulstack.plan.KubernetesVersion;
-import dev.statefulstack.plan.Labels;
-import dev.statefulstack.plan.Login;
-import dev.statefulstack.plan.NodeConstraints;
-import dev.statefulstack.plan.Placement;
-import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.PrometheusSettings;
-import dev.statefulstack.plan.Quantities;
-import dev.statefulstack.plan.Rbac;
-import dev.statefulstack.plan.Registries;
-import dev.statefulstack.plan.Resources;
-import dev.statefulstack.plan.RestoreSettings;
-import dev.statefulstack.plan.Safeguards;
-import dev.statefulstack.plan.SecureState;
-import dev.statefulstack.plan.Security;
-import dev.statefulstack.plan.ServicePlan;
-import dev.statefulstack.plan.Storage;
-import dev.statefulstack.plan.TargetCluster;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -44,7 +44,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A typed view of a stack's options, with defaults applied, for planners and checks. */
+/** A typed view of a stack's options, with defaults applied, for modelers and checks. */
 @Internal
 public final class Settings {
     private final Options options;
@@ -277,11 +277,11 @@ public final class Settings {
     }
 
     /**
-     * Returns a plan of these parts, with the options that all stacks share.
+     * Returns a model of these parts, with the options that all stacks share.
      *
      * @param version of the system, or null when it is not known
      */
-    public Plan plan(String system, @Nullable String version, Plan.Parts parts) {
+    public StackModel model(String system, @Nullable String version, StackModel.Parts parts) {
         Map<String, String> annotations = map(CommonOptions.ANNOTATION);
         for (KeyValue allow : options.values(CommonOptions.ALLOW)) {
             annotations.put(Document.ALLOW + allow.key(), allow.value());
@@ -317,28 +317,28 @@ public final class Settings {
                 options.values(CommonOptions.PULL_SECRET),
                 options.find(CommonOptions.PRIORITY_CLASS),
                 Rbac.NONE);
-        Plan.Protection protection = new Plan.Protection(
+        StackModel.Protection protection = new StackModel.Protection(
                 options.get(CommonOptions.BUDGET),
                 options.get(CommonOptions.NETWORK_POLICY),
                 options.values(CommonOptions.CLIENTS),
                 security().state() == SecureState.SECURE);
-        return new Plan(target(), labels, placement, protection, parts);
+        return new StackModel(target(), labels, placement, protection, parts);
     }
 
-    /** Returns the plan of a single group, with its headless Service, its client Service and its safeguards. */
-    public Plan plan(String system, @Nullable String version, Group group) {
+    /** Returns the model of a single group, with its headless Service, its client Service and its safeguards. */
+    public StackModel model(String system, @Nullable String version, Group group) {
         Identity identity = group.identity();
         List<Port> reachable = new ArrayList<>(Port.withRole(group.ports(), Port.Role.CLIENT));
-        List<ServicePlan> accesses = new ArrayList<>();
+        List<ServiceModel> accesses = new ArrayList<>();
         List<Port> members = new ArrayList<>(reachable);
         members.addAll(Port.withRole(group.ports(), Port.Role.PEER));
         members.addAll(Port.withRole(group.ports(), Port.Role.METRICS));
-        accesses.add(new ServicePlan(identity.headless(), ServicePlan.Kind.MEMBERS, identity.role(), members));
+        accesses.add(new ServiceModel(identity.headless(), ServiceModel.Kind.MEMBERS, identity.role(), members));
         if (!reachable.isEmpty()) {
-            accesses.add(new ServicePlan(name(), ServicePlan.Kind.CLIENTS, identity.role(), reachable));
+            accesses.add(new ServiceModel(name(), ServiceModel.Kind.CLIENTS, identity.role(), reachable));
         }
         Safeguards guard = new Safeguards(name(), identity.role(), group.ports(), 1);
-        return plan(system, version, new Plan.Parts(List.of(group), accesses, List.of(guard), List.of()));
+        return model(system, version, new StackModel.Parts(List.of(group), accesses, List.of(guard), List.of()));
     }
 
     /** A finding about the setting of an option of this stack, or about its default. */

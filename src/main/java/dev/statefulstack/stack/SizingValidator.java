@@ -1,7 +1,7 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Report;
-import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.internal.text.values.Quantities;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;

@@ -7,23 +7,23 @@ import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
+import dev.statefulstack.internal.model.stack.Client;
+import dev.statefulstack.internal.model.stack.ClientNeeds;
+import dev.statefulstack.internal.model.stack.DnsRecords;
+import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.stack.NodeLabel;
+import dev.statefulstack.internal.model.stack.Placement;
+import dev.statefulstack.internal.model.stack.SecureState;
+import dev.statefulstack.internal.model.stack.StackModel;
 import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.BitnamiRelease;
-import dev.statefulstack.plan.Client;
-import dev.statefulstack.plan.ClientNeeds;
 import dev.statefulstack.plan.ClientView;
 import dev.statefulstack.plan.DnsRecord;
-import dev.statefulstack.plan.DnsRecords;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Labels;
-import dev.statefulstack.plan.NodeLabel;
 import dev.statefulstack.plan.Peers;
 import dev.statefulstack.plan.Phase;
-import dev.statefulstack.plan.Placement;
-import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Prometheus;
-import dev.statefulstack.plan.SecureState;
 import dev.statefulstack.plan.Toleration;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -142,17 +142,17 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
         return false;
     }
 
-    /** Computes the plan. Called only if the options have no fatal finding. */
-    protected abstract Plan plan(Settings settings);
+    /** Computes the model. Called only if the options have no fatal finding. */
+    protected abstract StackModel model(Settings settings);
 
-    /** Returns the final plan, given one that has the user's environment variables. Default: the same. */
-    protected Plan finish(Plan plan, Settings settings) {
-        return plan;
+    /** Returns the final model, given one that has the user's environment variables. Default: the same. */
+    protected StackModel finish(StackModel model, Settings settings) {
+        return model;
     }
 
-    /** Returns the plan with the parts that shared code derives from it. */
-    Plan completePlan(Settings settings) {
-        return plan(settings);
+    /** Returns the model with the parts that shared code derives from it. */
+    StackModel completeModel(Settings settings) {
+        return model(settings);
     }
 
     // ---- target cluster
@@ -666,16 +666,17 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
 
     @Override
     public List<DnsRecord> dns() {
-        return DnsRecords.of(Pipeline.of(this).plan());
+        return DnsRecords.of(Pipeline.of(this).model());
     }
 
     @Override
     public ClientView clientView() {
-        Plan plan = Pipeline.of(this).plan();
+        StackModel model = Pipeline.of(this).model();
         StackBase<S> seen = seenByClients();
         Settings settings = new Settings(seen.options);
         ClientView view = ClientView.of(
-                seen.options == options ? plan : seen.completePlan(settings), port -> seen.clientNeeds(settings, port));
+                seen.options == options ? model : seen.completeModel(settings),
+                port -> seen.clientNeeds(settings, port));
         if (view == null) {
             throw new InvalidStackException(List.of(settings.finding(
                     NO_CLIENTS, null, "the stack has no client port", "add a port with the role Port.Role.CLIENT")));
@@ -770,15 +771,15 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
         return options.without(CommonOptions.ENV);
     }
 
-    /** Returns the plan of the inner stack, including its environment variables. */
-    protected static Plan planOf(StackBase<?> members) {
+    /** Returns the model of the inner stack, including its environment variables. */
+    protected static StackModel planOf(StackBase<?> members) {
         Settings settings = new Settings(members.options());
         Report mistakes = new Report();
-        Plan plan = ExtraEnv.addComputedTo(members.plan(settings), settings, mistakes);
+        StackModel model = ExtraEnv.addComputedTo(members.model(settings), settings, mistakes);
         if (!mistakes.findings().isEmpty()) {
             throw new IllegalStateException(mistakes.findings().toString());
         }
-        return plan;
+        return model;
     }
 
     // ---- recording options

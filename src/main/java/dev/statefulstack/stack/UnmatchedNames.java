@@ -2,9 +2,9 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Nearest;
+import dev.statefulstack.internal.model.stack.PrometheusSettings;
+import dev.statefulstack.internal.text.values.Registries;
 import dev.statefulstack.monitoring.Monitoring;
-import dev.statefulstack.plan.PrometheusSettings;
-import dev.statefulstack.plan.Registries;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -121,7 +121,7 @@ final class UnmatchedNames {
             Settings settings = new Settings(stack.options());
             PrometheusSettings watcher = settings.prometheus();
             if (watcher != null) {
-                Monitoring monitoring = Monitored.monitoring(stack, stack.completePlan(settings), watcher, settings);
+                Monitoring monitoring = Monitored.monitoring(stack, stack.completeModel(settings), watcher, settings);
                 unmatched.removeIf(monitoring::hasAlert);
                 known.addAll(monitoring.alertNames());
             }

@@ -2,8 +2,8 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.internal.analysis.rules.SettingRules;
+import dev.statefulstack.internal.model.stack.EnvReferences;
 import dev.statefulstack.internal.text.redact.Span;
-import dev.statefulstack.plan.EnvReferences;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -2,8 +2,8 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.plan.ImageReference;
-import dev.statefulstack.plan.Releases;
+import dev.statefulstack.internal.model.stack.Releases;
+import dev.statefulstack.internal.text.values.ImageReference;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -2,14 +2,14 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.plan.Client;
+import dev.statefulstack.internal.model.stack.Client;
+import dev.statefulstack.internal.model.stack.Connection;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.model.stack.Login;
+import dev.statefulstack.internal.model.stack.SecureState;
+import dev.statefulstack.internal.model.stack.SyncWave;
 import dev.statefulstack.plan.ClientView;
-import dev.statefulstack.plan.Connection;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.plan.Group;
-import dev.statefulstack.plan.Login;
-import dev.statefulstack.plan.SecureState;
-import dev.statefulstack.plan.SyncWave;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -226,7 +226,7 @@ final class Wiring {
         try {
             server.view = server.wired.clientView();
             List<Group> groups = server.wired
-                    .completePlan(new Settings(server.wired.options()))
+                    .completeModel(new Settings(server.wired.options()))
                     .groups();
             server.wave = waveOf(server.wired)
                     + groups.stream().mapToInt(Group::wave).max().orElse(0);

@@ -2,9 +2,9 @@ package dev.statefulstack.stack;
 
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.plan.DesiredState;
+import dev.statefulstack.internal.model.stack.DesiredState;
+import dev.statefulstack.internal.model.stack.StackModel;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.plan.Plan;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -31,9 +31,9 @@ public abstract class WorkerBase<S extends WorkerBase<S>> extends BuiltInBase<S>
 
     /** The CronJob also restarts failed work, which cannot wait for an hour. */
     @Override
-    final Plan completePlan(Settings settings) {
-        return ServerPlanner.withJobs(
-                plan(settings), desiredState(settings), false, settings, settings.minute() % 10 + "-59/10");
+    final StackModel completeModel(Settings settings) {
+        return ServerModeler.withJobs(
+                model(settings), desiredState(settings), false, settings, settings.minute() % 10 + "-59/10");
     }
 
     /**

@@ -4,7 +4,7 @@ import dev.statefulstack.check.Severity;
 import dev.statefulstack.internal.analysis.rules.ServerSettings;
 import dev.statefulstack.internal.analysis.rules.ServerSettings.Remark;
 import dev.statefulstack.internal.analysis.rules.SettingRules;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.text.values.Version;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package dev.statefulstack.valkey;
 
 import dev.statefulstack.change.StackContent;
-import dev.statefulstack.plan.SecurePaths;
+import dev.statefulstack.internal.model.stack.SecurePaths;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;

@@ -1,8 +1,8 @@
 package dev.statefulstack.valkey;
 
 import dev.statefulstack.check.Nearest;
-import dev.statefulstack.plan.PermissionBase;
-import dev.statefulstack.plan.Texts;
+import dev.statefulstack.internal.model.stack.PermissionBase;
+import dev.statefulstack.internal.text.values.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

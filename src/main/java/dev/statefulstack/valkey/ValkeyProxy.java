@@ -1,9 +1,9 @@
 package dev.statefulstack.valkey;
 
-import dev.statefulstack.plan.Identity;
-import dev.statefulstack.plan.Names;
-import dev.statefulstack.plan.Security;
-import dev.statefulstack.plan.Template;
+import dev.statefulstack.internal.model.stack.Identity;
+import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.text.values.Names;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Settings;
 

@@ -1,6 +1,6 @@
 package dev.statefulstack.valkey;
 
-import dev.statefulstack.plan.Security;
+import dev.statefulstack.internal.model.stack.Security;
 
 /**
  * What the servers and Sentinels accept in each state of {@code secure}. Their one port has TLS or plaintext, for clients and

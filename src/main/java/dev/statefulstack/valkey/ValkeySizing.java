@@ -1,7 +1,7 @@
 package dev.statefulstack.valkey;
 
-import dev.statefulstack.plan.Quantities;
-import dev.statefulstack.plan.Resources;
+import dev.statefulstack.internal.model.stack.Resources;
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Settings;

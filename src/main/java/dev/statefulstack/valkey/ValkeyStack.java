@@ -6,34 +6,34 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.custom.SystemStackBase;
 import dev.statefulstack.internal.analysis.rules.SettingRules;
+import dev.statefulstack.internal.model.stack.BackupMethod;
+import dev.statefulstack.internal.model.stack.Certificate;
+import dev.statefulstack.internal.model.stack.ClientNeeds;
+import dev.statefulstack.internal.model.stack.Connection;
+import dev.statefulstack.internal.model.stack.Dns;
+import dev.statefulstack.internal.model.stack.Encryption;
+import dev.statefulstack.internal.model.stack.GrantKind;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.model.stack.Identity;
+import dev.statefulstack.internal.model.stack.Lifecycle;
+import dev.statefulstack.internal.model.stack.MembersFile;
+import dev.statefulstack.internal.model.stack.PermissionBase;
+import dev.statefulstack.internal.model.stack.PodRole;
+import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.model.stack.ServiceModel;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.stack.Storage;
 import dev.statefulstack.internal.systems.system.SystemSpec;
+import dev.statefulstack.internal.text.values.Template;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.Backup;
-import dev.statefulstack.plan.BackupMethod;
 import dev.statefulstack.plan.BackupSource;
-import dev.statefulstack.plan.Certificate;
-import dev.statefulstack.plan.ClientNeeds;
-import dev.statefulstack.plan.Connection;
-import dev.statefulstack.plan.Dns;
-import dev.statefulstack.plan.Encryption;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.GrantKind;
-import dev.statefulstack.plan.Group;
-import dev.statefulstack.plan.Identity;
 import dev.statefulstack.plan.Issuer;
-import dev.statefulstack.plan.Lifecycle;
-import dev.statefulstack.plan.MembersFile;
 import dev.statefulstack.plan.Peers;
-import dev.statefulstack.plan.PermissionBase;
-import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.PodRole;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
-import dev.statefulstack.plan.Security;
-import dev.statefulstack.plan.ServicePlan;
-import dev.statefulstack.plan.Storage;
-import dev.statefulstack.plan.Template;
-import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.BackupGap;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
@@ -263,9 +263,9 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
     }
 
     @Override
-    protected @Nullable BackupMethod backupMethod(Settings settings, Plan plan) {
+    protected @Nullable BackupMethod backupMethod(Settings settings, StackModel model) {
         return backupGap(settings) == null
-                ? ValkeyBackup.method(settings, plan.groups().get(0), files(settings))
+                ? ValkeyBackup.method(settings, model.groups().get(0), files(settings))
                 : null;
     }
 
@@ -436,7 +436,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
 
     /** Clients query Sentinel for the primary, or use the proxies: no Service selector can tell the primary from the replicas. */
     @Override
-    protected Plan complete(Plan members, Settings settings) {
+    protected StackModel complete(StackModel members, Settings settings) {
         String exporter = settings.options().find(METRICS);
         if (exporter == null && settings.monitoring() != null) {
             exporter = ValkeySignals.EXPORTER;
@@ -446,29 +446,29 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
         Security security = settings.security();
         List<Storage.Files> ca =
                 ValkeySecurityMode.of(security).hasMonitoringUser() ? List.of(security.caFiles()) : List.of();
-        Plan plan = mount(
+        StackModel model = mount(
                 settings.replicas() == 1 ? members : MembersFile.mountIn(members, servers),
                 files.users(Role.SERVER).mounts());
-        plan = exporter == null ? plan : plan.with(mount(planOf(exporters(exporter, settings)), ca));
+        model = exporter == null ? model : model.with(mount(planOf(exporters(exporter, settings)), ca));
         if (settings.replicas() == 1) {
-            return plan;
+            return model;
         }
-        plan = plan.without(ServicePlan.Kind.CLIENTS);
+        model = model.without(ServiceModel.Kind.CLIENTS);
         String proxy = settings.options().find(PROXY);
         if (proxy != null) {
-            plan = plan.with(mount(planOf(proxies(proxy, settings)), ca).stateless());
+            model = model.with(mount(planOf(proxies(proxy, settings)), ca).stateless());
         }
-        Plan sentinels = MembersFile.mountIn(planOf(sentinels(settings)), servers);
-        return plan.with(mount(sentinels, files.users(Role.SENTINEL).mounts()));
+        StackModel sentinels = MembersFile.mountIn(planOf(sentinels(settings)), servers);
+        return model.with(mount(sentinels, files.users(Role.SENTINEL).mounts()));
     }
 
-    /** Adds mounts to the only group of a plan. */
-    private static Plan mount(Plan plan, List<Storage.Files> mounts) {
-        Group group = plan.groups().get(0);
+    /** Adds mounts to the only group of a model. */
+    private static StackModel mount(StackModel model, List<Storage.Files> mounts) {
+        Group group = model.groups().get(0);
         Storage storage = group.storage();
         List<Storage.Files> files = new ArrayList<>(storage.files());
         files.addAll(mounts);
-        return plan.withGroups(List.of(group.withStorage(new Storage(storage.claims(), storage.scratch(), files))));
+        return model.withGroups(List.of(group.withStorage(new Storage(storage.claims(), storage.scratch(), files))));
     }
 
     private CustomStack sentinels(Settings settings) {

@@ -1,11 +1,11 @@
 package dev.statefulstack.valkey;
 
-import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.health.UserComparison;
 import dev.statefulstack.internal.model.manifest.Server;
-import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.Template;
+import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.text.values.Lists;
+import dev.statefulstack.internal.text.values.Template;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -33,7 +33,7 @@ final class ValkeyUserComparison implements UserComparison {
             boolean isSentinel = ValkeyAdministration.component(member.set()).equals("sentinel");
             String script = Template.load("valkey/compare-user.sh").fill();
             String answer = member.ask(
-                    Actions.concat(
+                    Lists.concat(
                             List.of("sh", "-c", script, "sh", SecurePaths.LOGINS + "/" + users.login(), users.old()),
                             Valkey.cli(Server.of(member.set())),
                             isSentinel ? List.of("-p", "26379") : List.of()),

@@ -1,10 +1,10 @@
 package dev.statefulstack.valkey;
 
+import dev.statefulstack.internal.model.stack.Login;
+import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.model.stack.Storage.Files;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.plan.Login;
-import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.Security;
-import dev.statefulstack.plan.Storage.Files;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

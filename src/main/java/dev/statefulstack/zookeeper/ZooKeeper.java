@@ -12,12 +12,12 @@ import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.model.health.LogMessage;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.ServerFacts;
+import dev.statefulstack.internal.model.stack.Advisory;
+import dev.statefulstack.internal.model.stack.Releases;
 import dev.statefulstack.internal.systems.system.Probes;
 import dev.statefulstack.internal.systems.system.SystemRule;
 import dev.statefulstack.internal.systems.system.SystemSpec;
-import dev.statefulstack.plan.Advisory;
-import dev.statefulstack.plan.Releases;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.text.values.Version;
 import java.util.List;
 import java.util.regex.Pattern;
 

@@ -1,11 +1,11 @@
 package dev.statefulstack.zookeeper;
 
-import dev.statefulstack.plan.BackupMethod;
-import dev.statefulstack.plan.BackupPaths;
-import dev.statefulstack.plan.BootstrapGate;
-import dev.statefulstack.plan.Group;
-import dev.statefulstack.plan.Storage;
-import dev.statefulstack.plan.Template;
+import dev.statefulstack.internal.model.stack.BackupMethod;
+import dev.statefulstack.internal.model.stack.BackupPaths;
+import dev.statefulstack.internal.model.stack.BootstrapGate;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.stack.Settings;
 import java.util.EnumSet;
 import java.util.List;

@@ -6,7 +6,7 @@ import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.systems.system.Probes;
 import dev.statefulstack.internal.systems.system.ServerConfiguration;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.text.values.Version;
 import java.util.List;
 
 /** Checks any ZooKeeper for the protective settings of {@link ZooKeeperStack}. */

@@ -1,8 +1,8 @@
 package dev.statefulstack.zookeeper;
 
+import dev.statefulstack.internal.text.values.ImageReference;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.ImageReference;
-import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.Advisories;
 import dev.statefulstack.stack.JvmOptions;
 import dev.statefulstack.stack.KeyValue;

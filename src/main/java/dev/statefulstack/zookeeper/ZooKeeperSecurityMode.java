@@ -1,7 +1,7 @@
 package dev.statefulstack.zookeeper;
 
-import dev.statefulstack.plan.Security;
-import dev.statefulstack.plan.TlsMode;
+import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.model.stack.TlsMode;
 
 /**
  * What ZooKeeper's ports accept in each state of {@code secure}.

@@ -6,25 +6,25 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.custom.SystemStackBase;
 import dev.statefulstack.internal.analysis.rules.SettingRules;
+import dev.statefulstack.internal.model.stack.BackupMethod;
+import dev.statefulstack.internal.model.stack.BootstrapGate;
+import dev.statefulstack.internal.model.stack.Certificate;
+import dev.statefulstack.internal.model.stack.ClientNeeds;
+import dev.statefulstack.internal.model.stack.Connection;
+import dev.statefulstack.internal.model.stack.DesiredState;
+import dev.statefulstack.internal.model.stack.Encryption;
+import dev.statefulstack.internal.model.stack.Identity;
+import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.stack.Storage;
 import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.Backup;
-import dev.statefulstack.plan.BackupMethod;
 import dev.statefulstack.plan.BackupSource;
 import dev.statefulstack.plan.BitnamiRelease;
-import dev.statefulstack.plan.BootstrapGate;
-import dev.statefulstack.plan.Certificate;
-import dev.statefulstack.plan.ClientNeeds;
-import dev.statefulstack.plan.Connection;
-import dev.statefulstack.plan.DesiredState;
-import dev.statefulstack.plan.Encryption;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Identity;
 import dev.statefulstack.plan.Peers;
-import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
-import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.Storage;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.JvmOptions;
@@ -106,8 +106,8 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> implem
     }
 
     @Override
-    protected BackupMethod backupMethod(Settings settings, Plan plan) {
-        return ZooKeeperBackup.method(settings, plan.groups().get(0));
+    protected BackupMethod backupMethod(Settings settings, StackModel model) {
+        return ZooKeeperBackup.method(settings, model.groups().get(0));
     }
 
     @Override
@@ -190,7 +190,7 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> implem
     }
 
     @Override
-    protected Plan complete(Plan members, Settings settings) {
+    protected StackModel complete(StackModel members, Settings settings) {
         ZooKeeperTls tls = new ZooKeeperTls(settings.security());
         // A server reports its mode only after it has stored the leader's data. The client port is open without a
         // quorum.
@@ -216,9 +216,9 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> implem
     }
 
     @Override
-    protected @Nullable DesiredState desiredState(Settings settings, Plan plan) {
+    protected @Nullable DesiredState desiredState(Settings settings, StackModel model) {
         return ZooKeeperSecurityMode.of(settings.security()).hasUsers()
-                ? ZooKeeperState.of(settings, plan.groups().get(0))
+                ? ZooKeeperState.of(settings, model.groups().get(0))
                 : null;
     }
 

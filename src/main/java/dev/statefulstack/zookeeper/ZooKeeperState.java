@@ -1,16 +1,16 @@
 package dev.statefulstack.zookeeper;
 
-import dev.statefulstack.plan.AdminClient;
-import dev.statefulstack.plan.Container;
-import dev.statefulstack.plan.DesiredState;
+import dev.statefulstack.internal.model.stack.AdminClient;
+import dev.statefulstack.internal.model.stack.Container;
+import dev.statefulstack.internal.model.stack.DesiredState;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.model.stack.Login;
+import dev.statefulstack.internal.model.stack.Resources;
+import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.plan.Group;
-import dev.statefulstack.plan.Login;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.Resources;
-import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.Storage;
-import dev.statefulstack.plan.Template;
 import dev.statefulstack.stack.Settings;
 import java.util.List;
 import java.util.Map;

@@ -2,12 +2,12 @@ package dev.statefulstack.zookeeper;
 
 import dev.statefulstack.internal.model.credential.Credential;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.plan.Certificate;
-import dev.statefulstack.plan.ClientNeeds;
+import dev.statefulstack.internal.model.stack.Certificate;
+import dev.statefulstack.internal.model.stack.ClientNeeds;
+import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.model.stack.Storage;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.SecurePaths;
-import dev.statefulstack.plan.Security;
-import dev.statefulstack.plan.Storage;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -2,11 +2,11 @@ package dev.statefulstack.zookeeper;
 
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.stack.Login;
+import dev.statefulstack.internal.text.values.ImageReference;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.plan.ImageReference;
-import dev.statefulstack.plan.Login;
-import dev.statefulstack.plan.Version;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;

@@ -1,7 +1,7 @@
 package dev.statefulstack.benchmark;
 
-import dev.statefulstack.plan.Sha256;
-import dev.statefulstack.plan.Texts;
+import dev.statefulstack.internal.text.values.Sha256;
+import dev.statefulstack.internal.text.values.Texts;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Resources;
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.plan.ImageReference;
+import dev.statefulstack.internal.text.values.ImageReference;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Resources;
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.plan.BootstrapGate;
+import dev.statefulstack.internal.model.stack.BootstrapGate;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Resources;
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.plan.BootstrapGate;
+import dev.statefulstack.internal.model.stack.BootstrapGate;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package dev.statefulstack.change;
 
-import dev.statefulstack.plan.Labels;
+import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.stack.StackBase;
 import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;

@@ -3,6 +3,7 @@ package dev.statefulstack.change;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.statefulstack.internal.analysis.diff.ParseCache;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.text.yaml.YamlWriter;

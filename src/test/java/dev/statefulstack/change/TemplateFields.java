@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.internal.analysis.diff.Comparison;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -2,7 +2,7 @@ package dev.statefulstack.elasticsearch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.plan.Template;
+import dev.statefulstack.internal.text.values.Template;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.condition.EnabledOnOs;

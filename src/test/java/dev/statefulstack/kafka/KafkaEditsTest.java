@@ -11,7 +11,7 @@ import dev.statefulstack.Resources;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.rules.SettingRules;
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.text.values.Names;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.ExecAction;
 import io.fabric8.kubernetes.api.model.IntOrString;

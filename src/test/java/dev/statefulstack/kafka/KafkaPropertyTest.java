@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.DnsLabels;
 import dev.statefulstack.Resources;
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.plan.BootstrapGate;
+import dev.statefulstack.internal.model.stack.BootstrapGate;
 import dev.statefulstack.plan.DnsRecord;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.statefulstack.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.statefulstack.plan.Template;
+import dev.statefulstack.internal.text.values.Template;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

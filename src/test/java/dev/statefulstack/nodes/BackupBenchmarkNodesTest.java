@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.plan.BackupPaths;
+import dev.statefulstack.internal.model.stack.BackupPaths;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -109,8 +109,7 @@ class EtcdNodesTest {
                     }
                     String id = scenario.type(ETCDCTL + "member list | grep ', etcd-0,' | cut -d, -f1")
                             .strip();
-                    String commands =
-                            Pages.block("lost-disks", "member remove").replace(" ID", " " + id);
+                    String commands = Pages.block("lost-disks", "member remove").replace(" ID", " " + id);
                     scenario.type(commands);
                     scenario.deleteDisk("etcd-0");
                 });

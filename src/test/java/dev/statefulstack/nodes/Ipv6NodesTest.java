@@ -3,9 +3,9 @@ package dev.statefulstack.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.internal.model.stack.BootstrapGate;
 import dev.statefulstack.kube.Field;
 import dev.statefulstack.kube.Manifests;
-import dev.statefulstack.plan.BootstrapGate;
 import dev.statefulstack.plan.Prometheus;
 import dev.statefulstack.stack.StackBase;
 import java.io.IOException;

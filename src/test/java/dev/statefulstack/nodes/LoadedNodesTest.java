@@ -148,9 +148,8 @@ class LoadedNodesTest {
     static void drain(Scenario scenario, String pod) {
         String node = scenario.kubectl("get pod " + pod + " -o jsonpath={.spec.nodeName}");
         try {
-            scenario.type(
-                    Pages.block("scale", "kubectl drain").strip().replace("NODE", node)
-                            + " --pod-selector app.kubernetes.io/instance=db");
+            scenario.type(Pages.block("scale", "kubectl drain").strip().replace("NODE", node)
+                    + " --pod-selector app.kubernetes.io/instance=db");
         } finally {
             scenario.type("kubectl uncordon " + node);
         }

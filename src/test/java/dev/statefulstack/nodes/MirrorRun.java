@@ -7,10 +7,10 @@ import static dev.statefulstack.nodes.KafkaConnectNodesTest.runbook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.connect.KafkaConnectStack;
+import dev.statefulstack.internal.model.stack.SecurePaths;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.Prometheus;
-import dev.statefulstack.plan.SecurePaths;
 import dev.statefulstack.stack.Environment;
 import java.io.IOException;
 import java.time.Duration;

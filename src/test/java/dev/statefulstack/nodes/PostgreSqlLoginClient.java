@@ -6,8 +6,8 @@ import static dev.statefulstack.nodes.Refusals.Attempt.NO_TLS;
 import static dev.statefulstack.nodes.Refusals.Attempt.OTHER_USER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.internal.model.stack.SecurePaths;
 import dev.statefulstack.plan.ClientView;
-import dev.statefulstack.plan.SecurePaths;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

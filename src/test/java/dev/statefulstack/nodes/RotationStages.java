@@ -3,7 +3,7 @@ package dev.statefulstack.nodes;
 import static dev.statefulstack.nodes.SegmentStage.optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.plan.Certificate;
+import dev.statefulstack.internal.model.stack.Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -21,8 +21,7 @@ record SearchCluster(String url) {
                         + ", \"max_result_window\": 100000}}");
         if (shardReplicas > 1 && url.startsWith("https")) {
             // Clients reach those replicas only while the security index survives too.
-            String command =
-                    Pages.block("lost-disks", "auto_expand_replicas").replace(" search ", " elasticsearch ");
+            String command = Pages.block("lost-disks", "auto_expand_replicas").replace(" search ", " elasticsearch ");
             scenario.eventually("the security index exists", () -> scenario.type(command));
         }
         scenario.eventually("the index has its copies", () -> isGreen(admin, 3));

@@ -103,8 +103,7 @@ class ValkeyRedisNodesTest {
                         () -> assertThat(scenario.type(KUBECTL + "exec new-redis-0 -- redis-cli info replication"))
                                 .contains("master_link_status:up"));
                 client.ask("write", release, "during", "kept");
-                for (String command :
-                        Pages.block("bitnami", "replicaof no one").split("\n", 0)) {
+                for (String command : Pages.block("bitnami", "replicaof no one").split("\n", 0)) {
                     scenario.eventually(command, () -> {
                         String answer = scenario.type(command);
                         assertThat(answer).doesNotContain("ERR");

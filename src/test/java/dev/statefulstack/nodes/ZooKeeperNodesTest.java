@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.statefulstack.Golden;
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.plan.BootstrapGate;
+import dev.statefulstack.internal.model.stack.BootstrapGate;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.stack.Settings;
 import dev.statefulstack.zookeeper.ZooKeeperStack;

@@ -2,9 +2,9 @@ package dev.statefulstack.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.internal.model.stack.Releases;
 import dev.statefulstack.internal.systems.catalog.Systems;
-import dev.statefulstack.plan.Releases;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.text.values.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.statefulstack.rabbitmq;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.plan.CatchUp;
-import dev.statefulstack.plan.Template;
+import dev.statefulstack.internal.model.stack.CatchUp;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.script.Processes;
 import java.nio.file.Files;
 import java.nio.file.Path;

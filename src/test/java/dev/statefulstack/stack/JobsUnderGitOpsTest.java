@@ -3,9 +3,9 @@ package dev.statefulstack.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.internal.model.stack.SyncWave;
 import dev.statefulstack.kube.Manifests;
 import dev.statefulstack.plan.Backup;
-import dev.statefulstack.plan.SyncWave;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

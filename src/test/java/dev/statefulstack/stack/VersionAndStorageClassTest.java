@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.check.Finding;
+import dev.statefulstack.internal.model.stack.Releases;
 import dev.statefulstack.kafka.KafkaStack;
-import dev.statefulstack.plan.Releases;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

@@ -6,7 +6,6 @@ import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.StackSystems;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.ops.apply.Apply;
@@ -28,6 +27,7 @@ import dev.statefulstack.internal.ops.members.Switchover;
 import dev.statefulstack.internal.ops.rollout.RollingRestart;
 import dev.statefulstack.internal.ops.rotate.Rotate;
 import dev.statefulstack.internal.systems.catalog.Systems;
+import dev.statefulstack.internal.text.values.Lists;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -47,7 +47,7 @@ record Procedure(String name, String before, Command command) {
             Duration.ofSeconds(90), true, true, List.of(), List.of(), false, false, false, Console.DEFAULT_THROTTLE);
 
     static final List<SystemComparison> SYSTEMS =
-            Actions.concat(List.of(new StackSystems(Leaders.SYSTEMS)), Systems.changes());
+            Lists.concat(List.of(new StackSystems(Leaders.SYSTEMS)), Systems.changes());
 
     /** Returns whether it has succeeded, or throws as the real command does. */
     interface Command {

@@ -1,6 +1,6 @@
 package dev.statefulstack.sweep;
 
-import dev.statefulstack.plan.Labels;
+import dev.statefulstack.internal.model.stack.Labels;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;

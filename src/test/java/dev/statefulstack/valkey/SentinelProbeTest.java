@@ -2,7 +2,7 @@ package dev.statefulstack.valkey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.plan.Template;
+import dev.statefulstack.internal.text.values.Template;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.statefulstack.internal.analysis.rules;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.internal.text.values.Quantities;
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 

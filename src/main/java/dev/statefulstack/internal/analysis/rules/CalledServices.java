@@ -10,7 +10,7 @@ import dev.statefulstack.internal.model.manifest.MemberAddresses;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.ServiceDocument;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.text.values.Names;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.statefulstack.internal.analysis.rules;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.stack.EnvReferences;
 import dev.statefulstack.internal.text.redact.Redactor;
-import dev.statefulstack.plan.EnvReferences;
+import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.plan.KubernetesVersion;
-import dev.statefulstack.plan.Names;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

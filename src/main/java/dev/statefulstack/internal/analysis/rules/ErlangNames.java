@@ -2,7 +2,7 @@ package dev.statefulstack.internal.analysis.rules;
 
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.EnvReferences;
+import dev.statefulstack.internal.model.stack.EnvReferences;
 import dev.statefulstack.tree.MapNode;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.analysis.rules;
 
 import dev.statefulstack.internal.model.manifest.Groups;
-import dev.statefulstack.plan.Texts;
+import dev.statefulstack.internal.text.values.Texts;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -7,7 +7,7 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.plan.CronSchedule;
+import dev.statefulstack.internal.text.values.CronSchedule;
 import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;

@@ -1,8 +1,8 @@
 package dev.statefulstack.internal.analysis.rules;
 
-import dev.statefulstack.plan.CronSchedule;
-import dev.statefulstack.plan.Names;
-import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.internal.text.values.CronSchedule;
+import dev.statefulstack.internal.text.values.Names;
+import dev.statefulstack.internal.text.values.Quantities;
 import java.math.BigDecimal;
 import java.util.Base64;
 

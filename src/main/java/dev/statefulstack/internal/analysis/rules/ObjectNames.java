@@ -7,8 +7,8 @@ import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Labels;
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.text.values.Names;
 import java.util.List;
 
 /** Checks object names, and the names that Kubernetes derives from them. */

@@ -10,7 +10,7 @@ import dev.statefulstack.internal.model.manifest.MemberAddresses;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.ServiceDocument;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.tree.MapNode;
 import java.util.Collections;
 import java.util.HashMap;

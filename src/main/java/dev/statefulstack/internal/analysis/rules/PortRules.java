@@ -2,7 +2,7 @@ package dev.statefulstack.internal.analysis.rules;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.text.values.Names;
 
 /** Rules for port numbers and names. */
 @Internal

@@ -6,7 +6,7 @@ import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.EnvReferences;
+import dev.statefulstack.internal.model.stack.EnvReferences;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import dev.statefulstack.tree.ScalarNode;

@@ -9,7 +9,7 @@ import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.QuotaNeeds;
 import dev.statefulstack.internal.model.manifest.QuotaUsage;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.tree.MapNode;
 import java.math.BigDecimal;
 import java.util.Comparator;

@@ -7,7 +7,7 @@ import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.ServerFacts;
 import dev.statefulstack.internal.model.manifest.ServiceDocument;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.ImageReference;
+import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.tree.MapNode;
 import java.util.Locale;
 

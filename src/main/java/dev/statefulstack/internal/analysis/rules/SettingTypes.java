@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.analysis.rules;
 
-import dev.statefulstack.plan.Texts;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.text.values.Texts;
+import dev.statefulstack.internal.text.values.Version;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

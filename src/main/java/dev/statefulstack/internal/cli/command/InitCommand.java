@@ -3,7 +3,7 @@ package dev.statefulstack.internal.cli.command;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.cli.project.NewProject;
 import dev.statefulstack.internal.systems.catalog.Systems;
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.script.Problem;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.internal.cli.project.Project;
 import dev.statefulstack.internal.model.manifest.PodPatch;
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.script.Problem;
 import java.io.IOException;
 import java.util.List;

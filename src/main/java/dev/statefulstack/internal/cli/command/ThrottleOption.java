@@ -2,7 +2,7 @@ package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.action.Console;
-import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.internal.text.values.Quantities;
 import picocli.CommandLine.Option;
 
 /** The option of the commands that reassign partitions. */

@@ -2,7 +2,7 @@ package dev.statefulstack.internal.cli.project;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.text.files.OutputFolder;
-import dev.statefulstack.plan.Template;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.script.ClassPath;
 import dev.statefulstack.script.Problem;
 import dev.statefulstack.script.ScriptCache;

@@ -1,9 +1,9 @@
 package dev.statefulstack.internal.cli.project;
 
+import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.internal.text.files.FileNames;
 import dev.statefulstack.internal.text.files.FileText;
 import dev.statefulstack.internal.text.files.OutputFolder;
-import dev.statefulstack.plan.Labels;
 import dev.statefulstack.script.Problem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -3,6 +3,7 @@ package dev.statefulstack.internal.model.action;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.text.values.Lists;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -140,7 +141,7 @@ public final class Action {
 
     /** Adds {@link Preconditions} that run immediately before it, also after an interruption. {@code plan} does not print them. */
     public Action requiring(List<Action> checks) {
-        return with(operation, copy -> copy.preconditions = List.copyOf(Actions.concat(preconditions, checks)));
+        return with(operation, copy -> copy.preconditions = List.copyOf(Lists.concat(preconditions, checks)));
     }
 
     /** Marks a program without input that may take hours. It runs in the background of its pod, and survives a dropped connection. */

@@ -4,7 +4,7 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.action.Write.Deletion.Flag;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.ScalarNode;
 import java.util.ArrayList;
@@ -120,15 +120,6 @@ public final class Actions {
     /** One shell line, for a message that is redacted later. */
     public static String printed(List<Action> actions) {
         return String.join(" && ", ShellLine.PLAIN.of(actions));
-    }
-
-    @SafeVarargs
-    public static <T> List<T> concat(List<T>... lists) {
-        List<T> all = new ArrayList<>();
-        for (List<T> list : lists) {
-            all.addAll(list);
-        }
-        return all;
     }
 
     /** Returns the Job that {@code kubectl create job --from} makes of a CronJob, as the target of actions. */

@@ -4,7 +4,7 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.text.values.Names;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -3,6 +3,7 @@ package dev.statefulstack.internal.model.action;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.text.values.Lists;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.function.Consumer;
@@ -43,7 +44,7 @@ public sealed interface Operation {
 
         @Override
         public List<String> arguments() {
-            return Actions.concat(
+            return Lists.concat(
                     List.of(keys.isEmpty() ? "get" : "describe"), objects().words());
         }
 
@@ -61,8 +62,8 @@ public sealed interface Operation {
 
         /** The kubectl call that prints one capacity per line. */
         public List<String> arguments() {
-            return Actions.concat(
-                    Actions.concat(List.of("get", "pvc"), claims),
+            return Lists.concat(
+                    Lists.concat(List.of("get", "pvc"), claims),
                     List.of("--no-headers", "-o", "custom-columns=:.status.capacity.storage"));
         }
 
@@ -120,7 +121,7 @@ public sealed interface Operation {
 
         public List<String> arguments() {
             List<String> exec = input.isEmpty() ? List.of("exec") : List.of("exec", "-i");
-            return Actions.concat(Actions.concat(exec, List.of(pod, "-c", container, "--")), program);
+            return Lists.concat(Lists.concat(exec, List.of(pod, "-c", container, "--")), program);
         }
     }
 
@@ -148,7 +149,7 @@ public sealed interface Operation {
     record ExecWithSecret(Exec exec, String format, SecretKey value) implements InPod {
         @Override
         public List<Permission> permissions(String namespace) {
-            return Actions.concat(toExec(namespace), ResourceType.SECRET.permissions(namespace, "get"));
+            return Lists.concat(toExec(namespace), ResourceType.SECRET.permissions(namespace, "get"));
         }
     }
 
@@ -156,7 +157,7 @@ public sealed interface Operation {
     record AwaitValue(Exec exec, SecretKey value) implements InPod {
         @Override
         public List<Permission> permissions(String namespace) {
-            return Actions.concat(toExec(namespace), ResourceType.SECRET.permissions(namespace, "get"));
+            return Lists.concat(toExec(namespace), ResourceType.SECRET.permissions(namespace, "get"));
         }
     }
 
@@ -165,7 +166,7 @@ public sealed interface Operation {
         /** Returns the deletion, given the Jobs that the CronJob is running. */
         public Write.Delete with(List<String> running) {
             return new Write.Delete(
-                    Selection.named(ResourceType.JOB, Actions.concat(List.of(job), running)),
+                    Selection.named(ResourceType.JOB, Lists.concat(List.of(job), running)),
                     List.of(Write.Deletion.Flag.FOREGROUND));
         }
 
@@ -176,7 +177,7 @@ public sealed interface Operation {
 
         @Override
         public List<Permission> permissions(String namespace) {
-            return Actions.concat(
+            return Lists.concat(
                     ResourceType.CRON_JOB.permissions(namespace, "get"),
                     ResourceType.JOB.permissions(namespace, "get", "delete"));
         }
@@ -214,7 +215,7 @@ public sealed interface Operation {
             String patch = "[{\"op\":\"add\",\"path\":\"/metadata/managedFields/-\",\"value\":{\"manager\":\"" + MANAGER
                     + "\",\"operation\":\"Update\",\"apiVersion\":\"apps/v1\",\"fieldsType\":\"FieldsV1\","
                     + "\"fieldsV1\":{\"f:spec\":{\"f:replicas\":{}}}}}]";
-            return Actions.concat(List.of("patch"), deployment.words(), List.of("--type=json", "-p", patch));
+            return Lists.concat(List.of("patch"), deployment.words(), List.of("--type=json", "-p", patch));
         }
 
         @Override
@@ -248,7 +249,7 @@ public sealed interface Operation {
     record CheckVolumes(Workload set) implements Operation {
         @Override
         public List<Permission> permissions(String namespace) {
-            return Actions.concat(
+            return Lists.concat(
                     toExec(namespace),
                     ResourceType.POD.permissions(namespace, "list"),
                     ResourceType.STATEFUL_SET.permissions(namespace, "list"),
@@ -266,7 +267,7 @@ public sealed interface Operation {
 
         @Override
         public List<Permission> permissions(String namespace) {
-            return Actions.concat(
+            return Lists.concat(
                     new CheckVolumes(set).permissions(namespace),
                     ResourceType.POD.permissions(namespace, "delete"),
                     ResourceType.PVC.permissions(namespace, "patch", "delete"),
@@ -309,7 +310,7 @@ public sealed interface Operation {
     /** An exec that prompts a person. */
     record ExecInTerminal(Exec exec) implements InPod {
         public List<String> arguments() {
-            return Actions.concat(List.of("exec", "-it", exec.pod(), "-c", exec.container(), "--"), exec.program());
+            return Lists.concat(List.of("exec", "-it", exec.pod(), "-c", exec.container(), "--"), exec.program());
         }
     }
 
@@ -322,7 +323,7 @@ public sealed interface Operation {
     }
 
     private static List<Permission> toExec(String namespace) {
-        return Actions.concat(
+        return Lists.concat(
                 ResourceType.POD.permissions(namespace, "get"),
                 ResourceType.POD.subresource("exec").permissions(namespace, "create"));
     }

@@ -2,6 +2,7 @@ package dev.statefulstack.internal.model.action;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.text.values.Lists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -42,7 +43,7 @@ public record Selection(List<ResourceType> types, List<String> names, String sel
 
     /** Returns {@code pod a b}, or {@code pod -l app=a}. */
     List<String> words() {
-        return names.isEmpty() ? List.of(type(), "-l", selector) : Actions.concat(List.of(type()), names);
+        return names.isEmpty() ? List.of(type(), "-l", selector) : Lists.concat(List.of(type()), names);
     }
 
     /** Returns {@code pod/a pod/b}. */

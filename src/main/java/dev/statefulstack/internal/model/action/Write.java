@@ -1,6 +1,6 @@
 package dev.statefulstack.internal.model.action;
 
-import static dev.statefulstack.internal.model.action.Actions.concat;
+import static dev.statefulstack.internal.text.values.Lists.concat;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.manifest.Document;

@@ -1,8 +1,8 @@
 package dev.statefulstack.internal.model.credential;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.plan.BackupPaths;
-import dev.statefulstack.plan.BackupStore;
+import dev.statefulstack.internal.model.stack.BackupPaths;
+import dev.statefulstack.internal.model.stack.BackupStore;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -2,8 +2,8 @@ package dev.statefulstack.internal.model.credential;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Dns;
-import dev.statefulstack.plan.SecurePaths;
+import dev.statefulstack.internal.model.stack.Dns;
+import dev.statefulstack.internal.model.stack.SecurePaths;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.List;

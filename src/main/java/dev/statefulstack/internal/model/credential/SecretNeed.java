@@ -2,7 +2,7 @@ package dev.statefulstack.internal.model.credential;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Certificate;
+import dev.statefulstack.internal.model.stack.Certificate;
 import java.util.List;
 import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;

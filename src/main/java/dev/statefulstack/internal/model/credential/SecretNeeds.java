@@ -8,7 +8,7 @@ import dev.statefulstack.internal.model.manifest.ExternalPods;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.PodReferences;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Dns;
+import dev.statefulstack.internal.model.stack.Dns;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.HashMap;

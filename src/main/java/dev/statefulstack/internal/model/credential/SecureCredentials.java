@@ -3,7 +3,7 @@ package dev.statefulstack.internal.model.credential;
 import dev.statefulstack.internal.model.credential.Credential.Format;
 import dev.statefulstack.internal.model.credential.Credential.Read;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.plan.SecurePaths;
+import dev.statefulstack.internal.model.stack.SecurePaths;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.List;

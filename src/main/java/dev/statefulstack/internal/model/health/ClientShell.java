@@ -1,9 +1,9 @@
 package dev.statefulstack.internal.model.health;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.text.values.Lists;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * A system's own client. No program may have a password in its arguments, or write one to a file.
@@ -26,29 +26,26 @@ public record ClientShell(List<String> interactive, UnaryOperator<List<String>> 
 
     /** For a client that needs options, which are added to commands that start with it. */
     public static ClientShell withOptions(String client, List<String> options, String... exampleArguments) {
-        List<String> connected = concat(List.of(client), options);
+        List<String> connected = Lists.concat(List.of(client), options);
         return new ClientShell(
                 connected,
-                typed -> typed.get(0).equals(client) ? concat(connected, typed.subList(1, typed.size())) : typed,
-                concat(List.of(client), List.of(exampleArguments)));
+                typed -> typed.get(0).equals(client) ? Lists.concat(connected, typed.subList(1, typed.size())) : typed,
+                Lists.concat(List.of(client), List.of(exampleArguments)));
     }
 
     /** For tools without a prompt: bash, after a script that exports functions and variables. */
     public static ClientShell bash(String script, String... example) {
         List<String> run = List.of("bash", "-c", script + "\n\"$@\"", "bash");
         return new ClientShell(
-                concat(run, List.of("exec", "env", "HISTFILE=/dev/null", "PS1=\\h$ ", "bash", "--norc")),
-                typed -> concat(run, typed),
+                Lists.concat(run, List.of("exec", "env", "HISTFILE=/dev/null", "PS1=\\h$ ", "bash", "--norc")),
+                typed -> Lists.concat(run, typed),
                 List.of(example));
     }
 
     /** Returns this client behind a program that runs its arguments, such as {@code env}. */
     public ClientShell startedBy(String... program) {
         List<String> first = List.of(program);
-        return new ClientShell(concat(first, interactive), typed -> concat(first, command.apply(typed)), example);
-    }
-
-    private static List<String> concat(List<String> first, List<String> second) {
-        return Stream.concat(first.stream(), second.stream()).toList();
+        return new ClientShell(
+                Lists.concat(first, interactive), typed -> Lists.concat(first, command.apply(typed)), example);
     }
 }

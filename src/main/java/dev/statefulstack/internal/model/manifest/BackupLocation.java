@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.model.manifest;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.plan.BackupStore;
+import dev.statefulstack.internal.model.stack.BackupStore;
 
 /**
  * Where the backups of one stack are.

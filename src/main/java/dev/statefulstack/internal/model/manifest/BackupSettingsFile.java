@@ -1,10 +1,10 @@
 package dev.statefulstack.internal.model.manifest;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.plan.BackupMethod;
-import dev.statefulstack.plan.BackupPaths;
-import dev.statefulstack.plan.BackupStore;
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.model.stack.BackupMethod;
+import dev.statefulstack.internal.model.stack.BackupPaths;
+import dev.statefulstack.internal.model.stack.BackupStore;
+import dev.statefulstack.internal.text.values.Names;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

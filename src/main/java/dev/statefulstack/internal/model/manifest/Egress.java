@@ -1,8 +1,8 @@
 package dev.statefulstack.internal.model.manifest;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.plan.BackupPaths;
-import dev.statefulstack.plan.GcsStore;
+import dev.statefulstack.internal.model.stack.BackupPaths;
+import dev.statefulstack.internal.model.stack.GcsStore;
 import dev.statefulstack.tree.Node;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

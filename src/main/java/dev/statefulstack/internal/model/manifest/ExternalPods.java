@@ -2,9 +2,9 @@ package dev.statefulstack.internal.model.manifest;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.resources.PodFragment;
+import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.stack.Storage;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Labels;
-import dev.statefulstack.plan.Storage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

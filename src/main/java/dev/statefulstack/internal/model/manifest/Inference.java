@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.model.manifest;
 
-import dev.statefulstack.plan.Labels;
-import dev.statefulstack.plan.S3Store;
+import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.stack.S3Store;
 import dev.statefulstack.tree.MapNode;
 import java.util.Collections;
 import java.util.Comparator;

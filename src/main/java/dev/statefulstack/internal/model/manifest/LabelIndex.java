@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.model.manifest;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.plan.Labels;
+import dev.statefulstack.internal.model.stack.Labels;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.model.manifest;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.text.values.Names;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.statefulstack.internal.model.manifest;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.resources.PodFragment;
+import dev.statefulstack.internal.model.stack.Connection;
+import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
-import dev.statefulstack.plan.Connection;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Labels;
 import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.ScalarNode;

@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.model.manifest;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.tree.MapNode;
 import java.math.BigDecimal;
 import java.util.Collections;

@@ -2,8 +2,8 @@ package dev.statefulstack.internal.model.manifest;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.plan.Names;
-import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.internal.text.values.Names;
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import dev.statefulstack.tree.ScalarNode;

@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.model.manifest;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.tree.MapNode;
 import java.util.List;
 import java.util.regex.Pattern;

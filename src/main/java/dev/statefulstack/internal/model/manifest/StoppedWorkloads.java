@@ -1,8 +1,8 @@
 package dev.statefulstack.internal.model.manifest;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.plan.Labels;
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.ScalarNode;
 import java.util.List;

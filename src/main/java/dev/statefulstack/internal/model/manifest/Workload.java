@@ -2,9 +2,9 @@ package dev.statefulstack.internal.model.manifest;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.plan.Identity;
-import dev.statefulstack.plan.ImageReference;
-import dev.statefulstack.plan.Labels;
+import dev.statefulstack.internal.model.stack.Identity;
+import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import java.util.ArrayList;

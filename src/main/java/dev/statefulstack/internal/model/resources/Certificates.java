@@ -1,9 +1,9 @@
 package dev.statefulstack.internal.model.resources;
 
-import dev.statefulstack.plan.Certificate;
+import dev.statefulstack.internal.model.stack.Certificate;
+import dev.statefulstack.internal.model.stack.PodRole;
+import dev.statefulstack.internal.model.stack.StackModel;
 import dev.statefulstack.plan.Issuer;
-import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.PodRole;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,11 +21,11 @@ final class Certificates {
     private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
 
     private final ResourceFactory factory;
-    private final Plan plan;
+    private final StackModel model;
 
-    Certificates(ResourceFactory factory, Plan plan) {
+    Certificates(ResourceFactory factory, StackModel model) {
         this.factory = factory;
-        this.plan = plan;
+        this.model = model;
     }
 
     GenericKubernetesResource build(Certificate certificate, Issuer issuer) {
@@ -53,7 +53,7 @@ final class Certificates {
         // Some issuers, such as Vault, require a common name. Without it the subject is empty, which Java rejects
         // unless the
         // SAN extension is critical. Source: JDK X509CertInfo.verifyCert; smallstep/certificates issue 302.
-        spec.put("commonName", plan.labels().stack());
+        spec.put("commonName", model.labels().stack());
         spec.put("dnsNames", names);
         if (!addresses.isEmpty()) {
             spec.put("ipAddresses", addresses);

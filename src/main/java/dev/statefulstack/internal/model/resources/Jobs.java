@@ -1,11 +1,11 @@
 package dev.statefulstack.internal.model.resources;
 
-import dev.statefulstack.plan.Group;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.model.stack.PodRole;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.stack.SyncWave;
+import dev.statefulstack.internal.model.stack.Task;
 import dev.statefulstack.plan.KubernetesVersion;
-import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.PodRole;
-import dev.statefulstack.plan.SyncWave;
-import dev.statefulstack.plan.Task;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -28,13 +28,13 @@ final class Jobs {
     private static final int ANY_TEST_SECONDS = 6 * 3600;
 
     private final ResourceFactory factory;
-    private final Plan plan;
+    private final StackModel model;
     private final Pods pods;
 
-    Jobs(ResourceFactory factory, Plan plan) {
+    Jobs(ResourceFactory factory, StackModel model) {
         this.factory = factory;
-        this.plan = plan;
-        this.pods = new Pods(factory, plan);
+        this.model = model;
+        this.pods = new Pods(factory, model);
     }
 
     HasMetadata build(Task task) {
@@ -46,10 +46,10 @@ final class Jobs {
         if (task.deadline() != null) {
             spec.setActiveDeadlineSeconds(task.deadline().longValue());
         }
-        ObjectMeta metadata = factory.metadata(Task.name(plan.labels().stack(), task.purpose()), PodRole.ALL);
+        ObjectMeta metadata = factory.metadata(Task.name(model.labels().stack(), task.purpose()), PodRole.ALL);
         // Argo CD waits for a Job before the next wave, and the Job waits for the servers.
         // A failed CronJob would stop the sync before the servers, and so their repair.
-        int wave = plan.groups().stream().mapToInt(Group::wave).max().orElse(0);
+        int wave = model.groups().stream().mapToInt(Group::wave).max().orElse(0);
         if (wave > 0) {
             Map<String, String> annotations = metadata.getAnnotations();
             annotations.put(SyncWave.ANNOTATION, Integer.toString(SyncWave.of(annotations) + wave));
@@ -76,8 +76,8 @@ final class Jobs {
         job.setBackoffLimit(hasVolume ? 0 : 2);
         if (hasVolume) {
             // A finished pod keeps its PVC.
-            boolean alertNeedsJob = !plan.parts().monitors().isEmpty()
-                    && !plan.target().kubernetes().isAtLeast(KubernetesVersion.SUCCESS_WITHOUT_HISTORY);
+            boolean alertNeedsJob = !model.parts().monitors().isEmpty()
+                    && !model.target().kubernetes().isAtLeast(KubernetesVersion.SUCCESS_WITHOUT_HISTORY);
             cron.setSuccessfulJobsHistoryLimit(alertNeedsJob ? 1 : 0);
             job.setTtlSecondsAfterFinished(alertNeedsJob ? ANY_TEST_SECONDS : FAILED_TEST_SECONDS);
         }
@@ -86,9 +86,9 @@ final class Jobs {
     /** Adds the user's labels to the Jobs that a CronJob creates. */
     private JobTemplateSpec template(JobSpec spec) {
         JobTemplateSpec template = new JobTemplateSpec();
-        if (!plan.labels().extra().isEmpty()) {
+        if (!model.labels().extra().isEmpty()) {
             ObjectMeta metadata = new ObjectMeta();
-            metadata.setLabels(new LinkedHashMap<>(plan.labels().extra()));
+            metadata.setLabels(new LinkedHashMap<>(model.labels().extra()));
             template.setMetadata(metadata);
         }
         template.setSpec(spec);

@@ -1,11 +1,11 @@
 package dev.statefulstack.internal.model.resources;
 
-import dev.statefulstack.plan.Exporter;
-import dev.statefulstack.plan.Labels;
-import dev.statefulstack.plan.Monitor;
-import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.PodRole;
-import dev.statefulstack.plan.ServicePlan;
+import dev.statefulstack.internal.model.stack.Exporter;
+import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.stack.Monitor;
+import dev.statefulstack.internal.model.stack.PodRole;
+import dev.statefulstack.internal.model.stack.ServiceModel;
+import dev.statefulstack.internal.model.stack.StackModel;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
@@ -22,11 +22,11 @@ import java.util.Map;
  */
 final class Monitors {
     private final ResourceFactory factory;
-    private final Plan plan;
+    private final StackModel model;
 
-    Monitors(ResourceFactory factory, Plan plan) {
+    Monitors(ResourceFactory factory, StackModel model) {
         this.factory = factory;
-        this.plan = plan;
+        this.model = model;
     }
 
     void addTo(List<HasMetadata> resources, Monitor monitor) {
@@ -45,22 +45,22 @@ final class Monitors {
     }
 
     private void addTo(List<HasMetadata> resources, Exporter exporter) {
-        ServicePlan access = exporter.service(plan.labels().stack());
-        Service service = new Services(factory, plan).build(access);
+        ServiceModel access = exporter.service(model.labels().stack());
+        Service service = new Services(factory, model).build(access);
         service.getSpec().setSelector(factory.selector(exporter.pod()).getMatchLabels());
         resources.add(service);
 
         DeploymentSpec spec = new DeploymentSpec();
         spec.setReplicas(1);
         spec.setSelector(factory.selector(exporter.pod()));
-        spec.setTemplate(new Pods(factory, plan).template(exporter));
+        spec.setTemplate(new Pods(factory, model).template(exporter));
         Deployment deployment = new Deployment();
         deployment.setMetadata(factory.metadata(access.name(), PodRole.ALL));
         deployment.setSpec(spec);
         resources.add(deployment);
 
-        if (plan.protection().networkPolicies()) {
-            resources.add(new SafeguardObjects(factory, plan).networkPolicy(access.name(), exporter));
+        if (model.protection().networkPolicies()) {
+            resources.add(new SafeguardObjects(factory, model).networkPolicy(access.name(), exporter));
         }
     }
 
@@ -104,7 +104,7 @@ final class Monitors {
     private Map<String, Object> selector() {
         Map<String, Object> labels = new LinkedHashMap<>();
         labels.put(Labels.SCRAPE, "true");
-        labels.put(Labels.STACK, plan.labels().stack());
+        labels.put(Labels.STACK, model.labels().stack());
         Map<String, Object> selector = new LinkedHashMap<>();
         selector.put("matchLabels", labels);
         return selector;
@@ -114,7 +114,7 @@ final class Monitors {
         GenericKubernetesResource resource = new GenericKubernetesResource();
         resource.setApiVersion("monitoring.coreos.com/v1");
         resource.setKind(kind);
-        resource.setMetadata(factory.metadata(plan.labels().stack(), PodRole.ALL));
+        resource.setMetadata(factory.metadata(model.labels().stack(), PodRole.ALL));
         resource.getMetadata().getLabels().putAll(labels);
         resource.setAdditionalProperty("spec", spec);
         return resource;

@@ -1,8 +1,8 @@
 package dev.statefulstack.internal.model.resources;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.model.stack.Storage;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Storage;
 import dev.statefulstack.tree.MapNode;
 import io.fabric8.kubernetes.api.model.ConfigMapEnvSource;
 import io.fabric8.kubernetes.api.model.Container;

@@ -1,12 +1,12 @@
 package dev.statefulstack.internal.model.resources;
 
-import dev.statefulstack.plan.Group;
-import dev.statefulstack.plan.NodeConstraints;
-import dev.statefulstack.plan.NodeLabel;
-import dev.statefulstack.plan.Placement;
-import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.PodRole;
-import dev.statefulstack.plan.Safeguards;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.model.stack.NodeConstraints;
+import dev.statefulstack.internal.model.stack.NodeLabel;
+import dev.statefulstack.internal.model.stack.Placement;
+import dev.statefulstack.internal.model.stack.PodRole;
+import dev.statefulstack.internal.model.stack.Safeguards;
+import dev.statefulstack.internal.model.stack.StackModel;
 import dev.statefulstack.plan.Toleration;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.NodeAffinity;
@@ -21,29 +21,29 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Sets the fields of a pod that choose its Kubernetes node. */
-record PodPlacement(ResourceFactory factory, Plan plan) {
+record PodPlacement(ResourceFactory factory, StackModel model) {
     static final String ZONE = "topology.kubernetes.io/zone";
     private static final String HOST = "kubernetes.io/hostname";
 
     void placeTask(PodSpec pod) {
-        place(pod, plan.placement().nodes());
+        place(pod, model.placement().nodes());
     }
 
     void placeMember(PodSpec pod, Group group) {
-        place(pod, plan.placement().nodesOf(group));
+        place(pod, model.placement().nodesOf(group));
         if (group.zone() != null) {
             pod.getNodeSelector().put(ZONE, group.zone());
         }
         pod.setTopologySpreadConstraints(spread(group));
         PodRole role = spreadRole(group);
         // A Deployment starts a new pod before it stops an old one, so its rollout would need a spare node.
-        if (plan.placement().requiresNodeSpread() && group.kind() == Group.Kind.STATEFUL && plan.members(role) > 1) {
+        if (model.placement().requiresNodeSpread() && group.kind() == Group.Kind.STATEFUL && model.members(role) > 1) {
             affinity(pod).setPodAntiAffinity(onePerNode(role));
         }
     }
 
     private void place(PodSpec pod, NodeConstraints nodes) {
-        pod.setPriorityClassName(plan.placement().priorityClass());
+        pod.setPriorityClassName(model.placement().priorityClass());
         List<NodeSelectorRequirement> expressions = new ArrayList<>();
         for (NodeLabel label : nodes.labels()) {
             if (label.match() == NodeLabel.Match.EQUALS) {
@@ -95,8 +95,8 @@ record PodPlacement(ResourceFactory factory, Plan plan) {
     private List<TopologySpreadConstraint> spread(Group group) {
         List<TopologySpreadConstraint> constraints = new ArrayList<>();
         PodRole role = spreadRole(group);
-        if (plan.members(role) > 1) {
-            boolean required = plan.placement().zones() == Placement.ZoneSpread.REQUIRED;
+        if (model.members(role) > 1) {
+            boolean required = model.placement().zones() == Placement.ZoneSpread.REQUIRED;
             if (group.zone() == null) {
                 constraints.add(spread(role, ZONE, required));
             }
@@ -107,7 +107,7 @@ record PodPlacement(ResourceFactory factory, Plan plan) {
 
     /** Returns the members that should not fail together: those that share a PodDisruptionBudget, which can span groups. */
     private PodRole spreadRole(Group group) {
-        for (Safeguards guard : plan.parts().safeguards()) {
+        for (Safeguards guard : model.parts().safeguards()) {
             if (guard.role().covers(group.identity().role())) {
                 return guard.role();
             }

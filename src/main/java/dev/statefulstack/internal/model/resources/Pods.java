@@ -1,18 +1,18 @@
 package dev.statefulstack.internal.model.resources;
 
-import dev.statefulstack.plan.Container;
+import dev.statefulstack.internal.model.stack.Container;
+import dev.statefulstack.internal.model.stack.Exporter;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.model.stack.Lifecycle;
+import dev.statefulstack.internal.model.stack.Resources;
+import dev.statefulstack.internal.model.stack.Sidecar;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.model.stack.Task;
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.Exporter;
-import dev.statefulstack.plan.Group;
-import dev.statefulstack.plan.Lifecycle;
-import dev.statefulstack.plan.Plan;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
-import dev.statefulstack.plan.Quantities;
-import dev.statefulstack.plan.Resources;
-import dev.statefulstack.plan.Sidecar;
-import dev.statefulstack.plan.Storage;
-import dev.statefulstack.plan.Task;
 import io.fabric8.kubernetes.api.model.Capabilities;
 import io.fabric8.kubernetes.api.model.ConfigMapKeySelector;
 import io.fabric8.kubernetes.api.model.ContainerPort;
@@ -46,11 +46,11 @@ final class Pods {
     private static final String SEED = "/copy";
 
     private final PodPlacement placement;
-    private final Plan plan;
+    private final StackModel model;
 
-    Pods(ResourceFactory factory, Plan plan) {
-        this.placement = new PodPlacement(factory, plan);
-        this.plan = plan;
+    Pods(ResourceFactory factory, StackModel model) {
+        this.placement = new PodPlacement(factory, model);
+        this.model = model;
     }
 
     PodSpec spec(Group group) {
@@ -59,7 +59,7 @@ final class Pods {
         placement.placeMember(pod, group);
         // The permissions are for the members, and not for a pooler in front of them.
         pod.setAutomountServiceAccountToken(group.kind() == Group.Kind.STATEFUL
-                && !plan.placement().rbac().grants().isEmpty());
+                && !model.placement().rbac().grants().isEmpty());
         List<io.fabric8.kubernetes.api.model.Container> before = copies(group.container(), group.storage());
         for (Container.Step step : group.lifecycle().initContainers()) {
             before.add(container(group.container().running(step), group.storage()));
@@ -78,8 +78,8 @@ final class Pods {
     /** The pod of a task, on the same nodes as the members. */
     PodTemplateSpec template(Task task) {
         ObjectMeta metadata = new ObjectMeta();
-        metadata.setLabels(new LinkedHashMap<>(plan.labels().all(task)));
-        metadata.setAnnotations(new LinkedHashMap<>(plan.labels().taskAnnotations()));
+        metadata.setLabels(new LinkedHashMap<>(model.labels().all(task)));
+        metadata.setAnnotations(new LinkedHashMap<>(model.labels().taskAnnotations()));
         PodSpec pod = spec(task.container(), task.storage());
         placement.placeTask(pod);
         task.storage().claims().forEach(claim -> pod.getVolumes().add(Volumes.ephemeral(claim)));
@@ -105,9 +105,9 @@ final class Pods {
         // Service links inject variables such as KAFKA_PORT=tcp://..., which images mistake for configuration.
         pod.setEnableServiceLinks(false);
         pod.setSecurityContext(
-                security(container.security().user(), plan.target().assignsUserIds()));
-        pod.setServiceAccountName(plan.placement().serviceAccount());
-        for (String secret : plan.placement().pullSecrets()) {
+                security(container.security().user(), model.target().assignsUserIds()));
+        pod.setServiceAccountName(model.placement().serviceAccount());
+        for (String secret : model.placement().pullSecrets()) {
             pod.getImagePullSecrets().add(new LocalObjectReference(secret));
         }
         pod.setVolumes(Volumes.of(storage));
@@ -339,7 +339,7 @@ final class Pods {
             requests.put("ephemeral-storage", new Quantity(whole ? (scratch >> 20) + "Mi" : Long.toString(scratch)));
         }
         Map<String, Quantity> limits = new LinkedHashMap<>();
-        String cpuLimit = wanted.cpuLimitOr(plan.placement().defaultCpuLimit());
+        String cpuLimit = wanted.cpuLimitOr(model.placement().defaultCpuLimit());
         if (cpuLimit != null) {
             limits.put("cpu", new Quantity(cpuLimit));
         }

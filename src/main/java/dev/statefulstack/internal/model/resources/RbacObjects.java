@@ -1,8 +1,8 @@
 package dev.statefulstack.internal.model.resources;
 
-import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.PodRole;
-import dev.statefulstack.plan.Rbac;
+import dev.statefulstack.internal.model.stack.PodRole;
+import dev.statefulstack.internal.model.stack.Rbac;
+import dev.statefulstack.internal.model.stack.StackModel;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
@@ -17,16 +17,16 @@ final class RbacObjects {
     private static final String GROUP = "rbac.authorization.k8s.io";
 
     private final ResourceFactory factory;
-    private final Plan plan;
+    private final StackModel model;
 
-    RbacObjects(ResourceFactory factory, Plan plan) {
+    RbacObjects(ResourceFactory factory, StackModel model) {
         this.factory = factory;
-        this.plan = plan;
+        this.model = model;
     }
 
     void addTo(List<HasMetadata> resources) {
-        Rbac rights = plan.placement().rbac();
-        String name = Objects.requireNonNull(plan.placement().serviceAccount());
+        Rbac rights = model.placement().rbac();
+        String name = Objects.requireNonNull(model.placement().serviceAccount());
         if (rights.createsServiceAccount()) {
             ServiceAccount account = new ServiceAccount();
             account.setMetadata(factory.metadata(name, PodRole.ALL));
@@ -41,11 +41,12 @@ final class RbacObjects {
         role.setAdditionalProperty("rules", rules);
         resources.add(role);
         GenericKubernetesResource binding = object("RoleBinding");
-        binding.setAdditionalProperty("roleRef", reference("Role", plan.labels().stack(), "apiGroup", GROUP));
+        binding.setAdditionalProperty(
+                "roleRef", reference("Role", model.labels().stack(), "apiGroup", GROUP));
         binding.setAdditionalProperty(
                 "subjects",
                 new ArrayList<>(List.of(reference(
-                        "ServiceAccount", name, "namespace", plan.target().namespace()))));
+                        "ServiceAccount", name, "namespace", model.target().namespace()))));
         resources.add(binding);
     }
 
@@ -72,7 +73,7 @@ final class RbacObjects {
         GenericKubernetesResource object = new GenericKubernetesResource();
         object.setApiVersion(GROUP + "/v1");
         object.setKind(kind);
-        object.setMetadata(factory.metadata(plan.labels().stack(), PodRole.ALL));
+        object.setMetadata(factory.metadata(model.labels().stack(), PodRole.ALL));
         return object;
     }
 }

@@ -1,15 +1,15 @@
 package dev.statefulstack.internal.model.resources;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.plan.Certificate;
-import dev.statefulstack.plan.ConfigData;
-import dev.statefulstack.plan.Group;
-import dev.statefulstack.plan.Monitor;
-import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.PodRole;
-import dev.statefulstack.plan.Safeguards;
-import dev.statefulstack.plan.ServicePlan;
-import dev.statefulstack.plan.Task;
+import dev.statefulstack.internal.model.stack.Certificate;
+import dev.statefulstack.internal.model.stack.ConfigData;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.model.stack.Monitor;
+import dev.statefulstack.internal.model.stack.PodRole;
+import dev.statefulstack.internal.model.stack.Safeguards;
+import dev.statefulstack.internal.model.stack.ServiceModel;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.stack.Task;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -19,63 +19,63 @@ import java.util.LinkedHashMap;
 import java.util.List;
 
 /**
- * Converts a plan to Kubernetes objects, in reading order: configuration, Services, workloads, then policies.
+ * Converts a model to Kubernetes objects, in reading order: configuration, Services, workloads, then policies.
  *
  * <p>It uses constructors and setters, because fabric8's nested builders are about a hundred times slower and every run takes this path.
  */
 @Internal
 public final class ResourceFactory {
-    private final Plan plan;
+    private final StackModel model;
 
-    private ResourceFactory(Plan plan) {
-        this.plan = plan;
+    private ResourceFactory(StackModel model) {
+        this.model = model;
     }
 
     /** Returns new objects, which the caller may modify. */
-    public static List<HasMetadata> build(Plan plan) {
-        return new ResourceFactory(plan).build();
+    public static List<HasMetadata> build(StackModel model) {
+        return new ResourceFactory(model).build();
     }
 
-    /** One more ConfigMap with the labels and annotations of the plan. */
-    public static ConfigMap configMap(Plan plan, ConfigData config) {
-        return new ResourceFactory(plan).configMap(config);
+    /** One more ConfigMap with the labels and annotations of the model. */
+    public static ConfigMap configMap(StackModel model, ConfigData config) {
+        return new ResourceFactory(model).configMap(config);
     }
 
     private List<HasMetadata> build() {
         List<HasMetadata> resources = new ArrayList<>();
-        if (!plan.placement().rbac().grants().isEmpty()) {
-            new RbacObjects(this, plan).addTo(resources);
+        if (!model.placement().rbac().grants().isEmpty()) {
+            new RbacObjects(this, model).addTo(resources);
         }
-        for (ConfigData config : plan.parts().configMaps()) {
+        for (ConfigData config : model.parts().configMaps()) {
             resources.add(configMap(config));
         }
-        for (Certificate certificate : plan.parts().certificates()) {
+        for (Certificate certificate : model.parts().certificates()) {
             if (certificate.issuer() != null) {
-                resources.add(new Certificates(this, plan).build(certificate, certificate.issuer()));
+                resources.add(new Certificates(this, model).build(certificate, certificate.issuer()));
             }
         }
-        Services services = new Services(this, plan);
-        for (ServicePlan access : plan.parts().services()) {
+        Services services = new Services(this, model);
+        for (ServiceModel access : model.parts().services()) {
             resources.add(services.build(access));
             if (access.external() != null && access.external().route() != null) {
                 resources.add(services.route(access, access.external().route()));
             }
         }
-        Workloads workloads = new Workloads(this, plan);
-        for (Group group : plan.groups()) {
+        Workloads workloads = new Workloads(this, model);
+        for (Group group : model.groups()) {
             resources.add(workloads.build(group));
         }
-        Jobs jobs = new Jobs(this, plan);
-        for (Task task : plan.parts().tasks()) {
+        Jobs jobs = new Jobs(this, model);
+        for (Task task : model.parts().tasks()) {
             resources.add(jobs.build(task));
         }
-        SafeguardObjects guards = new SafeguardObjects(this, plan);
-        for (Safeguards guard : plan.parts().safeguards()) {
+        SafeguardObjects guards = new SafeguardObjects(this, model);
+        for (Safeguards guard : model.parts().safeguards()) {
             guards.addTo(resources, guard);
         }
         guards.closeJobs(resources);
-        for (Monitor monitor : plan.parts().monitors()) {
-            new Monitors(this, plan).addTo(resources, monitor);
+        for (Monitor monitor : model.parts().monitors()) {
+            new Monitors(this, model).addTo(resources, monitor);
         }
         return resources;
     }
@@ -91,19 +91,19 @@ public final class ResourceFactory {
     ObjectMeta metadata(String name, PodRole role) {
         ObjectMeta metadata = new ObjectMeta();
         metadata.setName(name);
-        metadata.setNamespace(plan.target().namespace());
-        metadata.setLabels(new LinkedHashMap<>(plan.labels().all(role)));
-        metadata.setAnnotations(new LinkedHashMap<>(plan.labels().annotations()));
+        metadata.setNamespace(model.target().namespace());
+        metadata.setLabels(new LinkedHashMap<>(model.labels().all(role)));
+        metadata.setAnnotations(new LinkedHashMap<>(model.labels().annotations()));
         return metadata;
     }
 
     LabelSelector selector(PodRole role) {
         return new LabelSelector(
-                new ArrayList<>(), new LinkedHashMap<>(plan.labels().selector(role)));
+                new ArrayList<>(), new LinkedHashMap<>(model.labels().selector(role)));
     }
 
     LabelSelector selector(Task task) {
         return new LabelSelector(
-                new ArrayList<>(), new LinkedHashMap<>(plan.labels().selector(task)));
+                new ArrayList<>(), new LinkedHashMap<>(model.labels().selector(task)));
     }
 }

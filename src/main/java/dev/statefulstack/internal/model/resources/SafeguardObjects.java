@@ -1,16 +1,16 @@
 package dev.statefulstack.internal.model.resources;
 
-import dev.statefulstack.plan.Client;
-import dev.statefulstack.plan.Exporter;
-import dev.statefulstack.plan.Labels;
-import dev.statefulstack.plan.Monitor;
-import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.PodRole;
+import dev.statefulstack.internal.model.stack.Client;
+import dev.statefulstack.internal.model.stack.Exporter;
+import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.stack.Monitor;
+import dev.statefulstack.internal.model.stack.PodRole;
+import dev.statefulstack.internal.model.stack.Safeguards;
+import dev.statefulstack.internal.model.stack.ServiceModel;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.stack.Task;
+import dev.statefulstack.internal.text.values.PortRange;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.PortRange;
-import dev.statefulstack.plan.Safeguards;
-import dev.statefulstack.plan.ServicePlan;
-import dev.statefulstack.plan.Task;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -32,18 +32,18 @@ import java.util.Map;
 /** Builds the PodDisruptionBudgets and NetworkPolicies. */
 final class SafeguardObjects {
     private final ResourceFactory factory;
-    private final Plan plan;
+    private final StackModel model;
 
-    SafeguardObjects(ResourceFactory factory, Plan plan) {
+    SafeguardObjects(ResourceFactory factory, StackModel model) {
         this.factory = factory;
-        this.plan = plan;
+        this.model = model;
     }
 
     void addTo(List<HasMetadata> resources, Safeguards guard) {
-        if (plan.hasDisruptionBudget(guard)) {
+        if (model.hasDisruptionBudget(guard)) {
             resources.add(budget(guard));
         }
-        if (plan.protection().networkPolicies()) {
+        if (model.protection().networkPolicies()) {
             resources.add(networkPolicy(guard));
         }
     }
@@ -66,8 +66,8 @@ final class SafeguardObjects {
         List<NetworkPolicyIngressRule> rules = new ArrayList<>();
         List<Port> open = new ArrayList<>(Port.withRole(guard.ports(), Port.Role.CLIENT));
         List<Port> known = new ArrayList<>();
-        boolean isClosed = plan.protection().isClosed();
-        if (isClosed || !plan.protection().clients().isEmpty()) {
+        boolean isClosed = model.protection().isClosed();
+        if (isClosed || !model.protection().clients().isEmpty()) {
             // External clients are not pods, so their ports stay open.
             known.addAll(open);
             open.retainAll(externalPorts());
@@ -81,14 +81,14 @@ final class SafeguardObjects {
             clients.setFrom(clients());
             rules.add(clients);
         }
-        for (ServicePlan service : plan.parts().services()) {
+        for (ServiceModel service : model.parts().services()) {
             if (!service.sourceRanges().isEmpty() && service.role().covers(guard.role())) {
                 rules.add(fromRanges(service));
             }
         }
-        List<Port> measured = plan.scrapedPorts(guard.ports());
+        List<Port> measured = model.scrapedPorts(guard.ports());
         // A rule without peers admits everybody.
-        if (!measured.isEmpty() && !(isClosed && plan.parts().monitors().isEmpty())) {
+        if (!measured.isEmpty() && !(isClosed && model.parts().monitors().isEmpty())) {
             rules.add(scrapes(measured));
         }
         List<Port> internal = Port.withRole(guard.ports(), Port.Role.PEER);
@@ -100,8 +100,8 @@ final class SafeguardObjects {
             peers.setFrom(new ArrayList<>(List.of(pods(factory.selector(PodRole.ALL)))));
             rules.add(peers);
         }
-        List<Task> others = new ArrayList<>(plan.parts().tasks());
-        for (Exporter exporter : plan.exporters()) {
+        List<Task> others = new ArrayList<>(model.parts().tasks());
+        for (Exporter exporter : model.exporters()) {
             others.add(exporter.pod());
         }
         for (Task task : others) {
@@ -118,17 +118,17 @@ final class SafeguardObjects {
 
     /** Closes the pods of the library's Jobs, which serve nobody. The dot keeps the name apart from those of other stacks. */
     void closeJobs(List<HasMetadata> resources) {
-        List<String> names = plan.parts().tasks().stream()
+        List<String> names = model.parts().tasks().stream()
                 .filter(Task::isOfLibrary)
-                .map(task -> Task.name(plan.labels().system(), task.purpose()))
+                .map(task -> Task.name(model.labels().system(), task.purpose()))
                 .toList();
-        if (names.isEmpty() || !plan.protection().networkPolicies()) {
+        if (names.isEmpty() || !model.protection().networkPolicies()) {
             return;
         }
         LabelSelector pods = new LabelSelector();
-        pods.getMatchLabels().put(Labels.INSTANCE, plan.labels().instance());
+        pods.getMatchLabels().put(Labels.INSTANCE, model.labels().instance());
         pods.getMatchExpressions().add(new LabelSelectorRequirement(Labels.NAME, "In", new ArrayList<>(names)));
-        resources.add(policy(factory.metadata(plan.labels().stack() + ".jobs", PodRole.ALL), pods, new ArrayList<>()));
+        resources.add(policy(factory.metadata(model.labels().stack() + ".jobs", PodRole.ALL), pods, new ArrayList<>()));
     }
 
     /** Only Prometheus reaches an exporter. */
@@ -141,7 +141,7 @@ final class SafeguardObjects {
 
     private NetworkPolicyIngressRule scrapes(List<Port> ports) {
         List<NetworkPolicyPeer> scrapers = new ArrayList<>();
-        for (Monitor monitor : plan.parts().monitors()) {
+        for (Monitor monitor : model.parts().monitors()) {
             for (String namespace : monitor.scrapers()) {
                 scrapers.add(namespace(namespace));
             }
@@ -162,7 +162,7 @@ final class SafeguardObjects {
         return policy;
     }
 
-    private static NetworkPolicyIngressRule fromRanges(ServicePlan service) {
+    private static NetworkPolicyIngressRule fromRanges(ServiceModel service) {
         NetworkPolicyIngressRule rule = rule(service.ports());
         for (String range : service.sourceRanges()) {
             NetworkPolicyPeer peer = new NetworkPolicyPeer();
@@ -174,8 +174,8 @@ final class SafeguardObjects {
 
     private List<Port> externalPorts() {
         List<Port> ports = new ArrayList<>();
-        for (ServicePlan access : plan.parts().services()) {
-            if (access.kind() == ServicePlan.Kind.EXTERNAL
+        for (ServiceModel access : model.parts().services()) {
+            if (access.kind() == ServiceModel.Kind.EXTERNAL
                     && access.sourceRanges().isEmpty()) {
                 ports.addAll(access.ports());
             }
@@ -187,7 +187,7 @@ final class SafeguardObjects {
     private List<NetworkPolicyPeer> clients() {
         List<NetworkPolicyPeer> peers = new ArrayList<>();
         peers.add(pods(factory.selector(PodRole.ALL)));
-        for (Client client : plan.protection().clients()) {
+        for (Client client : model.protection().clients()) {
             NetworkPolicyPeer peer = namespace(client.namespace());
             if (!client.labels().isEmpty()) {
                 peer.setPodSelector(new LabelSelector(new ArrayList<>(), new LinkedHashMap<>(client.labels())));

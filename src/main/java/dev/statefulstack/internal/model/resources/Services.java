@@ -1,9 +1,9 @@
 package dev.statefulstack.internal.model.resources;
 
-import dev.statefulstack.plan.Labels;
-import dev.statefulstack.plan.Plan;
+import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.stack.ServiceModel;
+import dev.statefulstack.internal.model.stack.StackModel;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.plan.ServicePlan;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Service;
@@ -18,14 +18,14 @@ import java.util.Map;
 /** Builds the Services, and their routes. */
 final class Services {
     private final ResourceFactory factory;
-    private final Plan plan;
+    private final StackModel model;
 
-    Services(ResourceFactory factory, Plan plan) {
+    Services(ResourceFactory factory, StackModel model) {
         this.factory = factory;
-        this.plan = plan;
+        this.model = model;
     }
 
-    Service build(ServicePlan access) {
+    Service build(ServiceModel access) {
         ServiceSpec spec = new ServiceSpec();
         switch (access.kind()) {
             case MEMBERS -> {
@@ -48,7 +48,7 @@ final class Services {
             spec.setPublishNotReadyAddresses(true);
         }
         ipFamilies(spec, access);
-        spec.setSelector(new LinkedHashMap<>(plan.labels().selector(access.role())));
+        spec.setSelector(new LinkedHashMap<>(model.labels().selector(access.role())));
         List<ServicePort> ports = new ArrayList<>();
         for (Port port : access.ports()) {
             ports.add(port(port));
@@ -56,9 +56,9 @@ final class Services {
         spec.setPorts(ports);
         Service service = new Service();
         service.setMetadata(factory.metadata(access.name(), access.role()));
-        if (!plan.scrapedPorts(access.ports()).isEmpty()) {
+        if (!model.scrapedPorts(access.ports()).isEmpty()) {
             service.getMetadata().getLabels().put(Labels.SCRAPE, "true");
-            service.getMetadata().getLabels().put(Labels.STACK, plan.labels().stack());
+            service.getMetadata().getLabels().put(Labels.STACK, model.labels().stack());
         }
         service.setSpec(spec);
         if (access.external() != null) {
@@ -68,7 +68,7 @@ final class Services {
     }
 
     /** Spells out the CRD's defaults, so that the stored object equals the manifest. Source: kubernetes-sigs/gateway-api 1.5.1. */
-    GenericKubernetesResource route(ServicePlan access, ServicePlan.Route route) {
+    GenericKubernetesResource route(ServiceModel access, ServiceModel.Route route) {
         Map<String, Object> parent = reference(
                 "gateway.networking.k8s.io", "Gateway", route.gateway().name());
         parent.put("namespace", route.gateway().namespace());
@@ -81,8 +81,8 @@ final class Services {
         spec.put("hostnames", List.of(route.host()));
         spec.put("rules", List.of(Collections.singletonMap("backendRefs", List.of(backend))));
         GenericKubernetesResource resource = new GenericKubernetesResource();
-        resource.setApiVersion(ServicePlan.Route.API_VERSION);
-        resource.setKind(ServicePlan.Route.KIND);
+        resource.setApiVersion(ServiceModel.Route.API_VERSION);
+        resource.setKind(ServiceModel.Route.KIND);
         resource.setMetadata(factory.metadata(access.name(), access.role()));
         resource.setAdditionalProperty("spec", spec);
         return resource;
@@ -97,15 +97,15 @@ final class Services {
     }
 
     /** Headless Services keep one address per pod: members count them, and compare them with {@code status.podIP}. */
-    private void ipFamilies(ServiceSpec spec, ServicePlan access) {
+    private void ipFamilies(ServiceSpec spec, ServiceModel access) {
         if (access.isIpv6Only()) {
             spec.setIpFamilies(new ArrayList<>(List.of("IPv6")));
-        } else if (plan.target().hasIpv6() && spec.getClusterIP() == null) {
+        } else if (model.target().hasIpv6() && spec.getClusterIP() == null) {
             spec.setIpFamilyPolicy("PreferDualStack");
         }
     }
 
-    private static void open(Service service, ServicePlan.ExternalExposure outside) {
+    private static void open(Service service, ServiceModel.ExternalExposure outside) {
         ServiceSpec spec = service.getSpec();
         if (outside.route() == null) {
             spec.setType(outside.nodePort() == null ? "LoadBalancer" : "NodePort");

@@ -1,12 +1,12 @@
 package dev.statefulstack.internal.model.resources;
 
-import dev.statefulstack.plan.Group;
-import dev.statefulstack.plan.Identity;
-import dev.statefulstack.plan.Labels;
-import dev.statefulstack.plan.Lifecycle;
-import dev.statefulstack.plan.Plan;
-import dev.statefulstack.plan.Storage;
-import dev.statefulstack.plan.SyncWave;
+import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.model.stack.Identity;
+import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.stack.Lifecycle;
+import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.model.stack.SyncWave;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -30,13 +30,13 @@ import java.util.Map;
 /** The StatefulSet or Deployment of each group. Defaults that matter are written out, so that a reader sees them. */
 final class Workloads {
     private final ResourceFactory factory;
-    private final Plan plan;
+    private final StackModel model;
     private final Pods pods;
 
-    Workloads(ResourceFactory factory, Plan plan) {
+    Workloads(ResourceFactory factory, StackModel model) {
         this.factory = factory;
-        this.plan = plan;
-        this.pods = new Pods(factory, plan);
+        this.model = model;
+        this.pods = new Pods(factory, model);
     }
 
     HasMetadata build(Group group) {
@@ -68,10 +68,10 @@ final class Workloads {
         StatefulSet set = new StatefulSet();
         set.setMetadata(factory.metadata(identity.group(), identity.role()));
         set.getMetadata().setLabels(new LinkedHashMap<>(labels(group).ofWorkload(identity.role())));
-        if (plan.labels().release() != null) {
+        if (model.labels().release() != null) {
             set.getMetadata()
                     .getAnnotations()
-                    .put(Labels.TAKES_OVER, plan.labels().release());
+                    .put(Labels.TAKES_OVER, model.labels().release());
         }
         if (group.wave() > 0) {
             Map<String, String> annotations = set.getMetadata().getAnnotations();
@@ -100,13 +100,13 @@ final class Workloads {
     }
 
     private Labels labels(Group group) {
-        return group.labels() == null ? plan.labels() : group.labels();
+        return group.labels() == null ? model.labels() : group.labels();
     }
 
     private PodTemplateSpec template(Group group) {
         ObjectMeta metadata = new ObjectMeta();
         metadata.setLabels(
-                new LinkedHashMap<>(plan.labels().all(group.identity().role())));
+                new LinkedHashMap<>(model.labels().all(group.identity().role())));
         metadata.setAnnotations(new LinkedHashMap<>(labels(group).podAnnotations()));
         PodTemplateSpec template = new PodTemplateSpec();
         template.setMetadata(metadata);

@@ -7,7 +7,7 @@ import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.ops.engine.Options;
 import dev.statefulstack.internal.ops.live.StackName;
-import dev.statefulstack.plan.Sha256;
+import dev.statefulstack.internal.text.values.Sha256;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.ops.apply;
 
 import dev.statefulstack.internal.ops.live.OperationRecord;
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.text.values.Names;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

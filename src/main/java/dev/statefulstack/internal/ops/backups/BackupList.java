@@ -1,6 +1,6 @@
 package dev.statefulstack.internal.ops.backups;
 
-import dev.statefulstack.plan.Names;
+import dev.statefulstack.internal.text.values.Names;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

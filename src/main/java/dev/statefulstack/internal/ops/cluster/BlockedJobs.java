@@ -2,9 +2,9 @@ package dev.statefulstack.internal.ops.cluster;
 
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.model.stack.BackupPaths;
+import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.internal.text.redact.Redactor;
-import dev.statefulstack.plan.BackupPaths;
-import dev.statefulstack.plan.Labels;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

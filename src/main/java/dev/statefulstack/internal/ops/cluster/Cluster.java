@@ -5,18 +5,18 @@ import dev.statefulstack.change.KubectlOutput;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.StuckPods;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.change.UnusedConfigMaps;
 import dev.statefulstack.check.Printable;
+import dev.statefulstack.internal.analysis.diff.UnusedConfigMaps;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.ExternalPods;
 import dev.statefulstack.internal.model.manifest.LabelSelectors;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.PodPatch;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.model.stack.ServiceModel;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.plan.KubernetesVersion;
-import dev.statefulstack.plan.ServicePlan;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.ScalarNode;
 import java.io.PrintStream;
@@ -195,7 +195,7 @@ public final class Cluster {
     /** Names the TLSRoutes that the version lacks. Each is named like its Service, and a cluster without the CRD cannot list them. */
     private static List<MapNode> formerRoutes(Snapshot stored, Snapshot version) {
         Set<String> kept = version.documents().stream()
-                .filter(each -> each.kind().equals(ServicePlan.Route.KIND))
+                .filter(each -> each.kind().equals(ServiceModel.Route.KIND))
                 .map(Document::name)
                 .collect(Collectors.toSet());
         Set<String> stacks = version.documents().stream().map(Document::stack).collect(Collectors.toSet());
@@ -207,8 +207,8 @@ public final class Cluster {
                 .filter(each -> each.name().contains("-external-")
                         && Nodes.text(each.root(), "spec", "type").equals("ClusterIP"))
                 .map(each -> name(each)
-                        .with("apiVersion", ScalarNode.string(ServicePlan.Route.API_VERSION))
-                        .with("kind", ScalarNode.string(ServicePlan.Route.KIND)))
+                        .with("apiVersion", ScalarNode.string(ServiceModel.Route.API_VERSION))
+                        .with("kind", ScalarNode.string(ServiceModel.Route.KIND)))
                 .toList();
     }
 

@@ -5,7 +5,7 @@ import dev.statefulstack.change.EnvironmentChange;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.plan.Labels;
+import dev.statefulstack.internal.model.stack.Labels;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.ops.cluster.Foreground;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.live.LiveStack;
-import dev.statefulstack.plan.Template;
+import dev.statefulstack.internal.text.values.Template;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,14 @@
 package dev.statefulstack.internal.ops.daily;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.RolloutHold;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Counts;
+import dev.statefulstack.internal.analysis.diff.RolloutHold;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.model.stack.BackupPaths;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.ops.drift.Drift;
@@ -17,7 +18,6 @@ import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.Roles;
 import dev.statefulstack.internal.text.redact.Redactor;
-import dev.statefulstack.plan.BackupPaths;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.change.RolloutHold;
 import dev.statefulstack.check.Counts;
+import dev.statefulstack.internal.analysis.diff.RolloutHold;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.internal.ops.doctor.Problem.Kind;
-import dev.statefulstack.plan.Labels;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,11 +1,10 @@
 package dev.statefulstack.internal.ops.engine;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Counts;
+import dev.statefulstack.internal.analysis.diff.AppliedManifest;
 import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.action.Wait;
 import dev.statefulstack.internal.model.action.Write;
@@ -20,8 +19,9 @@ import dev.statefulstack.internal.ops.cluster.Timer;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.text.values.Lists;
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
-import dev.statefulstack.plan.Quantities;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
@@ -193,7 +193,7 @@ public final class ActionRunner {
     /** An interrupted run may have deleted the object already. */
     private static List<String> completed(Write write) {
         if (write instanceof Write.Deletion) {
-            return Actions.concat(write.arguments(), List.of("--ignore-not-found"));
+            return Lists.concat(write.arguments(), List.of("--ignore-not-found"));
         }
         return write.arguments();
     }
@@ -210,7 +210,7 @@ public final class ActionRunner {
         Document workload = Objects.requireNonNull(action.target());
         // Of two timeouts, kubectl takes the last.
         Kube.Result result =
-                kube.run(Kube.QUICK, "", Kube.in(action.namespace(), Actions.concat(wait.arguments(), List.of(SLICE))));
+                kube.run(Kube.QUICK, "", Kube.in(action.namespace(), Lists.concat(wait.arguments(), List.of(SLICE))));
         // kubectl refuses to wait for a held StatefulSet, all of whose pods may have started since.
         if ((result.isSuccess() || result.err().contains("only available for RollingUpdate"))
                 && wait.isMet(read(action, wait), live -> new WorkloadStatus(live).isComplete())) {

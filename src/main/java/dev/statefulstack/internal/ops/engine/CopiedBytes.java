@@ -2,7 +2,6 @@ package dev.statefulstack.internal.ops.engine;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Counts;
-import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -11,6 +10,7 @@ import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.Read;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.tree.MapNode;
 import java.util.HashMap;
 import java.util.List;
@@ -88,7 +88,7 @@ public final class CopiedBytes implements Supplier<String> {
                     .toList();
             if (!paths.isEmpty() && Nodes.find(Nodes.named(statuses, name), "state", "running") != null) {
                 Operation.Exec du =
-                        new Operation.Exec(pod.name(), name, Actions.concat(List.of("du", "-sk"), paths), List.of());
+                        new Operation.Exec(pod.name(), name, Lists.concat(List.of("du", "-sk"), paths), List.of());
                 // du prints the totals, but fails, if a file disappears.
                 return TOTAL.matcher(kube.run(Kube.QUICK, "", Kube.in(set.namespace(), du.arguments()))
                                 .out())

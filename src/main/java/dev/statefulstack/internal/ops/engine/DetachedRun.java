@@ -2,15 +2,15 @@ package dev.statefulstack.internal.ops.engine;
 
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Gauge;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
-import dev.statefulstack.plan.Sha256;
-import dev.statefulstack.plan.Template;
+import dev.statefulstack.internal.text.values.Lists;
+import dev.statefulstack.internal.text.values.Sha256;
+import dev.statefulstack.internal.text.values.Template;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -99,7 +99,7 @@ final class DetachedRun {
         String id = Sha256.hex(String.join("\n", exec.program()), 6);
         return run(
                 Kube.QUICK,
-                Actions.concat(
+                Lists.concat(
                         List.of("sh", "-c", Template.load("apply/detached.sh").fill(), "detached", mode, id), program));
     }
 

@@ -2,7 +2,6 @@ package dev.statefulstack.internal.ops.engine;
 
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Gauge;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -10,6 +9,7 @@ import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
+import dev.statefulstack.internal.text.values.Lists;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -74,7 +74,7 @@ final class ExecRunner {
 
     private Kube.Result exec(Action action, Operation.Exec exec, List<String> more) {
         String input = exec.input().isEmpty() ? "" : String.join("\n", exec.input()) + "\n";
-        return kube.run(timeout, input, Kube.in(action.namespace(), Actions.concat(exec.arguments(), more)));
+        return kube.run(timeout, input, Kube.in(action.namespace(), Lists.concat(exec.arguments(), more)));
     }
 
     void runWithId(Action action, Operation.ExecWithId exec) {

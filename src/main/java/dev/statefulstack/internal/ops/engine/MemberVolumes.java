@@ -1,20 +1,20 @@
 package dev.statefulstack.internal.ops.engine;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.ShellLine;
 import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.text.redact.Redactor;
+import dev.statefulstack.internal.text.values.Lists;
+import dev.statefulstack.internal.text.values.Names;
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.internal.text.yaml.Json;
-import dev.statefulstack.plan.Labels;
-import dev.statefulstack.plan.Names;
-import dev.statefulstack.plan.Quantities;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -72,7 +72,7 @@ public record MemberVolumes(Session session, Workload set, String pod) {
                 + new ShellLine(session.cluster.context(), Redactor::text)
                         .kubectl(
                                 "",
-                                Actions.concat(
+                                Lists.concat(
                                         List.of("patch", "pv"),
                                         retained.stream()
                                                 .filter(Names::isSubdomain)

@@ -1,10 +1,10 @@
 package dev.statefulstack.internal.ops.engine;
 
-import dev.statefulstack.change.RolloutHold;
+import dev.statefulstack.internal.analysis.diff.RolloutHold;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.tree.MapNode;
 import java.math.BigDecimal;
 import java.util.List;

@@ -3,13 +3,13 @@ package dev.statefulstack.internal.ops.live;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.live.OperationRecord.Section;
-import dev.statefulstack.plan.Labels;
+import dev.statefulstack.internal.text.values.Lists;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -86,7 +86,7 @@ public record OperationRecords(Map<StackName, OperationRecord> records, List<Doc
                 records.put(
                         known.stack(),
                         new OperationRecord(
-                                known.stack(), merged.data(), Actions.concat(known.sources(), List.of(map.name()))));
+                                known.stack(), merged.data(), Lists.concat(known.sources(), List.of(map.name()))));
             }
         }
     }

@@ -21,7 +21,7 @@ import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.ops.engine.SessionConsole;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.Roles;
-import dev.statefulstack.plan.Quantities;
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.tree.MapNode;
 import java.time.Duration;
 import java.util.ArrayList;

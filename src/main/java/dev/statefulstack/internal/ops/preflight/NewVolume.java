@@ -1,7 +1,6 @@
 package dev.statefulstack.internal.ops.preflight;
 
 import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Document;
@@ -9,6 +8,7 @@ import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.QuotaUsage;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.engine.MemberVolumes;
+import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.tree.MapNode;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -93,7 +93,7 @@ record NewVolume(
 
     /** Returns its StorageClass if that is known to create volumes on demand. */
     Optional<Document> provisioner(Preflight preflight) {
-        return Actions.concat(
+        return Lists.concat(
                         preflight.after, preflight.list("", "storageclasses").orElse(List.of()))
                 .stream()
                 .filter(each ->

@@ -1,15 +1,15 @@
 package dev.statefulstack.internal.ops.preflight;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.AppliedManifest;
+import dev.statefulstack.internal.analysis.diff.AppliedManifest;
 import dev.statefulstack.internal.model.manifest.DerivedPods;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.text.values.Sha256;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.internal.text.yaml.YamlReader;
-import dev.statefulstack.plan.Labels;
-import dev.statefulstack.plan.Sha256;
 import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;

@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.ops.preflight;
 
-import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.ShellLine;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.WaitingReasons;
@@ -10,6 +9,7 @@ import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Timer;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.tree.MapNode;
 import java.time.Duration;
@@ -49,7 +49,7 @@ final class ProbeRun {
         job = "job/" + probe.name();
         subject = String.join(
                 ", ",
-                Actions.concat(
+                Lists.concat(
                         probe.images(),
                         probe.volumes().stream()
                                 .map(volume -> "the class " + volume.storageClass())

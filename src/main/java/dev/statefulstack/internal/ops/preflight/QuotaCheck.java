@@ -1,7 +1,6 @@
 package dev.statefulstack.internal.ops.preflight;
 
 import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.action.ShellLine;
 import dev.statefulstack.internal.model.action.Write;
@@ -11,6 +10,7 @@ import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.QuotaUsage;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.tree.MapNode;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -182,7 +182,7 @@ final class QuotaCheck {
     }
 
     private List<MapNode> defaults() {
-        return QuotaUsage.defaultsIn(Actions.concat(
+        return QuotaUsage.defaultsIn(Lists.concat(
                 list("limitranges"),
                 preflight.applied().stream()
                         .filter(each -> each.namespace().equals(namespace))

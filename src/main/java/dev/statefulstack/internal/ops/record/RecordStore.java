@@ -1,7 +1,6 @@
 package dev.statefulstack.internal.ops.record;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Groups;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -10,6 +9,7 @@ import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.OperationRecord.Section;
 import dev.statefulstack.internal.ops.live.OperationRecords;
 import dev.statefulstack.internal.ops.live.StackName;
+import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.internal.text.yaml.Json;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -127,7 +127,7 @@ public final class RecordStore {
                 () -> kube.readAs("name", namespace, names).text().isBlank(),
                 namespace,
                 "",
-                Actions.concat(List.of("delete", "--ignore-not-found", "--wait=false"), List.of(names))
+                Lists.concat(List.of("delete", "--ignore-not-found", "--wait=false"), List.of(names))
                         .toArray(String[]::new));
     }
 

@@ -1,10 +1,10 @@
 package dev.statefulstack.internal.ops.rollout;
 
-import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.WaitingReasons;
 import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import java.util.ArrayList;
@@ -65,7 +65,7 @@ final class PodFailures {
         Document pod = member.pod();
         return pod == null || !member.exists()
                 ? List.of()
-                : Actions.concat(
+                : Lists.concat(
                         Nodes.maps(pod.root(), "status", "initContainerStatuses"),
                         Nodes.maps(pod.root(), "status", "containerStatuses"));
     }

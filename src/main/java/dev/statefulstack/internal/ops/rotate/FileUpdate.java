@@ -9,7 +9,7 @@ import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.credential.Credential;
 import dev.statefulstack.internal.model.credential.SecretUse;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Labels;
+import dev.statefulstack.internal.model.stack.Labels;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

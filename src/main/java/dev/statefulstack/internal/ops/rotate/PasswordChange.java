@@ -5,7 +5,7 @@ import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.credential.Credential;
 import dev.statefulstack.internal.model.credential.SecretUse;
-import dev.statefulstack.plan.SecurePaths;
+import dev.statefulstack.internal.model.stack.SecurePaths;
 import java.util.List;
 
 /**

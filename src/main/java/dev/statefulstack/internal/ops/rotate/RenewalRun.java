@@ -1,8 +1,8 @@
 package dev.statefulstack.internal.ops.rotate;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.change.SystemComparison;
+import dev.statefulstack.internal.analysis.diff.AppliedManifest;
 import dev.statefulstack.internal.model.credential.Credential;
 import dev.statefulstack.internal.model.credential.SecretNeed;
 import dev.statefulstack.internal.model.credential.SecretUse;
@@ -19,7 +19,7 @@ import dev.statefulstack.internal.ops.engine.Survey;
 import dev.statefulstack.internal.ops.secrets.CertificatePlan;
 import dev.statefulstack.internal.ops.secrets.Renewal;
 import dev.statefulstack.internal.ops.secrets.RotationPlan;
-import dev.statefulstack.plan.Sha256;
+import dev.statefulstack.internal.text.values.Sha256;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

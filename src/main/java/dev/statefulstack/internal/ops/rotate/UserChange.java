@@ -2,13 +2,13 @@ package dev.statefulstack.internal.ops.rotate;
 
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.credential.ConfigReader;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.UserComparison;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.model.stack.SecurePaths;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.engine.Options;
 import dev.statefulstack.internal.ops.live.LiveStack;
@@ -17,7 +17,7 @@ import dev.statefulstack.internal.ops.live.StackName;
 import dev.statefulstack.internal.ops.secrets.RotationPlan;
 import dev.statefulstack.internal.ops.secrets.RotationValues;
 import dev.statefulstack.internal.text.redact.Redactor;
-import dev.statefulstack.plan.SecurePaths;
+import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -139,6 +139,6 @@ record UserChange(
         }
         UserComparison.Users users =
                 new UserComparison.Users(names.old().replaceFirst("\\..*", ""), names.old(), names.next(), members);
-        return Actions.concat(comparison.inConfiguration(users), hasBoth ? comparison.inServers(users) : List.of());
+        return Lists.concat(comparison.inConfiguration(users), hasBoth ? comparison.inServers(users) : List.of());
     }
 }

@@ -3,7 +3,7 @@ package dev.statefulstack.internal.ops.secrets;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.TrackingMarks;
-import dev.statefulstack.plan.Labels;
+import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.ScalarNode;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package dev.statefulstack.internal.systems.adopt;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.ServiceDocument;
-import dev.statefulstack.plan.ImageReference;
+import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.stack.StackBase;
 import java.util.List;
 import java.util.Objects;

@@ -2,7 +2,7 @@ package dev.statefulstack.internal.systems.adopt;
 
 import dev.statefulstack.internal.model.manifest.Groups;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.Identity;
+import dev.statefulstack.internal.model.stack.Identity;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -5,7 +5,7 @@ import dev.statefulstack.internal.model.health.FatalMessage;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.systems.system.SystemRule;
 import dev.statefulstack.internal.systems.system.SystemSpec;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.text.values.Version;
 import java.util.List;
 
 /** Apache BookKeeper's servers, the bookies, with the official image. */

@@ -8,7 +8,7 @@ import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.systems.system.Probes;
 import dev.statefulstack.internal.systems.system.SystemSpec;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.text.values.Version;
 import java.util.List;
 import java.util.Objects;
 

@@ -11,7 +11,7 @@ import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.systems.system.Probes;
 import dev.statefulstack.internal.systems.system.SystemRule;
 import dev.statefulstack.internal.systems.system.SystemSpec;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.tree.MapNode;
 import java.util.Arrays;
 import java.util.Collections;

@@ -4,9 +4,9 @@ import dev.statefulstack.change.Remedy;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.credential.Credential;
 import dev.statefulstack.internal.model.health.FatalMessage;
+import dev.statefulstack.internal.model.stack.Releases;
 import dev.statefulstack.internal.systems.system.Probes;
 import dev.statefulstack.internal.systems.system.SystemSpec;
-import dev.statefulstack.plan.Releases;
 
 /** MySQL and its fork MariaDB, with the official images. */
 final class MySql {

@@ -5,7 +5,7 @@ import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.internal.model.credential.Credential;
 import dev.statefulstack.internal.model.manifest.ServerFacts;
 import dev.statefulstack.internal.systems.system.SystemSpec;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.text.values.Version;
 import java.util.List;
 import java.util.Objects;
 

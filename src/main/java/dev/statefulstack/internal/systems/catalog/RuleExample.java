@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.systems.catalog;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.plan.Texts;
+import dev.statefulstack.internal.text.values.Texts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -2,11 +2,11 @@ package dev.statefulstack.internal.systems.system;
 
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.ImageReference;
-import dev.statefulstack.plan.Labels;
-import dev.statefulstack.plan.Names;
-import dev.statefulstack.plan.Releases;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.stack.Releases;
+import dev.statefulstack.internal.text.values.ImageReference;
+import dev.statefulstack.internal.text.values.Names;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.tree.MapNode;
 import org.jspecify.annotations.Nullable;
 

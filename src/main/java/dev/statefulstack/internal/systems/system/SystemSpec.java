@@ -31,9 +31,9 @@ import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.ServerContainer;
 import dev.statefulstack.internal.model.manifest.ServerFacts;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.ImageReference;
-import dev.statefulstack.plan.Releases;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.model.stack.Releases;
+import dev.statefulstack.internal.text.values.ImageReference;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -167,7 +167,7 @@ public final class SystemSpec implements ServerFacts {
     private @Nullable SystemComparison customChanges;
 
     /** The last method called that only the default rules of {@code plan} act on; null if there is none. */
-    private @Nullable String planDefault;
+    private @Nullable String modelDefault;
 
     private SystemSpec(String name, List<String> images) {
         this.name = name;
@@ -221,20 +221,20 @@ public final class SystemSpec implements ServerFacts {
         copy.comparison = comparison;
         copy.customCheck = customCheck;
         copy.customChanges = customChanges;
-        copy.planDefault = planDefault;
+        copy.modelDefault = modelDefault;
         change.accept(copy);
-        if (copy.customChanges != null && copy.planDefault != null) {
+        if (copy.customChanges != null && copy.modelDefault != null) {
             throw new IllegalStateException("the SystemSpec of " + name + " calls both changes(...) and "
-                    + copy.planDefault
-                    + "(...), but changes(...) replaces the rules of plan that use it. Remove " + copy.planDefault
+                    + copy.modelDefault
+                    + "(...), but changes(...) replaces the rules of plan that use it. Remove " + copy.modelDefault
                     + "(...), and implement it in the SystemComparison");
         }
         return copy;
     }
 
     /** Sets something for the default rules of {@code plan}, which {@link #changes(SystemComparison)} would silently disable. */
-    private SystemSpec withPlanDefault(String method, Consumer<SystemSpec> change) {
-        return with(change.andThen(copy -> copy.planDefault = method));
+    private SystemSpec withModelDefault(String method, Consumer<SystemSpec> change) {
+        return with(change.andThen(copy -> copy.modelDefault = method));
     }
 
     // ---- versions
@@ -246,7 +246,7 @@ public final class SystemSpec implements ServerFacts {
 
     /** Sets the steps for an upgrade to a newer minor or major version, where the {@link #releases} allow it. */
     public SystemSpec upgrading(Runbook steps) {
-        return withPlanDefault("upgrading", copy -> copy.upgrading = steps);
+        return withModelDefault("upgrading", copy -> copy.upgrading = steps);
     }
 
     /** Sets the upgrade steps as sentences. */
@@ -256,7 +256,7 @@ public final class SystemSpec implements ServerFacts {
 
     /** Sets the steps for a downgrade to an older minor or major version. */
     public SystemSpec downgrading(Runbook steps) {
-        return withPlanDefault("downgrading", copy -> copy.downgrading = steps);
+        return withModelDefault("downgrading", copy -> copy.downgrading = steps);
     }
 
     // ---- members
@@ -268,13 +268,13 @@ public final class SystemSpec implements ServerFacts {
      * @param instead what to do instead of adding pods, in a sentence
      */
     public SystemSpec standalone(String joined, String instead) {
-        return withPlanDefault(
+        return withModelDefault(
                 "standalone", copy -> copy.standalone = new Standalone(Pattern.compile(joined), instead));
     }
 
     /** Sets the steps for scaling up. */
     public SystemSpec scaleUp(Runbook steps) {
-        return withPlanDefault("scaleUp", copy -> copy.scaleUp = steps);
+        return withModelDefault("scaleUp", copy -> copy.scaleUp = steps);
     }
 
     /**
@@ -289,7 +289,7 @@ public final class SystemSpec implements ServerFacts {
 
     /** Sets the steps for scaling down. */
     public SystemSpec scaleDown(Runbook steps) {
-        return withPlanDefault("scaleDown", copy -> copy.scaleDown = steps);
+        return withModelDefault("scaleDown", copy -> copy.scaleDown = steps);
     }
 
     /** Sets the steps for scaling down as sentences. */
@@ -299,22 +299,22 @@ public final class SystemSpec implements ServerFacts {
 
     /** Sets how the data gets to a StatefulSet with another name or namespace. */
     public SystemSpec relocation(Function<Workload, Relocation> advice) {
-        return withPlanDefault("relocation", copy -> copy.relocation = advice);
+        return withModelDefault("relocation", copy -> copy.relocation = advice);
     }
 
     /** Sets the order and the preparation of a full stop. By default, all pods stop together. */
     public SystemSpec shutdown(Function<Workload, Shutdown> ofSet) {
-        return withPlanDefault("shutdown", copy -> copy.shutdown = ofSet);
+        return withModelDefault("shutdown", copy -> copy.shutdown = ofSet);
     }
 
     /** Sets the settings that must match on all members, such as TLS. For passwords, see {@link #credentials}. */
     public SystemSpec matchingSettings(Function<Server, String> settings) {
-        return withPlanDefault("matchingSettings", copy -> copy.matchingSettings = settings);
+        return withModelDefault("matchingSettings", copy -> copy.matchingSettings = settings);
     }
 
     /** Sets why a server with {@code Phase.PREPARE} needs a full stop for the next phase. The function returns an empty string if it does not. */
     public SystemSpec stoppingToSecure(Function<Server, String> reason) {
-        return withPlanDefault("stoppingToSecure", copy -> copy.stopToSecure = reason);
+        return withModelDefault("stoppingToSecure", copy -> copy.stopToSecure = reason);
     }
 
     /** Sets the passwords, keys and certificates that a server may have, and how to rotate them. */
@@ -325,7 +325,7 @@ public final class SystemSpec implements ServerFacts {
 
     /** Sets credentials that depend on the server's container. */
     public SystemSpec credentials(Function<MapNode, List<Credential>> ofContainer) {
-        return withPlanDefault("credentials", copy -> copy.credentials = ofContainer);
+        return withModelDefault("credentials", copy -> copy.credentials = ofContainer);
     }
 
     // ---- servers
@@ -480,7 +480,7 @@ public final class SystemSpec implements ServerFacts {
     public SystemSpec comparing(BiConsumer<Versions, Verdicts> more, List<Rule> named) {
         List<Rule> all = new ArrayList<>(CHANGE_RULES);
         all.addAll(named);
-        return withPlanDefault("comparing", copy -> {
+        return withModelDefault("comparing", copy -> {
             copy.comparison = more;
             copy.changeRules = List.copyOf(all);
         });

@@ -2,9 +2,9 @@ package dev.statefulstack.internal.analysis.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.internal.text.values.Sha256;
 import dev.statefulstack.kube.ApiServer;
 import dev.statefulstack.kube.NeedsApiServer;
-import dev.statefulstack.plan.Sha256;
 import io.fabric8.kubernetes.api.model.KubernetesResource;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package dev.statefulstack.internal.analysis.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.plan.Version;
+import dev.statefulstack.internal.text.values.Version;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.plan.Labels;
+import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.script.ScriptCache;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.StackProvider;

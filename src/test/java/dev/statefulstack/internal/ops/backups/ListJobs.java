@@ -3,7 +3,7 @@ package dev.statefulstack.internal.ops.backups;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.plan.BackupPaths;
+import dev.statefulstack.internal.model.stack.BackupPaths;
 import dev.statefulstack.tree.MapNode;
 import java.util.List;
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.internal.model.stack.BackupPaths;
 import dev.statefulstack.internal.ops.engine.FakeCluster;
-import dev.statefulstack.plan.BackupPaths;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -3,8 +3,8 @@ package dev.statefulstack.internal.ops.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.internal.model.stack.CatchUp;
 import dev.statefulstack.internal.systems.catalog.Systems;
-import dev.statefulstack.plan.CatchUp;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -7,9 +7,9 @@ import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.model.stack.CatchUp;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.live.LiveStack;
-import dev.statefulstack.plan.CatchUp;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -3,8 +3,8 @@ package dev.statefulstack.internal.systems.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.statefulstack.plan.Advisory;
-import dev.statefulstack.plan.Releases;
+import dev.statefulstack.internal.model.stack.Advisory;
+import dev.statefulstack.internal.model.stack.Releases;
 import dev.statefulstack.valkey.Valkey;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,0 +1,64 @@
+package dev.statefulstack.internal.analysis.diff;
+
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.text.redact.Redactor;
+import dev.statefulstack.tree.Node;
+import dev.statefulstack.tree.Position;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A field that differs.
+ *
+ * @param path keys, and items of lists as {@code [name]}
+ * @param before null where the field is new
+ * @param after null where the field was removed
+ * @param placeBefore where it was, or where its parent was
+ * @param placeAfter likewise
+ * @param order whether both are lists of the same items in another order
+ * @param redactor masks the secrets of both versions of the object
+ */
+@Internal
+public record Difference(
+        List<String> path,
+        @Nullable Node before,
+        @Nullable Node after,
+        Position placeBefore,
+        Position placeAfter,
+        boolean order,
+        Redactor redactor) {
+    public Difference {
+        path = List.copyOf(path);
+    }
+
+    public boolean startsWith(String... keys) {
+        return path.size() >= keys.length && path.subList(0, keys.length).equals(Arrays.asList(keys));
+    }
+
+    /** The path segment at this index; empty if the path is shorter. */
+    public String segment(int keys) {
+        return path.size() > keys ? path.get(keys) : "";
+    }
+
+    /** {@code spec.template.spec.containers[kafka].image}, from the key at {@code from} on. */
+    public String path(int from) {
+        StringBuilder text = new StringBuilder();
+        for (String step : path.subList(Math.min(from, path.size()), path.size())) {
+            if (text.length() > 0 && !step.startsWith("[")) {
+                text.append('.');
+            }
+            text.append(step);
+        }
+        return text.toString();
+    }
+
+    /** {@code 10Gi -> 20Gi}. */
+    public String values() {
+        if (order) {
+            return "reordered: " + Values.show(redactor.node(Objects.requireNonNull(after)));
+        }
+        return Values.change(redactor, before, after);
+    }
+}

@@ -1,0 +1,41 @@
+package dev.statefulstack.internal.analysis.diff;
+
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.text.yaml.Json;
+import dev.statefulstack.internal.text.yaml.YamlDocument;
+import dev.statefulstack.internal.text.yaml.YamlReader;
+import dev.statefulstack.tree.ListNode;
+import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.tree.Node;
+import dev.statefulstack.tree.ScalarNode;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and writes JSON in a ConfigMap. */
+@Internal
+public final class EmbeddedJson {
+    private EmbeddedJson() {}
+
+    /** Returns null unless the text is a JSON object. */
+    public static @Nullable MapNode object(String file, String text) {
+        List<YamlDocument> read = YamlReader.read(file, text).documents();
+        return read.isEmpty() ? null : read.get(0).root();
+    }
+
+    /** Returns the node as JSON in one line. */
+    public static String line(Node node) {
+        if (node instanceof MapNode map) {
+            return map.entries().stream()
+                    .map(entry -> Json.write(entry.key().text()).strip() + ":" + line(entry.value()))
+                    .collect(Collectors.joining(",", "{", "}"));
+        }
+        if (node instanceof ListNode list) {
+            return list.items().stream().map(EmbeddedJson::line).collect(Collectors.joining(",", "[", "]"));
+        }
+        ScalarNode scalar = (ScalarNode) node;
+        return scalar.kind() == ScalarNode.Kind.STRING
+                ? Json.write(scalar.text()).strip()
+                : scalar.text();
+    }
+}

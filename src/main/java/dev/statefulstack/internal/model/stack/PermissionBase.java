@@ -1,0 +1,65 @@
+package dev.statefulstack.internal.model.stack;
+
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.plan.Grant;
+import java.util.List;
+import java.util.Locale;
+
+/** The parsed argument of {@link Grant#permission}. A system's subclass parses it in its constructor, and records what is wrong. */
+@Internal
+public abstract class PermissionBase {
+    private static final int MAX_LENGTH = 10_000;
+
+    private final String fix;
+    private String problem = "";
+    private String escalation = "";
+
+    /** @param fix describes the form, with an example */
+    protected PermissionBase(String fix) {
+        this.fix = fix;
+    }
+
+    /** Returns whether the text is worth parsing, and refuses it otherwise. */
+    protected final boolean checkLength(String text) {
+        if (text.isBlank() || text.length() > MAX_LENGTH) {
+            refuse(text.isBlank() ? "it is empty" : "it has more than " + MAX_LENGTH + " characters");
+        }
+        return problem.isEmpty();
+    }
+
+    /** Splits the text at white space. Returns no words unless they are all printable ASCII. */
+    protected final List<String> words(String text) {
+        if (checkLength(text)) {
+            text.codePoints()
+                    .filter(c -> c > '~' || (c < ' ' && "\t\r\n".indexOf(c) < 0))
+                    .findFirst()
+                    .ifPresent(
+                            c -> refuse(String.format(Locale.ROOT, "the character U+%04X is not printable ASCII", c)));
+        }
+        return problem.isEmpty() ? List.of(text.strip().split("\\s+", -1)) : List.of();
+    }
+
+    /** Records a problem, unless there is an earlier one. */
+    protected final void refuse(String what) {
+        problem = problem.isEmpty() ? what : problem;
+    }
+
+    /** Records a part with which the login can make itself the administrator. */
+    protected final void escalates(String part) {
+        escalation = part;
+    }
+
+    /** Returns why it is invalid; empty if it is valid. */
+    public final String problem() {
+        return problem;
+    }
+
+    public final String fix() {
+        return fix;
+    }
+
+    /** Returns what {@link #escalates} has recorded; empty for nothing. */
+    public final String escalation() {
+        return escalation;
+    }
+}

@@ -1,0 +1,22 @@
+package dev.statefulstack.internal.model.stack;
+
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.plan.Prometheus;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The resolved settings of a {@link Prometheus} option.
+ *
+ * @param labels the labels by which the Prometheus Operator selects its objects
+ * @param namespaces the namespaces that may scrape
+ * @param disabledAlerts the names of disabled alerts
+ */
+@Internal
+public record PrometheusSettings(
+        boolean hasOperator,
+        Map<String, String> labels,
+        List<String> namespaces,
+        Map<String, String> alertLabels,
+        List<String> disabledAlerts,
+        boolean hasDashboard) {}

@@ -1,0 +1,21 @@
+package dev.statefulstack.internal.text.values;
+
+import dev.statefulstack.annotation.Internal;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Joins lists. */
+@Internal
+public final class Lists {
+    private Lists() {}
+
+    /** Returns a new list with the items of all, in their order. */
+    @SafeVarargs
+    public static <T> List<T> concat(List<T>... lists) {
+        List<T> all = new ArrayList<>();
+        for (List<T> list : lists) {
+            all.addAll(list);
+        }
+        return all;
+    }
+}
