@@ -23,6 +23,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -42,11 +43,17 @@ class OldClustersTest {
             "zookeeper-heap-lowered",
             "a small memory has no room for the former heap and the JVM");
 
-    /** A row of the table that tells which fields restart which systems, and why. */
-    private static final Pattern ROW = Pattern.compile("(?m)^\\| `([\\w.-]+)`[^|]* \\| ([^|]+) \\| [^|]+ \\|$");
+    /** The archive in {@code golden/released} that the changelog's topmost section upgrades from. */
+    private static final String NEWEST_RELEASE = "913f752";
 
-    /** Releases before the first table. One sentence of the changelog covers them. */
-    private static final Set<String> BEFORE_THE_TABLES = Set.of("c81d2de", "c058791");
+    /** A version's section of the changelog, with its subsections. */
+    private static final Pattern SECTION = Pattern.compile("(?ms)^## .*?(?=^## |\\z)");
+
+    /** A row of the table that tells which fields restart which systems, and why. */
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| ([^|]+) \\| ([^|]+) \\| [^|]+ \\|$");
+
+    /** One of the fields in a row's first cell. */
+    private static final Pattern FIELD = Pattern.compile("`([\\w.-]+)`");
 
     /** A line of a verdict about a field of the pod template. */
     private static final Pattern PATH = Pattern.compile("(?m)^([a-z][^\\s:]*): ");
@@ -92,19 +99,12 @@ class OldClustersTest {
         }
     }
 
-    static List<String> commitsInTheChangelog() throws IOException {
-        return commits().stream()
-                .filter(commit -> !BEFORE_THE_TABLES.contains(commit))
-                .toList();
-    }
-
-    @ParameterizedTest
-    @MethodSource("commitsInTheChangelog")
-    void theChangelogSaysWhyPodsRestart(String commit) throws IOException {
+    @Test
+    void theChangelogSaysWhyPodsRestart() throws IOException {
         Set<String> unexplained = new TreeSet<>();
-        Map<String, String> rows = rows(Files.readString(Path.of("CHANGELOG.md")), commit);
-        for (Map.Entry<String, String> old :
-                Samples.of(ReleasedManifests.of(commit).entrySet())) {
+        Map<String, String> rows = rows(Files.readString(Path.of("CHANGELOG.md")));
+        Map<String, String> released = ReleasedManifests.of(NEWEST_RELEASE);
+        for (Map.Entry<String, String> old : Samples.of(released.entrySet())) {
             // The cases of monitoring are named after their systems.
             String system = old.getKey().replace("monitoring/", "").replaceAll("[/-].*", "");
             for (String field : restarting(change(old))) {
@@ -115,24 +115,36 @@ class OldClustersTest {
             }
         }
         assertThat(unexplained)
-                .as("fields that restart pods of %s, and have no row under \"What restarts\" in CHANGELOG.md", commit)
+                .as("fields that restart pods of %s, and have no row in CHANGELOG.md's topmost section", NEWEST_RELEASE)
                 .isEmpty();
     }
 
-    @ParameterizedTest
-    @CsvSource({"ccccccc, ''", "bbbbbbb, image", "aaaaaaa, args image"})
-    void aRowExplainsOnlyRestartsOfItsReleaseAndOlderOnes(String commit, String fields) {
+    @Test
+    void aRowExplainsEachFieldOfItsFirstCell() {
         String changelog = """
-                ### Upgrade from ccccccc
-                No pod restarts.
-                ### Upgrade from bbbbbbb
-                #### What restarts
-                | `image` | Kafka | a new default |
-                ### Upgrade from aaaaaaa
+                # Changelog
+                ## 0.4.0
+                ### What restarts
+                | field | systems | why |
+                |---|---|---|
+                | `image`, `config` volume | Kafka | a new default for `.heap` |
+                | `image` | Valkey with `.proxy` | a new proxy |
+                ## 0.3.0
                 | `args` | etcd | a new flag |
                 """;
-        assertThat(String.join(" ", new TreeSet<>(rows(changelog, commit).keySet())))
-                .isEqualTo(fields);
+        Map<String, String> expected = Map.of("image", "kafka, valkey with `.proxy`", "config", "kafka");
+        assertThat(rows(changelog)).isEqualTo(expected);
+    }
+
+    @Test
+    void aRowOfAnOlderVersionExplainsNothing() {
+        String changelog = """
+                ## 0.4.0
+                No pod restarts.
+                ## 0.3.0
+                | `args` | etcd | a new flag |
+                """;
+        assertThat(rows(changelog)).isEmpty();
     }
 
     @ParameterizedTest
@@ -181,20 +193,18 @@ class OldClustersTest {
                 Snapshot.ofText("old", old.getValue()), Snapshot.ofText("new", Golden.read(place[0], place[1])));
     }
 
-    /**
-     * The rows in the commit's section, and in those of later releases, which stand above it. A release whose pods do not
-     * restart needs no table.
-     */
-    private static Map<String, String> rows(String changelog, String commit) {
-        Matcher section = Pattern.compile("(?m)^### .*" + commit + "(?s:.*?)(?=^#{1,3} |\\z)")
-                .matcher(changelog);
-        assertThat(section.find())
-                .as("CHANGELOG.md has a heading \"### Upgrade from %s\"", commit)
-                .isTrue();
+    /** Returns the systems of each field in the topmost section. A version that restarts no pod needs no table. */
+    private static Map<String, String> rows(String changelog) {
+        Matcher section = SECTION.matcher(changelog);
+        assertThat(section.find()).as("CHANGELOG.md has a version's section").isTrue();
         Map<String, String> rows = new HashMap<>();
-        Matcher matcher = ROW.matcher(changelog.substring(0, section.end()));
-        while (matcher.find()) {
-            rows.merge(matcher.group(1), matcher.group(2).toLowerCase(Locale.ROOT), (one, other) -> one + ", " + other);
+        Matcher row = ROW.matcher(section.group());
+        while (row.find()) {
+            String systems = row.group(2).toLowerCase(Locale.ROOT);
+            Matcher field = FIELD.matcher(row.group(1));
+            while (field.find()) {
+                rows.merge(field.group(1), systems, (one, other) -> one + ", " + other);
+            }
         }
         return rows;
     }
