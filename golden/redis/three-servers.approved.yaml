@@ -1009,7 +1009,7 @@ spec:
             - sh
             - /etc/redis/alive.sh
           failureThreshold: 3
-          periodSeconds: 30
+          periodSeconds: 60
           timeoutSeconds: 15
         readinessProbe:
           exec:
@@ -1018,7 +1018,7 @@ spec:
             - -c
             - . /etc/redis/lib.sh; [ "$(ask 127.0.0.1 26379 ping)" = PONG ]
           failureThreshold: 2
-          periodSeconds: 20
+          periodSeconds: 30
           timeoutSeconds: 5
         terminationMessagePolicy: FallbackToLogsOnError
         securityContext:

@@ -17,7 +17,7 @@ abstract class ProcedureMojoBase extends ClusterMojoBase {
     @Parameter(property = "statefulstack.repair", defaultValue = "false")
     private boolean repair;
 
-    /** Takes ready pods for healthy, and runs no health check in them. For users without pods/exec. */
+    /** Assumes that ready pods are healthy, and runs no health check in them. For users without pods/exec. */
     @Parameter(property = "statefulstack.skipHealthChecks", defaultValue = "false")
     private boolean skipHealthChecks;
 

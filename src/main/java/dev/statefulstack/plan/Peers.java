@@ -111,7 +111,7 @@ public final class Peers implements Env.Source {
         return new Peers(members == Members.FIRST ? Members.FIRST_AND_REST : members, number, item, frame);
     }
 
-    /** Returns the part of the list that triggers a rolling restart when it changes in a file. */
+    /** Undoes {@link #andRest}. The result has only the entries whose change restarts the pods. */
     public Peers rolling() {
         return new Peers(members == Members.FIRST_AND_REST ? Members.FIRST : members, number, item, frame);
     }

@@ -7,7 +7,7 @@ import java.util.Locale;
 /**
  * A port that a stack's pods listen on. Probes and placeholders refer to it by name.
  *
- * @param name the port name, which also appears in SRV records; at most {@value Names#PORT} characters
+ * @param name the port name, which also appears in SRV records; at most {@value dev.statefulstack.internal.text.values.Names#PORT} characters
  * @param appProtocol the Service port's {@code appProtocol}, for service meshes
  */
 public record Port(String name, int number, Role role, Protocol protocol, String appProtocol) {

@@ -309,8 +309,8 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
     }
 
     /**
-     * Sets the Unix user and group ID that the container runs as, and that owns its volumes. Default: the image's user. The kubelet rejects
-     * that user if it is root or not numeric.
+     * Sets the Unix user and group ID that the container runs as, and that owns its volumes. Default: 1000 for applications, and
+     * otherwise the image's user. The kubelet rejects that user if it is root or not numeric.
      */
     public S user(long id) {
         return set(ProcessOptions.USER, id);

@@ -72,7 +72,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
     static final String ADMINISTRATOR = "default";
 
     /** Each probe starts the CLI several times, which is most of what an idle stack costs. */
-    private static final int LIVENESS_SECONDS = 30;
+    private static final int PROBE_SECONDS = 30;
 
     private static final String SH = "sh";
 
@@ -378,7 +378,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
             return withSingleCommand(server, settings, hasDisk)
                     .startup(Lifecycle.patient(ping.every(5)))
                     .readiness(ping)
-                    .liveness(responds.every(LIVENESS_SECONDS).failures(3));
+                    .liveness(responds.every(PROBE_SECONDS).failures(3));
         }
         server = withSentinelSupport(server, settings)
                 .file(files.path("start.sh"), files.start())
@@ -395,7 +395,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
                 .readiness(files.catchUp().probe(SH).timeout(15).failures(2))
                 // Tolerates a minute of failures: Sentinel's own reconfiguration takes up to half of that.
                 .liveness(Probe.exec(SH, files.path("alive.sh"))
-                        .every(LIVENESS_SECONDS)
+                        .every(PROBE_SECONDS)
                         .timeout(15)
                         .failures(3))
                 .beforeStop(SH, files.path("before-stop.sh"))
@@ -485,9 +485,10 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
                 .file(files.path("settings.sh"), files.variables(ValkeyFiles.Role.SENTINEL))
                 .file(files.path(ValkeyFiles.RESPONDS), files.responds())
                 .file(files.path("alive.sh"), files.script("sentinel-alive.sh"))
-                .readiness(pong.every(20).failures(2))
+                .readiness(pong.every(PROBE_SECONDS).failures(2))
+                // The other two Sentinels can fail over while one hangs.
                 .liveness(Probe.exec(SH, files.path("alive.sh"))
-                        .every(LIVENESS_SECONDS)
+                        .every(2 * PROBE_SECONDS)
                         .timeout(15)
                         .failures(3))
                 .grace(10);

@@ -60,7 +60,7 @@ final class NamespaceAdmin {
         }
     }
 
-    /** Returns the commands that grant what move-data.md demands, for as long as the namespace exists. */
+    /** Returns the commands that grant what rbac.md lists for moving data, for as long as the namespace exists. */
     static String allowMovingData(String namespace) {
         return allow(
                 namespace,

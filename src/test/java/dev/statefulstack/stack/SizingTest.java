@@ -47,6 +47,7 @@ class SizingTest {
                 Arguments.of(KAFKA.secure(), 1024),
                 Arguments.of(CONNECT, 768),
                 Arguments.of(StatefulStack.postgresql("db"), 512),
+                Arguments.of(StatefulStack.postgresql("db").backup(Backup.toS3("s3://backups/eu1", "s3-keys")), 512),
                 Arguments.of(StatefulStack.rabbitmq("db"), 512),
                 Arguments.of(StatefulStack.rabbitmq("db").secure(), 512),
                 Arguments.of(StatefulStack.elasticsearch("db"), 1024),

@@ -13,7 +13,7 @@ class DisruptionOptions extends SessionOptions {
     @Option(
             names = "--skip-health-checks",
             description =
-                    "Takes ready pods for healthy, and runs no health check in them. For users without pods/exec.")
+                    "Assumes that ready pods are healthy, and runs no health check in them. For users without pods/exec.")
     private boolean skipHealthChecks;
 
     @Override

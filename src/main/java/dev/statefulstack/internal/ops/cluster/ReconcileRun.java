@@ -71,7 +71,7 @@ public record ReconcileRun(Document pod) {
             return "";
         }
         return attempts().ofExit("reason").equals("OOMKilled")
-                ? "it has exceeded its memory limit"
+                ? "it has exceeded its memory limit: raise that with .helperResources(\"reconcile\", cpu, memory)"
                 : attempts().lastLine();
     }
 

@@ -90,7 +90,10 @@ final class BackupProblems {
                     : Nodes.find(status, "state", "terminated");
             String code = Nodes.text(exit, "exitCode");
             if (Nodes.text(exit, "reason").equals("OOMKilled")) {
-                return "it has exceeded its memory limit";
+                String helper = BackupJobs.purpose(new Workload(pod.document()))
+                        .replace(BackupPaths.FIRST_BACKUP, BackupPaths.BACKUP);
+                return "it has exceeded its memory limit: raise that with .helperResources(\"" + helper
+                        + "\", cpu, memory)";
             }
             // The one-off Jobs start with the servers, so their first attempts may fail.
             boolean isFinal =
