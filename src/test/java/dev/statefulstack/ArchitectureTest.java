@@ -159,6 +159,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule changesUseFindingsAndTheTreeAndKnowNoSystem = onlyUses(
             "change",
+            "diff",
             "action",
             "health",
             "credential",

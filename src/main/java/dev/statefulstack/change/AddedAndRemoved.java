@@ -3,7 +3,6 @@ package dev.statefulstack.change;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.diff.ConfigVersions;
-import dev.statefulstack.internal.analysis.diff.UnusedConfigMaps;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.manifest.Document;

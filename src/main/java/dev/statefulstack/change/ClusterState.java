@@ -4,7 +4,6 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.diff.Comparison;
 import dev.statefulstack.internal.analysis.diff.Difference;
 import dev.statefulstack.internal.analysis.diff.StoredObject;
-import dev.statefulstack.internal.analysis.diff.UnusedConfigMaps;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;

@@ -4,7 +4,6 @@ import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.internal.analysis.diff.AppliedManifest;
 import dev.statefulstack.internal.analysis.rules.GeneralChecks;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.BackupSettingsFile;

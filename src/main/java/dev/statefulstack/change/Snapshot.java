@@ -1,7 +1,6 @@
 package dev.statefulstack.change;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.internal.analysis.diff.RolloutHold;
 import dev.statefulstack.internal.analysis.diff.StoredObject;
 import dev.statefulstack.internal.analysis.kustomize.DiskTree;
 import dev.statefulstack.internal.analysis.kustomize.Kustomize;

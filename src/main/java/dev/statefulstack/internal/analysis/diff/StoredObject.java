@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public record StoredObject(Document document, MapNode applied) {
     /** Source: Kubernetes documentation, declarative management of objects, how apply calculates differences. */
-    static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
+    public static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
     private static final ParseCache APPLIED = new ParseCache(json -> {
         ParsedFile parsed = YamlReader.read(LAST_APPLIED, json.getBytes(StandardCharsets.UTF_8));

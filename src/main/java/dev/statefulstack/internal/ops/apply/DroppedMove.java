@@ -1,6 +1,6 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.internal.analysis.diff.AppliedManifest;
+import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Document;

@@ -1,6 +1,6 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.internal.analysis.diff.AppliedManifest;
+import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;

@@ -1,12 +1,12 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.Snapshots;
 import dev.statefulstack.change.Step;
 import dev.statefulstack.change.Turn;
 import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.analysis.diff.AppliedManifest;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.action.ResourceType;

@@ -1,9 +1,9 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.change.AppliedManifest;
+import dev.statefulstack.change.RolloutHold;
 import dev.statefulstack.change.StackSystems;
 import dev.statefulstack.change.SystemComparison;
-import dev.statefulstack.internal.analysis.diff.AppliedManifest;
-import dev.statefulstack.internal.analysis.diff.RolloutHold;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;

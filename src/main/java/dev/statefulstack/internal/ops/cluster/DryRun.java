@@ -1,8 +1,8 @@
 package dev.statefulstack.internal.ops.cluster;
 
+import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.analysis.diff.AppliedManifest;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.internal.text.yaml.YamlWriter;

@@ -1,9 +1,9 @@
 package dev.statefulstack.internal.ops.engine;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Counts;
-import dev.statefulstack.internal.analysis.diff.AppliedManifest;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.action.Wait;

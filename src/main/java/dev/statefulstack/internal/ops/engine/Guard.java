@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.ops.engine;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.analysis.diff.AppliedManifest;
+import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.internal.model.manifest.Document;
 import java.util.List;
 import java.util.stream.Stream;

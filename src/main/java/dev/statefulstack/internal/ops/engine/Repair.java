@@ -1,6 +1,6 @@
 package dev.statefulstack.internal.ops.engine;
 
-import dev.statefulstack.internal.analysis.diff.RolloutHold;
+import dev.statefulstack.change.RolloutHold;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;

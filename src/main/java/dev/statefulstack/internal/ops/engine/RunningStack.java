@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.ops.engine;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.analysis.diff.RolloutHold;
+import dev.statefulstack.change.RolloutHold;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.ShellLine;
 import dev.statefulstack.internal.model.health.Administration;

@@ -1,9 +1,9 @@
 package dev.statefulstack.internal.ops.gitops;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.change.Commit;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.analysis.diff.AppliedManifest;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import java.io.File;

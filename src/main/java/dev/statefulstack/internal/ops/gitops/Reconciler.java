@@ -1,11 +1,11 @@
 package dev.statefulstack.internal.ops.gitops;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.change.Applier;
 import dev.statefulstack.change.Commit;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.analysis.diff.AppliedManifest;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;

@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.ops.preflight;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.analysis.diff.AppliedManifest;
+import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.internal.model.manifest.DerivedPods;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;

@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.ops.rollout;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.analysis.diff.RolloutHold;
+import dev.statefulstack.change.RolloutHold;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;

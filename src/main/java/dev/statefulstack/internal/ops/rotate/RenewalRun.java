@@ -1,8 +1,8 @@
 package dev.statefulstack.internal.ops.rotate;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.change.SystemComparison;
-import dev.statefulstack.internal.analysis.diff.AppliedManifest;
 import dev.statefulstack.internal.model.credential.Credential;
 import dev.statefulstack.internal.model.credential.SecretNeed;
 import dev.statefulstack.internal.model.credential.SecretUse;

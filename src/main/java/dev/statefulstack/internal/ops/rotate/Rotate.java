@@ -1,11 +1,11 @@
 package dev.statefulstack.internal.ops.rotate;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.change.RolloutHold;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.StackSystems;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.analysis.diff.RolloutHold;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.model.manifest.Document;

@@ -2,6 +2,7 @@ package dev.statefulstack.internal.analysis.diff;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;

@@ -1,6 +1,8 @@
-package dev.statefulstack.internal.analysis.diff;
+package dev.statefulstack.change;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.analysis.diff.ConfigVersions;
+import dev.statefulstack.internal.analysis.diff.StoredObject;
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.manifest.ConfigNames;
 import dev.statefulstack.internal.model.manifest.Document;
@@ -33,7 +35,7 @@ public final class UnusedConfigMaps {
     }
 
     /** Names those that nothing refers to, with the command that deletes them; empty for none. */
-    public static String note(List<Document> stored, List<Document> now) {
+    static String note(List<Document> stored, List<Document> now) {
         Set<String> used = ConfigVersions.referenced(stored);
         used.addAll(ConfigVersions.referenced(now));
         Set<String> withPods = new HashSet<>();

@@ -1,6 +1,7 @@
-package dev.statefulstack.internal.analysis.diff;
+package dev.statefulstack.change;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.analysis.diff.StoredObject;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.FieldValue;
 import dev.statefulstack.internal.model.action.Selection;
@@ -70,7 +71,7 @@ public final class RolloutHold {
     }
 
     /** Returns a live object as plans compare it, to which the hold is no change. It stays {@linkplain #isMarked marked}. */
-    public static Document hidden(Document live) {
+    static Document hidden(Document live) {
         if (!isMarked(live)) {
             return live;
         }
