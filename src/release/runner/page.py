@@ -53,7 +53,7 @@ def loaded_table(stages: list[Stage]) -> str:
         exists = name in COMMON_STAGES and (system, name) not in (("Kafka", "backup"), ("Kafka", "restore test"))
         return measured(found) if found else "not run" if exists else "-"
 
-    names = [*COMMON_STAGES, *sorted({stage.stage for stage in stages} - {*COMMON_STAGES, "the first start"})]
+    names = [*COMMON_STAGES, *sorted({stage.stage for stage in stages} - {*COMMON_STAGES, "the first start", "recovery"})]
     return table(["stage", *SYSTEMS], [[name, *(cell(name, system) for system in SYSTEMS)] for name in names])
 
 
