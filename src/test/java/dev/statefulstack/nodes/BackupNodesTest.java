@@ -191,6 +191,48 @@ class BackupNodesTest {
         }
     }
 
+    /** The backup's check loads each value whole. This one is larger than the memory of other systems' backup Jobs. */
+    @Test
+    @Tag("release")
+    void valkeyWithOneVeryLargeKey() throws IOException {
+        ValkeyStack cache =
+                StatefulStack.valkey("cache").namespace("production").replicas(1).backup(STORE);
+        try (BackupRun run = new BackupRun("valkey")) {
+            run.scenario.start(cache.yaml());
+            run.in(
+                    "cache-0",
+                    "valkey-cli eval \"for i = 1, 5500 do redis.call('hset', 'large', i, string.rep(i % 10, 98000)) end\" 0");
+            assertThat(Long.parseLong(run.in("cache-0", "valkey-cli memory usage large samples 0")))
+                    .isGreaterThan(512L << 20);
+            run.scenario.stage("a backup and its test", run::backUp);
+        }
+    }
+
+    @Test
+    @Tag("release")
+    void aBackupThatLacksMemoryLeavesItsServerReady() throws IOException {
+        ZooKeeperStack zooKeeper = StatefulStack.zookeeper("zookeeper")
+                .namespace("production")
+                .replicas(1)
+                .backup(STORE)
+                .helperResources("backup-agent", "10m", "48Mi");
+        try (BackupRun run = new BackupRun("zookeeper")) {
+            run.scenario.diagnose(false);
+            run.scenario.file("manifests.yaml", zooKeeper.yaml());
+            run.scenario.stage("a failing backup", () -> {
+                run.scenario.type("""
+                        statefulstack secrets --create manifests.yaml
+                        kubectl apply -f manifests.yaml
+                        kubectl -n production rollout status statefulset/zookeeper
+                        kubectl -n production delete jobs --all
+                        """);
+                assertThat(run.backups("--now").out()).contains("raise that with .helperResources(\"backup-agent\"");
+                assertThat(run.scenario.kubectl("get pod zookeeper-0 --no-headers"))
+                        .containsPattern("2/2 +Running +0 ");
+            });
+        }
+    }
+
     @Test
     @Tag("release")
     void zooKeeper() throws IOException {

@@ -164,9 +164,10 @@ final class BackupRun implements AutoCloseable {
         droppingPackets("", action);
     }
 
-    /** Runs the action while the store works, but receives only two megabytes per second. */
-    void withSlowStore(Runnable action) {
-        droppingPackets("-m hashlimit --hashlimit-name store --hashlimit-above 2mb/s", action);
+    /** Runs the action while the store works, but receives only at this rate. */
+    void withSlowStore(int megabytesPerSecond, Runnable action) {
+        droppingPackets(
+                "-m hashlimit --hashlimit-name store --hashlimit-above " + megabytesPerSecond + "mb/s", action);
     }
 
     private void droppingPackets(String match, Runnable action) {

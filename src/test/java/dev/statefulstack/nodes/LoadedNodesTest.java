@@ -137,7 +137,7 @@ class LoadedNodesTest {
 
     static void backUpAndTest(LoadedRun run) {
         Runnable backUp = () -> run.statefulstack("backups --now manifests.yaml");
-        run.stage("backup", backUp);
+        run.stage("backup", () -> run.backups.withSlowStore(Throttle.MEMBERS, backUp));
         run.stage(
                 "restore test",
                 RunRecord.selects("backup") ? () -> {} : backUp,

@@ -27,7 +27,7 @@ record PostgreSqlBulkLoad(LoadedRun run) {
         // The replicas must keep up, so that only the store is slow.
         run.throttle.lift();
         long first = switchWal();
-        run.backups.withSlowStore(() -> run.scenario.kubectl(IMPORT));
+        run.backups.withSlowStore(2, () -> run.scenario.kubectl(IMPORT));
         assertArchivedSince(first);
     }
 
