@@ -3,6 +3,7 @@ package dev.statefulstack.internal.cli.project;
 import dev.statefulstack.internal.text.files.FileNames;
 import dev.statefulstack.internal.text.files.FileText;
 import dev.statefulstack.internal.text.files.OutputFolder;
+import dev.statefulstack.internal.text.values.ShellWords;
 import dev.statefulstack.script.Problem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -95,20 +96,17 @@ record Index(String owner, List<String> names) {
 
     private static void requireSameOwner(OutputFolder folder, String found, String owner) throws Problem {
         if (!found.equals(owner)) {
+            String word = ShellWords.quoteIfNeeded(found);
             throw Problem.wrong("the folder " + folder.path() + " contains the manifests of " + found + ", but "
                     + (owner.isEmpty() ? "this run has no owner" : "this project is " + owner)
                     + "\n  why: each project would delete the other's files"
                     + "\n  fix: if these are the same stacks, "
                     + (owner.isEmpty()
-                            ? "add --owner " + shellWord(found)
-                            : "pass --owner " + shellWord(found) + ", or, if you renamed the project, update"
+                            ? "add --owner " + word
+                            : "pass --owner " + word + ", or, if you renamed the project, update"
                                     + " the line '" + OWNER.strip() + "' in the folder's " + FILE)
                     + "; otherwise use a separate folder for each project");
         }
-    }
-
-    private static String shellWord(String text) {
-        return text.matches("[\\w.:/@-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 
     private static void refuseOutside(OutputFolder folder, String name) throws Problem {

@@ -4,7 +4,7 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.text.values.Names;
+import dev.statefulstack.internal.text.values.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -65,11 +65,11 @@ public final class KubectlText {
         return call(set.document(), all.toArray(String[]::new));
     }
 
-    /** Quotes a string as one shell word, on one line. */
+    /** Quotes a string as one shell word, on one line. A control character needs bash. */
     public static String word(String text) {
         if (!Printable.line(text).equals(text)) {
             return "$'" + Printable.line(text.replace("\\", "\\\\").replace("'", "\\'")) + "'";
         }
-        return !text.isEmpty() && Names.containsOnly(text, "._-/:=@,") ? text : "'" + text.replace("'", "'\\''") + "'";
+        return ShellWords.quoteIfNeeded(text);
     }
 }

@@ -1,10 +1,10 @@
 package dev.statefulstack.internal.model.manifest;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.stack.BackupMethod;
 import dev.statefulstack.internal.model.stack.BackupPaths;
 import dev.statefulstack.internal.model.stack.BackupStore;
 import dev.statefulstack.internal.text.values.Names;
+import dev.statefulstack.internal.text.values.ShellWords;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -35,7 +35,7 @@ public record BackupSettingsFile(String text) {
         String[] bucketAndPath =
                 BackupStore.ROOT.matcher(location.url()).replaceFirst("").split("/", 2);
         return Stream.concat(Stream.of(location.endpoint()), Stream.of(bucketAndPath))
-                .allMatch(value -> store.contains("=" + BackupMethod.quoted(value)));
+                .allMatch(value -> store.contains("=" + ShellWords.quote(value)));
     }
 
     /** The settings of the store that the stack backs up to; empty for none. */

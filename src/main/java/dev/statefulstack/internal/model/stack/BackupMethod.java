@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.model.stack;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.text.values.ShellWords;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Port;
 import java.util.Collections;
@@ -74,13 +75,8 @@ public record BackupMethod(
                 reaches);
     }
 
-    /** Quotes a string as one word of a shell script. */
-    public static String quoted(String text) {
-        return "'" + text.replace("'", "'\\''") + "'";
-    }
-
     /** Returns a line of {@link BackupPaths#SETTINGS}. */
     public static String setting(String name, Object value) {
-        return name + "=" + quoted(value.toString()) + "\n";
+        return name + "=" + ShellWords.quote(value.toString()) + "\n";
     }
 }

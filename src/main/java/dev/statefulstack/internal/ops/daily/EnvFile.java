@@ -6,6 +6,7 @@ import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.text.values.ShellWords;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -76,8 +77,12 @@ public final class EnvFile {
         return file.toString();
     }
 
+    /** Leaves an empty value bare, for readers that keep quotes. In an assignment, zsh may expand a bare {@code =}. */
     private static String quoted(String value) {
-        return value.matches("[\\w./:@,-]*") ? value : "'" + value.replace("'", "'\\''") + "'";
+        if (value.isEmpty()) {
+            return value;
+        }
+        return value.contains("=") ? ShellWords.quote(value) : ShellWords.quoteIfNeeded(value);
     }
 
     /** A temporary file has the mode 0600 from the start. */

@@ -5,6 +5,7 @@ import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.ops.cluster.Foreground;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.text.values.ShellWords;
 import dev.statefulstack.internal.text.values.Template;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -47,8 +48,9 @@ record PodLauncher(
 
     private void send(String pipe) {
         StringBuilder script = new StringBuilder();
-        shell.variables().forEach((name, value) -> script.append("export " + name + "=" + quoted(value) + "\n"));
-        script.append("login_file=" + quoted(shell.file()) + "\nlogin_received=yes\n");
+        shell.variables()
+                .forEach((name, value) -> script.append("export " + name + "=" + ShellWords.quote(value) + "\n"));
+        script.append("login_file=" + ShellWords.quote(shell.file()) + "\nlogin_received=yes\n");
         List<String> words = exec(List.of("--stdin"));
         words.addAll(List.of("sh", "-c", Template.load("shell/send.sh").fill(), pipe));
         Kube.Result result = kube.run(Kube.QUICK, script.toString(), words);
@@ -57,11 +59,6 @@ record PodLauncher(
                     "shell: kubectl cannot pass the login to " + member.name() + ": " + result.problem()));
             err.flush();
         }
-    }
-
-    /** Quotes for any POSIX shell. {@code KubectlText.word} needs bash for line breaks. */
-    private static String quoted(String text) {
-        return "'" + text.replace("'", "'\\''") + "'";
     }
 
     private List<String> exec(List<String> options) {
