@@ -304,6 +304,13 @@ final class SimulatedCluster implements Kube, Timer {
                 return notFound(key);
             }
         }
+        for (ObjectNode map : store.all("configmap")) {
+            // The garbage collector.
+            if (text(map, "/metadata/ownerReferences/0/kind").equals("Job")
+                    && !store.objects.containsKey("job/" + text(map, "/metadata/ownerReferences/0/name"))) {
+                store.objects.remove(Store.key(map));
+            }
+        }
         return ok("deleted");
     }
 

@@ -194,6 +194,11 @@ public record Workload(Document document, MapNode template) {
         return Nodes.maps(template, "spec", "initContainers");
     }
 
+    /** Returns the image of each of {@link #allContainers}. */
+    public List<String> images() {
+        return allContainers().stream().map(each -> Nodes.text(each, "image")).toList();
+    }
+
     public List<MapNode> allContainers() {
         List<MapNode> first = initContainers();
         if (first.isEmpty()) {

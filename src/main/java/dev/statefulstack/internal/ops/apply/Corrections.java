@@ -37,8 +37,7 @@ final class Corrections {
 
     private static Set<String> images(List<Document> manifests) {
         return Workload.statefulSetsIn(manifests).stream()
-                .flatMap(set -> set.allContainers().stream())
-                .map(container -> Nodes.text(container, "image"))
+                .flatMap(set -> set.images().stream())
                 .collect(Collectors.toSet());
     }
 

@@ -10,6 +10,7 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.model.stack.BackupPaths;
 import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.internal.ops.cluster.Cluster;
+import dev.statefulstack.internal.ops.cluster.ClusterJob;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.ProgressLog;
 import dev.statefulstack.internal.ops.cluster.Read;
@@ -96,17 +97,10 @@ public final class Backups {
         if (kube.get(cronJob.namespace(), "cronjob/" + scheduled.name()).isEmpty()) {
             return new Result(false, "the cluster has no " + scheduled.document() + "\n  fix: run statefulstack apply");
         }
-        String name = StoreJobs.uniqueName(scheduled.name());
+        ClusterJob job = jobs.newJob(scheduled.name());
         // The API server's clock, since that of a laptop may be wrong.
-        String created = jobs.create(
-                        "",
-                        "job",
-                        name,
-                        "--from=cronjob/" + scheduled.name(),
-                        "-o",
-                        "jsonpath={.metadata.creationTimestamp}")
-                .strip();
-        Result result = jobs.await(name);
+        String created = jobs.output(job.createFrom(scheduled.name(), "-o", "jsonpath={.metadata.creationTimestamp}"));
+        Result result = jobs.await(job);
         if (result != null) {
             return result;
         }
@@ -117,7 +111,7 @@ public final class Backups {
         }
         return new Result(
                 false,
-                "the Job " + name + " has disappeared, and "
+                "the Job " + job.name() + " has disappeared, and "
                         + (log.isSuccess() ? "the catalog shows no result of it" : "the catalog cannot be read")
                         + "\n  fix: find out what deletes Jobs in this namespace, and run the same command");
     }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * of the store, so it also runs in an empty cluster.
  */
 record ListJob(MapNode job, MapNode scripts) {
-    /** In case the command is killed before it deletes the Job, which owns the ConfigMap. */
+    /** In case the command does not delete the Job, which owns the ConfigMap. */
     private static final int SECONDS = 600;
 
     /** Where a stack backs up to, or what it is restored from. */

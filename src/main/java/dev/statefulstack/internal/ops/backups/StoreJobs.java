@@ -8,36 +8,29 @@ import dev.statefulstack.internal.model.stack.BackupPaths;
 import dev.statefulstack.internal.model.stack.Task;
 import dev.statefulstack.internal.ops.backups.Backups.Result;
 import dev.statefulstack.internal.ops.cluster.Cluster;
+import dev.statefulstack.internal.ops.cluster.ClusterJob;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.ProgressLog;
 import dev.statefulstack.internal.ops.cluster.Read;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
-import dev.statefulstack.internal.ops.cluster.Timer;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.tree.MapNode;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the Jobs through which commands reach a stack's store. Methods throw {@link UnusableInputException} if kubectl fails. */
 final class StoreJobs {
-    /** A pod that has not started by then probably lacks a Secret or an image. */
-    private static final Duration START = Duration.ofMinutes(5);
-
     /** The time in the latest Job's name. The clock alone can repeat itself. */
     private static final AtomicLong LAST_NAME = new AtomicLong();
 
     private final Workload reader;
     private final List<Document> documents;
     private final Kube kube;
-    private final Timer timer;
     private final Waiter waiter;
     private final Duration timeout;
 
@@ -47,14 +40,13 @@ final class StoreJobs {
         this.documents = documents;
         this.timeout = timeout;
         kube = cluster.kube();
-        timer = cluster.timer();
-        waiter = new Waiter(kube, timer, log, namespace -> {});
+        waiter = new Waiter(kube, cluster.timer(), log, namespace -> {});
     }
 
     /** Returns the log of a Job that lists the store. */
     Result list(ListJob.Store store) {
-        String name = uniqueName(Task.name(reader.document().stack(), BackupPaths.BACKUP));
-        ListJob list = ListJob.of(reader, store, documents, name);
+        ClusterJob job = newJob(Task.name(reader.document().stack(), BackupPaths.BACKUP));
+        ListJob list = ListJob.of(reader, store, documents, job.name());
         for (MapNode volume : Nodes.maps(list.pod(), "volumes")) {
             String secret = Nodes.text(volume, "secret", "secretName");
             String key = Nodes.text(
@@ -76,26 +68,17 @@ final class StoreJobs {
                             + " is missing, so no Job can read the store\n  fix: create it first");
         }
         try {
-            String uid = create(YamlWriter.write(List.of(list.job())), "-f", "-", "-o", "jsonpath={.metadata.uid}")
-                    .strip();
-            create(YamlWriter.write(List.of(list.configMapOf(uid))), "-f", "-");
-            Result result = await(name);
+            String uid = output(job.create(list.job(), "-o", "jsonpath={.metadata.uid}"));
+            // The Job owns the ConfigMap, so Kubernetes deletes both.
+            output(kube.call(job.namespace(), YamlWriter.write(List.of(list.configMapOf(uid))), "create", "-f", "-"));
+            Result result = await(job);
             // Without that line, an empty log would pass for an empty store.
             return result != null && (!result.isSuccess() || BackupList.isList(result.text()))
                     ? result
-                    : new Result(false, "the Job " + name + " or its log has disappeared\n  fix: run the same command");
+                    : new Result(
+                            false, "the Job " + job.name() + " or its log has disappeared\n  fix: run the same command");
         } finally {
-            delete(name);
-        }
-    }
-
-    private void delete(String name) {
-        // A second try is cheaper than a leftover that somebody has to find.
-        for (int tries = 0; tries < 2; tries++) {
-            kube.call(reader.namespace(), "", "delete", "job,configmap", name, "--ignore-not-found", "--wait=false");
-            if (kube.readAs("name", reader.namespace(), "job,configmap", name).isAbsent()) {
-                return;
-            }
+            job.discard(false);
         }
     }
 
@@ -111,65 +94,32 @@ final class StoreJobs {
 
     /** Returns null if the Job disappears. */
     @Nullable
-    Result await(String job) {
-        Duration start = timer.now();
-        AtomicBoolean hasStarted = new AtomicBoolean();
-        WorkloadStatus status;
+    Result await(ClusterJob job) {
         try {
-            status = waiter.untilFinished(timeout, reader.namespace(), job, () -> {
-                if (!hasStarted.get() && timer.hasPassed(START, start)) {
-                    hasStarted.set(checkStart(job));
-                }
-            });
+            WorkloadStatus status = job.await(timeout, true);
+            return status == null ? null : new Result(!status.hasFailed(), job.log(status));
         } catch (StoppedException e) {
             return new Result(
                     false,
                     e.getMessage() + "\n  fix: run statefulstack doctor, or raise --timeout. The Job was not stopped");
         }
-        if (status == null) {
-            return null;
-        }
-        String log = kube.call(reader.namespace(), "", "logs", "job/" + job).out();
-        return new Result(!status.hasFailed(), log.isBlank() && status.hasFailed() ? status.failure() : log);
     }
 
-    /** Returns whether a pod of the Job has started, and throws if it is certain that none has. */
-    private boolean checkStart(String job) {
-        Read started = kube.readAs(
-                "name", reader.namespace(), "pods", "-l", "job-name=" + job, "--field-selector=status.phase!=Pending");
-        if (!started.isAbsent()) {
-            return started.isFound();
-        }
-        Read events = kube.readAs(
-                "custom-columns=:.involvedObject.name,:.message",
-                reader.namespace(),
-                "events",
-                "--field-selector=type=Warning");
-        throw StoppedException.failed("the Job " + job + " does not start"
-                + (events.isFound() ? events.text() : "")
-                        .lines()
-                        .filter(line -> line.startsWith(job))
-                        .map(line -> "\n" + line)
-                        .collect(Collectors.joining()));
-    }
-
-    static String uniqueName(String base) {
+    /** Returns a Job with a unique name, which does not exist yet. */
+    ClusterJob newJob(String base) {
         long time = LAST_NAME.updateAndGet(last -> Math.max(last + 1, System.currentTimeMillis()));
-        return base.substring(0, Math.min(base.length(), Names.CRON_JOB)) + "-"
-                + Long.toString(time, Character.MAX_RADIX);
+        String prefix = base.substring(0, Math.min(base.length(), Names.CRON_JOB));
+        return waiter.job(reader.namespace(), prefix + "-" + Long.toString(time, Character.MAX_RADIX));
     }
 
-    /** Creates a Job. The wait for it shows whether that has worked. */
-    String create(String input, String... arguments) {
-        List<String> all = new ArrayList<>(List.of("create"));
-        all.addAll(List.of(arguments));
-        Kube.Result result = kube.run(Kube.QUICK, input, Kube.in(reader.namespace(), all));
+    /** Returns the output of {@code kubectl create}, and throws if it has failed. */
+    String output(Kube.Result result) {
         if (!result.isSuccess()) {
             throw new UnusableInputException(
                     "kubectl create failed for " + reader.namespace() + "/"
                             + reader.document().stack() + ": " + result.problem()
                             + "\n  fix: correct that error, or name the cluster with --context. You need the permission to create Jobs there");
         }
-        return result.out();
+        return result.out().strip();
     }
 }

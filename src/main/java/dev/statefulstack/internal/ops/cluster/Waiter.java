@@ -17,7 +17,6 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Polls until a condition holds. The timeout restarts with each status that is new, so a long rollout needs no long timeout. */
 @Internal
@@ -163,31 +162,9 @@ public final class Waiter {
         until(timeout, namespaces, () -> poll(workloads, watched, test));
     }
 
-    /**
-     * Waits until a Job has completed or failed.
-     *
-     * @param whileRunning is called after each look at the running Job, and may throw
-     * @return null if the Job has disappeared, so that its result is unknown
-     */
-    public @Nullable WorkloadStatus untilFinished(
-            Duration timeout, String namespace, String job, Runnable whileRunning) {
-        List<WorkloadStatus> last = new ArrayList<>();
-        until(timeout, List.of(namespace), () -> {
-            Read read = kube.read(namespace, "job/" + job);
-            if (read.isUnknown() && !read.result().isForbidden()) {
-                return Poll.pending(
-                        "kubectl cannot read job/" + job + ": " + read.result().problem());
-            }
-            workOn(read.documents());
-            last.clear();
-            read.documents().forEach(live -> last.add(new WorkloadStatus(live)));
-            if (last.isEmpty() || last.get(0).isComplete() || last.get(0).hasFailed()) {
-                return Poll.DONE;
-            }
-            whileRunning.run();
-            return Poll.pending(last.get(0) + jobs.notes(last));
-        });
-        return last.isEmpty() ? null : last.get(0);
+    /** Returns the Job of this name, which need not exist. */
+    public ClusterJob job(String namespace, String name) {
+        return new ClusterJob(kube, timer, this, namespace, name);
     }
 
     /**

@@ -38,14 +38,14 @@ public record ProbeJob(Workload workload, List<String> images, List<NewVolume> v
     static List<ProbeJob> of(Preflight preflight, List<NewVolume> volumes) {
         Set<String> stacks = preflight.stacks();
         Set<String> known = new HashSet<>();
-        Workload.in(preflight.before).forEach(workload -> known.addAll(images(workload)));
+        Workload.in(preflight.before).forEach(workload -> known.addAll(workload.images()));
         List<ProbeJob> probes = new ArrayList<>();
         for (Workload workload : Workload.in(preflight.applied())) {
             if (!(stacks.contains(workload.document().stackId()) || preflight.replacesReconciler(workload))
                     || workload.replicas() == 0) {
                 continue;
             }
-            List<String> images = images(workload).stream().filter(known::add).toList();
+            List<String> images = workload.images().stream().filter(known::add).toList();
             Set<String> classes = new HashSet<>();
             List<NewVolume> probed = volumes.stream()
                     .filter(volume -> AppliedManifest.isSame(volume.set().document(), workload.document())
@@ -59,16 +59,10 @@ public record ProbeJob(Workload workload, List<String> images, List<NewVolume> v
                     .toList();
             if (!images.isEmpty() || !probed.isEmpty()) {
                 probes.add(new ProbeJob(
-                        workload, images.isEmpty() ? images(workload).subList(0, 1) : images, probed));
+                        workload, images.isEmpty() ? workload.images().subList(0, 1) : images, probed));
             }
         }
         return probes;
-    }
-
-    private static List<String> images(Workload workload) {
-        return workload.allContainers().stream()
-                .map(container -> Nodes.text(container, "image"))
-                .toList();
     }
 
     String name() {
@@ -121,7 +115,7 @@ public record ProbeJob(Workload workload, List<String> images, List<NewVolume> v
     }
 
     private Node container(String image) {
-        MapNode original = workload.allContainers().get(images(workload).indexOf(image));
+        MapNode original = workload.allContainers().get(workload.images().indexOf(image));
         MapNode amounts = tree("cpu", "100m", "memory", "64Mi")
                 .withEntry("ephemeral-storage", Nodes.find(original, "resources", "limits", "ephemeral-storage"));
         MapNode security = original.get("securityContext") instanceof MapNode own

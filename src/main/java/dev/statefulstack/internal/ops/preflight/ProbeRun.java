@@ -3,6 +3,7 @@ package dev.statefulstack.internal.ops.preflight;
 import dev.statefulstack.internal.model.action.ShellLine;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.WaitingReasons;
+import dev.statefulstack.internal.ops.cluster.ClusterJob;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.Read;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
@@ -10,7 +11,6 @@ import dev.statefulstack.internal.ops.cluster.Timer;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.text.values.Lists;
-import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.tree.MapNode;
 import java.time.Duration;
 import java.util.HashMap;
@@ -37,16 +37,14 @@ final class ProbeRun {
     private final Preflight preflight;
     private final ProbeJob probe;
     private final Kube kube;
-    private final String namespace;
-    private final String job;
+    private final ClusterJob job;
     private final String subject;
 
     ProbeRun(Preflight preflight, ProbeJob probe) {
         this.preflight = preflight;
         this.probe = probe;
         kube = preflight.session.kube;
-        namespace = probe.workload().namespace();
-        job = "job/" + probe.name();
+        job = preflight.session.waiter.job(probe.workload().namespace(), probe.name());
         subject = String.join(
                 ", ",
                 Lists.concat(
@@ -59,8 +57,8 @@ final class ProbeRun {
     void run() {
         preflight.session.log.heading("probing " + subject);
         // A killed run's probe may have had other images.
-        delete();
-        Kube.Result created = kube.call(namespace, YamlWriter.write(List.of(probe.manifest())), "create", "-f", "-");
+        job.discard(true);
+        Kube.Result created = job.create(probe.manifest());
         try {
             if (created.isSuccess()) {
                 await();
@@ -71,17 +69,12 @@ final class ProbeRun {
                 throw StoppedException.failed("kubectl cannot create " + job + ": " + created.problem());
             }
         } finally {
-            delete();
+            job.discard(true);
         }
     }
 
-    /** If this fails, the Job removes itself. */
-    private void delete() {
-        kube.call(namespace, "", "delete", job, "--cascade=foreground", "--ignore-not-found");
-    }
-
     private void await() {
-        Timer timer = preflight.session.cluster.timer();
+        Timer timer = job.timer();
         Map<String, Duration> since = new HashMap<>();
         for (Delay delay = look(); delay != null; delay = look()) {
             if (timer.hasPassed(
@@ -103,7 +96,7 @@ final class ProbeRun {
 
     /** Returns null when the probe has passed. */
     private @Nullable Delay look() {
-        Read pods = kube.read(namespace, "pods", "--selector=job-name=" + probe.name())
+        Read pods = kube.read(job.namespace(), "pods", "--selector=job-name=" + probe.name())
                 .orThrowUnlessForbidden("the pod of " + job);
         if (pods.isUnknown()) {
             return new Delay("you may not list pods", Duration.ZERO, "");
@@ -111,7 +104,7 @@ final class ProbeRun {
         if (!pods.documents().isEmpty()) {
             return look(pods.documents().get(0).root());
         }
-        Read live = kube.read(namespace, job);
+        Read live = kube.read(job.namespace(), job.toString());
         return live.isFound() && new WorkloadStatus(live.documents().get(0)).isComplete()
                 ? null
                 : new Delay(job + " has no pod, as when a quota or a policy rejects it", PATIENCE, "");
@@ -162,7 +155,7 @@ final class ProbeRun {
         boolean awaitsVolume = !probe.volumes().isEmpty()
                 && !reason.contains("Insufficient")
                 && (reason.isEmpty() || reason.matches("(?s).*([Vv]olume|storage).*"))
-                && kube.readAs("name", namespace, "pvc")
+                && kube.readAs("name", job.namespace(), "pvc")
                         .orThrowUnlessForbidden("the PVCs")
                         .result()
                         .out()
@@ -175,7 +168,7 @@ final class ProbeRun {
                         PROVISIONING,
                         "check the class's provisioner and zones with "
                                 + ShellLine.PLAIN.kubectl(
-                                        namespace,
+                                        job.namespace(),
                                         List.of(
                                                 "get",
                                                 "events",

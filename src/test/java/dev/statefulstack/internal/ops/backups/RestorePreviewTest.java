@@ -102,7 +102,7 @@ class RestorePreviewTest {
         Workload.statefulSetsIn(documents(yaml))
                 .forEach(set -> assertThat(job.podLabels().entrySet())
                         .doesNotContainAnyElementsOf(set.selector().entrySet()));
-        assertThat(deleted).contains(job.name());
+        assertThat(deleted).contains("job/" + job.name(), "--wait=false");
     }
 
     @Test
@@ -117,6 +117,13 @@ class RestorePreviewTest {
                 .isEmpty();
         assertThat(created).isEmpty();
         assertThat(preview(yaml, other)).contains("is restored up to", "already has PVCs");
+    }
+
+    @Test
+    void aFailedCleanupHidesNoResult() throws IOException {
+        refused = "delete";
+
+        assertThat(preview(manifests("etcd"), "")).contains("is restored up to");
     }
 
     @ParameterizedTest
