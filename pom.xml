@@ -76,6 +76,8 @@
     <!-- The files that the library reads, as a class. -->
     <made.sources>${project.build.directory}/generated-sources/texts</made.sources>
     <made.resources>${project.build.directory}/generated-resources</made.resources>
+    <!-- For the CLI's version. Not among the classes, whose content is in the keys of caches. -->
+    <made.commit>${project.build.directory}/commit.txt</made.commit>
   </properties>
 
   <dependencies>
@@ -502,6 +504,10 @@
                   <resource>META-INF/LICENSE</resource>
                   <file>${project.basedir}/LICENSE</file>
                 </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>dev/statefulstack/commit.txt</resource>
+                  <file>${made.commit}</file>
+                </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>dev.statefulstack.Main</mainClass>
                   <manifestEntries>
@@ -635,7 +641,7 @@
             <configuration>
               <executable>${java.home}/bin/java</executable>
               <!-- Not as single arguments: -Dexec.args, which is for exec:java, would replace them. -->
-              <commandlineArgs>src/main/build/MakeSources.java "${made.sources}/dev/statefulstack/internal/text/values/Texts.java" "${made.resources}/dev/statefulstack/statefulstack.jsh" templates src/main/texts</commandlineArgs>
+              <commandlineArgs>"-Dcommit.file=${made.commit}" src/main/build/MakeSources.java "${made.sources}/dev/statefulstack/internal/text/values/Texts.java" "${made.resources}/dev/statefulstack/statefulstack.jsh" templates src/main/texts</commandlineArgs>
             </configuration>
           </execution>
         </executions>

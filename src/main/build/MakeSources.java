@@ -1,4 +1,5 @@
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,10 +13,36 @@ class MakeSources {
     /** Longer texts have a class of their own, so that those who do not read them do not load them. */
     private static final int LONG = 10_000;
 
-    /** Arguments: the class of texts and the startup file to write, then folders with texts. */
+    /**
+     * Arguments: the class of texts and the startup file to write, then folders with texts. The property {@code commit.file} names
+     * a file for the commit.
+     */
     public static void main(String[] arguments) throws IOException {
         texts(Path.of(arguments[0]), List.of(arguments).subList(2, arguments.length));
         startup(Path.of(arguments[1]));
+        String commitFile = System.getProperty("commit.file");
+        if (commitFile != null) {
+            write(Path.of(commitFile), commit());
+        }
+    }
+
+    /**
+     * Returns the first eight digits of the checked-out commit, or an empty string if it is unknown. Git's own abbreviation
+     * depends on the clone, so the jar would not be reproducible.
+     */
+    private static String commit() {
+        ProcessBuilder git = new ProcessBuilder("git", "rev-parse", "--show-prefix", "HEAD")
+                .redirectError(ProcessBuilder.Redirect.DISCARD);
+        // A hook of another repository sets these.
+        git.environment().keySet().removeAll(List.of("GIT_DIR", "GIT_WORK_TREE"));
+        try {
+            String output = new String(git.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            // The first line is empty at a repository's root. Anywhere else, this is a copy inside another repository.
+            Matcher commit = Pattern.compile("\\R([0-9a-f]{8})[0-9a-f]+\\R").matcher(output);
+            return commit.matches() ? commit.group(1) : "";
+        } catch (IOException gitIsMissing) {
+            return "";
+        }
     }
 
     /** What scripts have without an import: with all that stands beside the stacks which StatefulStack makes. */
@@ -38,6 +65,7 @@ class MakeSources {
     private static void texts(Path target, List<String> folders) throws IOException {
         StringBuilder source = new StringBuilder("package dev.statefulstack.internal.text.values;\n\n")
                 .append("/** Made by src/main/build/MakeSources.java. */\n")
+                .append("@dev.statefulstack.annotation.Internal\n")
                 .append("public final class Texts {\n    private Texts() {}\n\n")
                 .append("    /** The text of a file, by its path in its folder. */\n")
                 .append("    public static String of(String file) {\n        return switch (file) {\n");

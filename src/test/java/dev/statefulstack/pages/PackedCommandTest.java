@@ -160,6 +160,16 @@ class PackedCommandTest {
     }
 
     @Test
+    void theVersionNamesTheCommitThatTheBuildRecorded() throws Exception {
+        String commit = Files.readString(Path.of("target/commit.txt"));
+        String version = unpacked.getFileName().toString().replace("statefulstack-", "statefulstack ");
+
+        Processes.Result result = statefulstack(Path.of(System.getProperty("java.home")), "--version");
+
+        assertThat(result.out()).isEqualTo(version + (commit.isEmpty() ? "" : " (commit " + commit + ")") + "\n");
+    }
+
+    @Test
     void aJavaHomeWithoutJavaIsNamed() throws Exception {
         Processes.Result result = statefulstack(folder.resolve("nowhere"), "--version");
 

@@ -51,11 +51,16 @@ public record Page(Path file, String text) {
      * @param start where the text begins on the page
      */
     record Block(String note, String language, String title, String text, int start) {
-        /** Whether this block shows the output. A line of three dots stands for any others. */
+        /**
+         * Whether this block shows the output. A line of three dots stands for any others, and the commit {@code 1a2b3c4d} for any
+         * commit or none.
+         */
         boolean isLike(String output) {
             StringBuilder pattern = new StringBuilder();
             for (String line : text.split("\n", -1)) {
-                pattern.append(line.strip().equals("...") ? "(?:.*\n)*?" : Pattern.quote(line) + "\n");
+                String quoted =
+                        Pattern.quote(line).replace(" (commit 1a2b3c4d)", "\\E(?: \\(commit [0-9a-f]{8}\\))?\\Q");
+                pattern.append(line.strip().equals("...") ? "(?:.*\n)*?" : quoted + "\n");
             }
             return Pattern.matches(pattern.substring(0, pattern.length() - 1), output);
         }

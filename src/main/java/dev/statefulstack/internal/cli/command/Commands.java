@@ -8,6 +8,8 @@ import dev.statefulstack.internal.text.files.Utf8Stream;
 import dev.statefulstack.script.Problem;
 import dev.statefulstack.script.ScriptCache;
 import dev.statefulstack.script.ScriptRunner;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -224,12 +226,20 @@ public final class Commands {
         return command.getCommandSpec().exitCodeOnInvalidInput();
     }
 
-    /** From the jar's manifest. */
+    /** Provides the version from the jar's manifest, and the commit if the build has recorded one. */
     static final class Version implements CommandLine.IVersionProvider {
         @Override
-        public String[] getVersion() {
+        public String[] getVersion() throws IOException {
             String version = Commands.class.getPackage().getImplementationVersion();
-            return new String[] {"statefulstack " + (version == null ? "(not from a jar)" : version)};
+            return new String[] {"statefulstack " + (version == null ? "(not from a jar)" : version) + commit()};
+        }
+
+        /** Returns the suffix that names the commit, or an empty string. Only the CLI's jar has the file. */
+        private static String commit() throws IOException {
+            try (InputStream file = Commands.class.getResourceAsStream("/dev/statefulstack/commit.txt")) {
+                String commit = file == null ? "" : new String(file.readAllBytes(), StandardCharsets.UTF_8);
+                return commit.isEmpty() ? "" : " (commit " + commit + ")";
+            }
         }
     }
 }
