@@ -34,7 +34,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        system: [cassandra, elasticsearch, etcd, kafka, postgresql, rabbitmq, valkey, zookeeper]
+        system: [cassandra, connect, elasticsearch, etcd, kafka, postgresql, rabbitmq, valkey, zookeeper]
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:

@@ -3,6 +3,7 @@
 #
 #   published.sh SYSTEM KUBECONFIG [MAVEN OPTION]...
 #
+# SYSTEM is cassandra, connect, elasticsearch, etcd, kafka, postgresql, rabbitmq, valkey or zookeeper.
 # It fails if no test has run, or if one was skipped. Maven calls both a success.
 set -euo pipefail
 [ $# -ge 2 ] || { echo 'usage: published.sh SYSTEM KUBECONFIG [MAVEN OPTION]...' >&2; exit 2; }

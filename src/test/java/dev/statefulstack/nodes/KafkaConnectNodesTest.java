@@ -108,6 +108,7 @@ class KafkaConnectNodesTest {
 
     @Test
     @Tag("extended")
+    @Tag("published-connect")
     void aConsumerSkipsNoRecordAfterTheCutover() throws IOException {
         try (Scenario scenario = new Scenario("kafka", "kafka-connect", "monitoring")) {
             MirrorRun run = new MirrorRun(scenario);

@@ -30,8 +30,13 @@ final class MirrorRun {
     private static final KafkaStack KAFKA = KafkaConnectNodesTest.KAFKA.login("orders");
     private static final String SOURCE = OLD.clientView().address();
     private static final String TARGET = KAFKA.clientView().address();
-    private static final KafkaConnectStack CONNECT = KafkaConnectNodesTest.CONNECT
-            .image("apache/kafka:4.3.1")
+
+    /** The build's image of the default version has no MirrorMaker, and the published one has. */
+    private static final KafkaConnectStack WORKERS = GivenCluster.isUsed()
+            ? KafkaConnectNodesTest.CONNECT
+            : KafkaConnectNodesTest.CONNECT.image("apache/kafka:4.3.1");
+
+    private static final KafkaConnectStack CONNECT = WORKERS
             .replicas(1)
             .secure()
             .monitoring(Prometheus.withoutOperator())
@@ -124,6 +129,9 @@ final class MirrorRun {
     }
 
     void runAnotherConnector() {
+        if (GivenCluster.skips("the connector from a plugin", "only the build makes the plugin's image")) {
+            return;
+        }
         KafkaConnectStack sink = CONNECT.uses(KAFKA, Grant.read(TOPIC))
                 .plugin("files", "test/file-plugin:1", "/plugin")
                 .connector(

@@ -222,22 +222,25 @@ class PostgreSqlUpgradeNodesTest {
                     newer.clientView(),
                     1);
             String checksums = members.atPrimary("orders", CHECKSUMS);
-            // The two images have different versions of TimescaleDB.
-            members.atPrimary("postgres", "CREATE DATABASE series");
-            members.atPrimary("series", "CREATE EXTENSION timescaledb");
-            members.atPrimary(
-                    "series",
-                    "CREATE TABLE readings (at timestamptz NOT NULL); SELECT create_hypertable('readings', 'at')");
-            assertThat(scenario.run("statefulstack apply --yes "
-                                    + scenario.file(
-                                            "newer.yaml",
-                                            Manifests.of(etcd, newer).yaml()) + " 2>&1")
-                            .out())
-                    .contains("the database series uses $libdir/timescaledb-");
-            members.atPrimary("postgres", "DROP DATABASE series (FORCE)");
+            if (!GivenCluster.skips("the refusal", "both published images have the same version of TimescaleDB")) {
+                checkMissingLibraryIsRefused(
+                        scenario, members, Manifests.of(etcd, newer).yaml());
+            }
             scenario.within(Budget.FULL_STOP)
                     .update("the upgrade", Manifests.of(etcd, newer).yaml());
             isUpgraded(members, checksums, "shop-0");
         }
+    }
+
+    /** The build's two images have different versions of TimescaleDB, so the newer one lacks the database's library. */
+    private static void checkMissingLibraryIsRefused(Scenario scenario, PostgreSqlMembers members, String newer) {
+        members.atPrimary("postgres", "CREATE DATABASE series");
+        members.atPrimary("series", "CREATE EXTENSION timescaledb");
+        members.atPrimary(
+                "series", "CREATE TABLE readings (at timestamptz NOT NULL); SELECT create_hypertable('readings', 'at')");
+        assertThat(scenario.run("statefulstack apply --yes " + scenario.file("newer.yaml", newer) + " 2>&1")
+                        .out())
+                .contains("the database series uses $libdir/timescaledb-");
+        members.atPrimary("postgres", "DROP DATABASE series (FORCE)");
     }
 }

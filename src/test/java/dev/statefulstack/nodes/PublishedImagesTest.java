@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,8 +23,11 @@ class PublishedImagesTest {
 
     @Test
     void eachSystemHasAJobAndATaggedTest() throws IOException {
-        List<String> systems = Systems.WITH_STACKS.stream()
-                .map(system -> system.servers().name())
+        // Connect runs Kafka's image, but Kafka's tests start no worker.
+        List<String> systems = Stream.concat(
+                        Systems.WITH_STACKS.stream()
+                                .map(system -> system.servers().name()),
+                        Stream.of("connect"))
                 .distinct()
                 .sorted()
                 .toList();
