@@ -60,6 +60,7 @@
     <!-- 31.0.0 is published without its util artifact. -->
     <approvaltests.version>30.1.1</approvaltests.version>
     <archunit.version>1.5.0</archunit.version>
+    <japicmp.version>0.27.0</japicmp.version>
     <kafka.version>4.3.1</kafka.version>
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>
@@ -260,6 +261,19 @@
       <artifactId>jqwik</artifactId>
       <version>${jqwik.version}</version>
       <scope>test</scope>
+    </dependency>
+    <!-- Compares the API with the baseline's. JAXB's runtime is only for its XML reports. -->
+    <dependency>
+      <groupId>com.github.siom79.japicmp</groupId>
+      <artifactId>japicmp</artifactId>
+      <version>${japicmp.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.glassfish.jaxb</groupId>
+          <artifactId>jaxb-runtime</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- The tests of Connect's Job write and read with Kafka's own clients. Their topology has no state store. -->
     <dependency>

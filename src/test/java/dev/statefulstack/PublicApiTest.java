@@ -43,9 +43,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * What users' code, scripts, poms and manifests name stays as {@code golden/released} has it: types and methods that can be
- * reached from where users begin, options of commands, parameters of goals, and ids of rules. To add what is new:
- * {@code mvn test -Dtest=PublicApiTest -Dapi=accept}.
+ * The options of commands, the parameters of goals and the IDs of rules stay as {@code golden/released} lists them. To add new ones:
+ * {@code mvn test -Dtest=PublicApiTest -Dapi=accept}. The types that users can reach are exactly those without {@link Internal};
+ * {@link ApiCompatibilityTest} checks that they stay compatible.
  */
 class PublicApiTest {
     private static final Path RELEASED = Path.of("golden/released");
@@ -88,24 +88,12 @@ class PublicApiTest {
 
     private static final String ROOT = "dev.statefulstack.";
     private static final Pattern OURS = Pattern.compile("dev\\.statefulstack(?:\\.[\\w$]+)+");
-    private static final Pattern PACKAGES = Pattern.compile("\\b(?:dev\\.statefulstack|java)\\.(?:[a-z]+\\.)*");
-
-    @Test
-    void typesAndMethodsStay() throws Exception {
-        SortedMap<String, Set<String>> now = api();
-        SortedMap<String, Set<String>> released = released("api.txt", now);
-        assertThat(lost(released, now)).as(LOST).isEmpty();
-        assertThat(lost(now, released))
-                .as("users who implement the interface lack this new method: make it a default method")
-                .noneMatch(line ->
-                        line.contains(": abstract ") && released.containsKey(line.substring(0, line.indexOf(": "))));
-    }
 
     @Test
     @Tag("exhaustive")
     void everyPublicTypeIsEitherApiOrInternal() throws Exception {
         Set<String> api = new TreeSet<>();
-        api().keySet().forEach(type -> api.add(ROOT + type.replaceFirst("\\$.*", "")));
+        api().forEach(type -> api.add(ROOT + type.replaceFirst("\\$.*", "")));
         List<String> unmarked = new ClassFileImporter()
                 .importPath("target/classes").stream()
                         .filter(type ->
@@ -199,7 +187,7 @@ class PublicApiTest {
     @Test
     void toolsFindIgnoredCopies() throws Exception {
         List<String> silent = new ArrayList<>();
-        for (String name : api().keySet()) {
+        for (String name : api()) {
             Class<?> type = Class.forName(ROOT + name);
             boolean copies = Stream.of(type.getDeclaredMethods())
                     .anyMatch(method -> isPublic(method.getModifiers())
@@ -252,23 +240,19 @@ class PublicApiTest {
         return api;
     }
 
-    static SortedMap<String, Set<String>> api() throws Exception {
-        SortedMap<String, Set<String>> api = new TreeMap<>();
+    /** Returns the types that users can reach from {@link #BEGINNINGS}, by their names below the root package. */
+    static Set<String> api() throws ClassNotFoundException {
+        Set<String> api = new TreeSet<>();
         Deque<Class<?>> next = new ArrayDeque<>(BEGINNINGS);
         while (!next.isEmpty()) {
             Class<?> type = next.remove();
-            Set<String> members = new TreeSet<>();
-            if (api.putIfAbsent(type.getName().substring(ROOT.length()), members) == null) {
+            if (api.add(type.getName().substring(ROOT.length()))) {
                 for (String member : members(type)) {
                     List<String> ours = OURS.matcher(member)
                             .results()
                             .map(MatchResult::group)
                             .toList();
                     if (ours.stream().noneMatch(name -> INTERNAL.contains(name.substring(ROOT.length())))) {
-                        members.add(PACKAGES.matcher(member)
-                                .replaceAll("")
-                                .replace('$', '.')
-                                .replaceAll(",\\s*", ", "));
                         for (String name : ours) {
                             next.add(Class.forName(name));
                         }
@@ -289,7 +273,7 @@ class PublicApiTest {
             }
         }
         for (Method method : type.getDeclaredMethods()) {
-            if (isPublic(method.getModifiers()) && !method.isSynthetic() && !isOfEveryObject(method)) {
+            if (isPublic(method.getModifiers()) && !method.isSynthetic()) {
                 members.add(signature(method.toGenericString(), type, method.getName()));
             }
         }
@@ -300,7 +284,7 @@ class PublicApiTest {
         Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
                 .filter(above -> above.getName().startsWith(ROOT))
                 .forEach(above -> {
-                    found.add("is " + above.getName());
+                    found.add(above.getName());
                     supertypes(above, found);
                 });
     }
@@ -309,14 +293,8 @@ class PublicApiTest {
         return Modifier.isPublic(modifiers);
     }
 
-    private static boolean isOfEveryObject(Method method) {
-        return Stream.of(Object.class.getMethods())
-                .anyMatch(other -> other.getName().equals(method.getName())
-                        && List.of(other.getParameterTypes()).equals(List.of(method.getParameterTypes())));
-    }
-
     private static String signature(String generic, Class<?> type, String name) {
-        return generic.replace(type.getName() + "." + name, name).replaceAll("\\b(?:public|final|synchronized) ", "");
+        return generic.replace(type.getName() + "." + name, name);
     }
 
     /** Those of all classes, and those that systems make from their descriptions. */

@@ -21,7 +21,7 @@ public final class PublicOptions {
     public static List<Class<?>> types() {
         try {
             List<Class<?>> types = new ArrayList<>();
-            for (String name : PublicApiTest.api().keySet()) {
+            for (String name : PublicApiTest.api()) {
                 types.add(Class.forName("dev.statefulstack." + name).getNestHost());
             }
             return types.stream()
