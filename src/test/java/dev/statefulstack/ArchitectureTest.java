@@ -51,6 +51,7 @@ class ArchitectureTest {
             "rules",
             "diagram",
             "diff",
+            "input",
             "change",
             "drift",
             "live",
@@ -148,7 +149,7 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackages("..cluster", "..kustomize", "..files")
             .and()
-            .doNotHaveFullyQualifiedName(ROOT + ".change.Git")
+            .doNotHaveFullyQualifiedName(ROOT + ".internal.analysis.input.Git")
             .should()
             .dependOnClassesThat()
             .haveSimpleName("Subprocess");
@@ -157,9 +158,14 @@ class ArchitectureTest {
     static final ArchRule differencesKnowNoVerdict = onlyUses("diff", "manifest", "tree", "yaml", "model");
 
     @ArchTest
+    static final ArchRule inputsKnowNoVerdict =
+            onlyUses("input", "diff", "kustomize", "manifest", "tree", "yaml", "files");
+
+    @ArchTest
     static final ArchRule changesUseFindingsAndTheTreeAndKnowNoSystem = onlyUses(
             "change",
             "diff",
+            "input",
             "action",
             "health",
             "credential",

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.diff.Comparison;
 import dev.statefulstack.internal.analysis.diff.Difference;
+import dev.statefulstack.internal.analysis.input.SkippedFile;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.action.Operation;

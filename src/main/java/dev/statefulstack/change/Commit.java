@@ -1,6 +1,7 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.analysis.input.Git;
 import dev.statefulstack.internal.model.manifest.Document;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,8 +19,10 @@ public record Commit(String id, String directory) {
         if (!id.matches("[0-9a-f]{40}|[0-9a-f]{64}")) {
             throw new UnusableInputException("its source names no Git commit");
         }
-        new Git(clone).fetch(id);
-        Snapshot snapshot = Snapshot.ofRevision(clone, id + ":" + directory.replaceFirst("^(\\.?/|\\.$)+", ""));
+        Snapshot snapshot = Snapshot.reading(() -> {
+            new Git(clone).fetch(id);
+            return Snapshot.ofRevision(clone, id + ":" + directory.replaceFirst("^(\\.?/|\\.$)+", ""));
+        });
         if (snapshot.isTransformed()) {
             throw new UnusableInputException("Kustomize cannot build " + directory + " in " + this);
         }

@@ -1,6 +1,7 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.analysis.input.SkippedFile;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.tree.Position;

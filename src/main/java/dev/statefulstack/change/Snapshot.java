@@ -2,7 +2,13 @@ package dev.statefulstack.change;
 
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.internal.analysis.diff.StoredObject;
+import dev.statefulstack.internal.analysis.input.Git;
+import dev.statefulstack.internal.analysis.input.InputException;
+import dev.statefulstack.internal.analysis.input.RevisionTree;
+import dev.statefulstack.internal.analysis.input.SkippedFile;
+import dev.statefulstack.internal.analysis.input.VersionFiles;
 import dev.statefulstack.internal.analysis.kustomize.DiskTree;
+import dev.statefulstack.internal.analysis.kustomize.FileTree;
 import dev.statefulstack.internal.analysis.kustomize.Kustomize;
 import dev.statefulstack.internal.analysis.kustomize.Rendering;
 import dev.statefulstack.internal.model.manifest.Document;
@@ -27,6 +33,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One version of the manifests: from files, a git revision, a string or a live cluster. */
@@ -127,8 +134,7 @@ public final class Snapshot {
     private static Snapshot of(Path path, Kustomize kustomize) {
         List<Source> files = files(path);
         String folder = slashes(path.startsWith(".") ? path.normalize() : path);
-        Rendering rendering = new Rendering(files, new DiskTree(List.of(slashes(path))), kustomize);
-        VersionFiles read = VersionFiles.read(folder, rendering, Collections.emptyMap());
+        VersionFiles read = parse(folder, files, new DiskTree(List.of(slashes(path))), kustomize);
         Snapshot all = required(new Snapshot(FileNames.text(path), read, false, false));
         return Files.isDirectory(path) ? all : all.asPart();
     }
@@ -161,10 +167,9 @@ public final class Snapshot {
     /** Like {@link #ofRevision(Path, String)}, with other settings for Kustomize. */
     public static Snapshot ofRevision(Path repository, String place, Kustomize kustomize) {
         Git git = new Git(repository);
-        List<Source> files = files(git, place);
+        List<Source> files = reading(() -> files(git, place));
         boolean isFile = files.size() == 1 && files.get(0).explicit();
-        Rendering rendering = new Rendering(files, new RevisionTree(git, place), kustomize);
-        VersionFiles read = VersionFiles.read(place, rendering, Collections.emptyMap());
+        VersionFiles read = parse(place, files, new RevisionTree(git, place), kustomize);
         Snapshot all = required(new Snapshot(place, read, true, false));
         return isFile ? all.asPart() : all;
     }
@@ -186,7 +191,7 @@ public final class Snapshot {
     public static String base(String folder, String revision) {
         Git git = new Git(Path.of("."));
         Path relative = Path.of("").toAbsolutePath().relativize(Path.of(folder).toAbsolutePath());
-        String place = git.base(revision).substring(0, SHORT_ID) + ":./"
+        String place = reading(() -> git.base(revision)).substring(0, SHORT_ID) + ":./"
                 + relative.toString().replace('\\', '/');
         return git.has(place) ? place : "";
     }
@@ -203,7 +208,7 @@ public final class Snapshot {
             // Without a leading dot, git resolves the path from the repository's root. Source: gitrevisions(7),
             // <rev>:<path>.
             boolean isRelative = path.startsWith("./") || path.startsWith("../");
-            Path start = Path.of(isRelative ? "" : new Git(Path.of(".")).prefix());
+            Path start = Path.of(isRelative ? "" : reading(new Git(Path.of("."))::prefix));
             return slashes(start.relativize(Path.of(path).normalize()));
         }
         Path working = Path.of("").toAbsolutePath();
@@ -234,8 +239,7 @@ public final class Snapshot {
         Path path = FileNames.path(folder);
         if (!Files.exists(path) && folder.indexOf(':') > 0) {
             Set<String> wanted = new HashSet<>(names);
-            new Git(Path.of("."))
-                    .read(folder, wanted::contains)
+            reading(() -> new Git(Path.of(".")).read(folder, wanted::contains))
                     .forEach((name, bytes) -> texts.put(name, FileText.of(bytes).text()));
             return texts;
         }
@@ -277,7 +281,7 @@ public final class Snapshot {
             sources.add(new Source(path, file.getValue().getBytes(StandardCharsets.UTF_8), true));
             lines.put(path, origins.getOrDefault(file.getKey(), ""));
         }
-        return new Snapshot(name, VersionFiles.read(name, inMemory(sources), lines), false, false);
+        return inMemory(name, sources, lines);
     }
 
     /**
@@ -335,13 +339,27 @@ public final class Snapshot {
         return snapshot;
     }
 
-    private static Rendering inMemory(List<Source> sources) {
-        return new Rendering(sources, new DiskTree(List.of()), Kustomize.DEFAULT);
+    /** Runs a reader, and translates its failure to the API's exception. It gets no cause, which a script's error would print. */
+    static <T> T reading(Supplier<T> reader) {
+        try {
+            return reader.get();
+        } catch (InputException e) {
+            throw new UnusableInputException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Builds the kustomizations, which may read more files from the tree, and parses the result. */
+    private static VersionFiles parse(String folder, List<Source> files, FileTree tree, Kustomize kustomize) {
+        return reading(() -> VersionFiles.read(folder, new Rendering(files, tree, kustomize), Collections.emptyMap()));
+    }
+
+    private static Snapshot inMemory(String name, List<Source> sources, Map<String, Object> origins) {
+        Rendering rendering = new Rendering(sources, new DiskTree(List.of()), Kustomize.DEFAULT);
+        return new Snapshot(name, reading(() -> VersionFiles.read(name, rendering, origins)), false, false);
     }
 
     private static Snapshot ofBytes(String name, byte[] bytes) {
-        List<Source> source = List.of(new Source(name, bytes, true));
-        return new Snapshot(name, VersionFiles.read(name, inMemory(source), Collections.emptyMap()), false, false);
+        return inMemory(name, List.of(new Source(name, bytes, true)), Collections.emptyMap());
     }
 
     /**

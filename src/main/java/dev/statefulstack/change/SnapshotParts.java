@@ -1,6 +1,7 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.analysis.input.VersionFiles;
 import dev.statefulstack.internal.model.manifest.Document;
 import java.util.function.Predicate;
 

@@ -3,6 +3,7 @@ package dev.statefulstack.change;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.analysis.input.SkippedFile;
 import dev.statefulstack.tree.Position;
 import java.util.ArrayList;
 import java.util.Comparator;

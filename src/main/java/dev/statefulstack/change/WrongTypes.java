@@ -3,6 +3,7 @@ package dev.statefulstack.change;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.diff.Comparison;
 import dev.statefulstack.internal.analysis.diff.StoredObject;
+import dev.statefulstack.internal.analysis.input.SkippedFile;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.FieldTypes;
 import dev.statefulstack.internal.model.manifest.FieldTypes.Mismatch;

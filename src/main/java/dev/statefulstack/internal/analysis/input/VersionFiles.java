@@ -1,5 +1,6 @@
-package dev.statefulstack.change;
+package dev.statefulstack.internal.analysis.input;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.analysis.diff.Comparison;
 import dev.statefulstack.internal.analysis.kustomize.NotBuilt;
 import dev.statefulstack.internal.analysis.kustomize.Rendering;
@@ -26,7 +27,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The contents of one version's files: manifests, and everything that is skipped. */
-final class VersionFiles {
+@Internal
+public final class VersionFiles {
     private static final int MAX_PROBLEMS = 10;
 
     private static final String TEMPLATE =
@@ -67,7 +69,7 @@ final class VersionFiles {
     }
 
     /** Wraps manifests that are already parsed. */
-    static VersionFiles of(String folder, List<Document> documents) {
+    public static VersionFiles of(String folder, List<Document> documents) {
         VersionFiles files = new VersionFiles(folder);
         documents.forEach(document -> files.add(document, ""));
         return files;
@@ -77,9 +79,9 @@ final class VersionFiles {
      * Reads files.
      *
      * @param origins by file name, in the form that {@link Document} accepts
-     * @throws UnusableInputException if an intended manifest is malformed
+     * @throws InputException if an intended manifest is malformed
      */
-    static VersionFiles read(String folder, Rendering rendering, Map<String, Object> origins) {
+    public static VersionFiles read(String folder, Rendering rendering, Map<String, Object> origins) {
         VersionFiles files = new VersionFiles(folder);
         if (rendering.hasKustomization()) {
             files.findStrays(rendering);
@@ -190,8 +192,7 @@ final class VersionFiles {
     }
 
     /** Returns a copy without the objects of kustomizations that only one version could build; null if there are none. */
-    @Nullable
-    VersionFiles comparableWith(VersionFiles other) {
+    public @Nullable VersionFiles comparableWith(VersionFiles other) {
         Set<String> uneven = new HashSet<>(built.keySet());
         uneven.removeIf(file -> Objects.equals(built.get(file), other.built.getOrDefault(file, built.get(file))));
         if (uneven.isEmpty()) {
@@ -229,7 +230,7 @@ final class VersionFiles {
     }
 
     /** The path of a subfolder as the user would type it. */
-    String path(String below) {
+    public String path(String below) {
         boolean isWhole = folder.isEmpty() || folder.endsWith(":") || folder.endsWith("/");
         return below.isEmpty() || below.equals(".")
                 ? (folder.isEmpty() ? "." : folder)
@@ -242,7 +243,7 @@ final class VersionFiles {
         }
         if (!problems.isEmpty()) {
             int more = problems.size() - MAX_PROBLEMS;
-            throw new UnusableInputException(String.join(
+            throw new InputException(String.join(
                             "\n", problems.subList(0, Math.min(MAX_PROBLEMS, problems.size())))
                     + (more > 0 ? "\n... and " + more + " more" : ""));
         }
@@ -264,13 +265,13 @@ final class VersionFiles {
      *
      * @param folders its folders, relative to those of the versions; empty if there is only one cluster
      */
-    record Part(List<String> folders, List<Content> versions) {}
+    public record Part(List<String> folders, List<Content> versions) {}
 
     /** What is compared, and what is not. */
-    record Content(List<Document> documents, List<SkippedFile> skippedFiles) {}
+    public record Content(List<Document> documents, List<SkippedFile> skippedFiles) {}
 
     /** Splits the versions of a repository by Kubernetes cluster. */
-    static List<Part> parts(List<VersionFiles> versions) {
+    public static List<Part> parts(List<VersionFiles> versions) {
         Clusters<Entry> clusters = new Clusters<>(Entry::file, Entry::kustomization, Entry::root);
         versions.forEach(version -> clusters.add(version.entries));
         List<Part> parts = new ArrayList<>();
@@ -285,7 +286,7 @@ final class VersionFiles {
     }
 
     /** The contents for all clusters together. */
-    Content all() {
+    public Content all() {
         return content(entries);
     }
 

@@ -1,5 +1,6 @@
-package dev.statefulstack.change;
+package dev.statefulstack.internal.analysis.input;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.text.files.Subprocess;
 import dev.statefulstack.internal.text.yaml.Sources;
 import java.io.IOException;
@@ -20,7 +21,8 @@ import java.util.regex.Pattern;
  * Reads the files of a revision with the git CLI, which supports every repository format. Blobs are read raw: none of the
  * repository's filters, text conversions or hooks run.
  */
-final class Git {
+@Internal
+public final class Git {
     /** Local reads take milliseconds; a partial clone may have to fetch. */
     private static final int SECONDS = 60;
 
@@ -31,7 +33,7 @@ final class Git {
 
     private final Path directory;
 
-    Git(Path directory) {
+    public Git(Path directory) {
         this.directory = directory;
     }
 
@@ -40,64 +42,64 @@ final class Git {
      *
      * @param place {@code HEAD:deploy}, as {@code git show} takes it
      */
-    Map<String, byte[]> read(String place) {
+    public Map<String, byte[]> read(String place) {
         return read(place, Sources::isManifest);
     }
 
     /**
      * The merge base of HEAD and a revision.
      *
-     * @throws UnusableInputException if this clone does not have it; the message says what to fetch
+     * @throws InputException if this clone does not have it; the message says what to fetch
      */
-    String base(String revision) {
+    public String base(String revision) {
         if (revision.isEmpty() || revision.startsWith("-")) {
-            throw new UnusableInputException(
+            throw new InputException(
                     "'" + revision + "' is not a git revision; specify one such as origin/main");
         }
         try {
             run(revision, "cat-file", "-e", revision + "^{commit}");
-        } catch (UnusableInputException unknown) {
+        } catch (InputException unknown) {
             int slash = revision.indexOf('/');
             String fetch = slash > 0
                     ? "git fetch " + revision.substring(0, slash) + " " + revision.substring(slash + 1)
                     : "git fetch";
-            throw new UnusableInputException(revision + " is not in this clone\n  fix: " + fetch);
+            throw new InputException(revision + " is not in this clone\n  fix: " + fetch);
         }
         try {
             return text(run(revision, "merge-base", "HEAD", revision)).strip();
-        } catch (UnusableInputException none) {
-            throw new UnusableInputException(
+        } catch (InputException none) {
+            throw new InputException(
                     "this clone is too shallow to contain the merge base of HEAD and " + revision
                             + "\n  fix: git fetch --unshallow, or fetch-depth: 0 for actions/checkout, or GIT_DEPTH: \"0\" in GitLab");
         }
     }
 
     /** The directory's path in its repository, with a trailing slash; empty at the root. */
-    String prefix() {
+    public String prefix() {
         return text(run("the working directory", "rev-parse", "--show-prefix")).replace("\n", "");
     }
 
     /** Fetches a commit that the clone lacks, without changing a branch or the working tree. */
-    void fetch(String commit) {
+    public void fetch(String commit) {
         if (!has(commit + "^{commit}")) {
             run(commit, "fetch", "--quiet", "--no-tags", "origin", commit);
         }
     }
 
     /** Whether the revision has the folder or file. */
-    boolean has(String place) {
+    public boolean has(String place) {
         try {
             run(place, "cat-file", "-e", place);
             return true;
-        } catch (UnusableInputException absent) {
+        } catch (InputException absent) {
             return false;
         }
     }
 
     /** The files below a folder whose relative paths match. */
-    Map<String, byte[]> read(String place, Predicate<String> wanted) {
+    public Map<String, byte[]> read(String place, Predicate<String> wanted) {
         if (place.startsWith("-")) {
-            throw new UnusableInputException(place + ": a git revision cannot start with a dash");
+            throw new InputException(place + ": a git revision cannot start with a dash");
         }
         String kind = text(run(place, "cat-file", "-t", place)).strip();
         Map<String, byte[]> files = new LinkedHashMap<>();
@@ -127,7 +129,7 @@ final class Git {
             files.put(
                     path,
                     nextBlob(batch)
-                            .orElseThrow(() -> new UnusableInputException(
+                            .orElseThrow(() -> new InputException(
                                     place + ": git cannot read it: the content of " + path + " is missing")));
         }
         return files;
@@ -180,17 +182,17 @@ final class Git {
         try {
             Subprocess run = Subprocess.run(command, SECONDS, input);
             if (run.exitCode() != 0) {
-                throw new UnusableInputException(
+                throw new InputException(
                         place + ": git cannot read it: " + run.err().replace("fatal: ", ""));
             }
             return run.out();
         } catch (TimeoutException e) {
-            throw new UnusableInputException("git timed out after " + SECONDS + " seconds");
+            throw new InputException("git timed out after " + SECONDS + " seconds");
         } catch (IOException e) {
-            throw new UnusableInputException("git cannot be run: " + e.getMessage());
+            throw new InputException("git cannot be run: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new UnusableInputException("interrupted while git ran");
+            throw new InputException("interrupted while git ran");
         }
     }
 }

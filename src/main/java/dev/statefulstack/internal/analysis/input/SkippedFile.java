@@ -1,5 +1,6 @@
-package dev.statefulstack.change;
+package dev.statefulstack.internal.analysis.input;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.tree.Position;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,7 +16,8 @@ import java.util.Map;
  * @param content its content if it affects what is applied; otherwise empty
  * @param isKustomization whether it is a kustomization that could not be built
  */
-record SkippedFile(String file, Position position, String what, String content, boolean isKustomization) {
+@Internal
+public record SkippedFile(String file, Position position, String what, String content, boolean isKustomization) {
     private boolean affectsCluster(Map<String, String> others) {
         return !content.isEmpty() && !content.equals(others.get(file));
     }
@@ -25,10 +27,10 @@ record SkippedFile(String file, Position position, String what, String content, 
      *
      * @param affectsCluster whether it may change the cluster in a way that the plan does not show
      */
-    record Compared(SkippedFile skipped, boolean affectsCluster) {}
+    public record Compared(SkippedFile skipped, boolean affectsCluster) {}
 
     /** Merges the skipped files of both versions. The new version of a file wins. */
-    static List<Compared> of(List<SkippedFile> before, List<SkippedFile> after) {
+    public static List<Compared> of(List<SkippedFile> before, List<SkippedFile> after) {
         Map<String, String> old = parts(before);
         Map<String, String> now = parts(after);
         List<Compared> all = new ArrayList<>();

@@ -1,5 +1,6 @@
-package dev.statefulstack.change;
+package dev.statefulstack.internal.analysis.input;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.analysis.kustomize.FileTree;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -7,7 +8,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The files of a git revision. Paths start at the top of the repository. */
-final class RevisionTree implements FileTree {
+@Internal
+public final class RevisionTree implements FileTree {
     private final Git git;
 
     /** With its colon. */
@@ -16,7 +18,7 @@ final class RevisionTree implements FileTree {
     private @Nullable String prefix;
 
     /** @param place {@code HEAD:deploy} */
-    RevisionTree(Git git, String place) {
+    public RevisionTree(Git git, String place) {
         this.git = git;
         revision = place.indexOf(':') < 0 ? place + ":" : place.substring(0, place.indexOf(':') + 1);
     }
