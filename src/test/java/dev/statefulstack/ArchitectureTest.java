@@ -52,6 +52,7 @@ class ArchitectureTest {
             "diagram",
             "diff",
             "input",
+            "report",
             "change",
             "drift",
             "live",
@@ -162,10 +163,15 @@ class ArchitectureTest {
             onlyUses("input", "diff", "kustomize", "manifest", "tree", "yaml", "files");
 
     @ArchTest
+    static final ArchRule reportsKnowNoVerdictAndNoAction =
+            onlyUses("report", "input", "diff", "manifest", "check", "tree", "yaml");
+
+    @ArchTest
     static final ArchRule changesUseFindingsAndTheTreeAndKnowNoSystem = onlyUses(
             "change",
             "diff",
             "input",
+            "report",
             "action",
             "health",
             "credential",
@@ -645,11 +651,11 @@ class ArchitectureTest {
         return !leaf(type).isEmpty() && !SHARED.contains(leaf(type));
     }
 
-    /** Every package may redact a message and parse a value. Permission to use changes includes their differences. */
+    /** Every package may redact a message and parse a value. Permission to use changes includes their differences and reports. */
     private static boolean isAllowed(JavaClass type, Set<String> packages) {
         return Set.of("redact", "values").contains(leaf(type))
                 || packages.contains(leaf(type))
-                || (leaf(type).equals("diff") && packages.contains("change"));
+                || (Set.of("diff", "report").contains(leaf(type)) && packages.contains("change"));
     }
 
     private static boolean isOurs(JavaClass type) {

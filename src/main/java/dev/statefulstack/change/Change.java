@@ -5,6 +5,10 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.diff.Comparison;
 import dev.statefulstack.internal.analysis.diff.Difference;
 import dev.statefulstack.internal.analysis.input.SkippedFile;
+import dev.statefulstack.internal.analysis.report.JsonReport;
+import dev.statefulstack.internal.analysis.report.MarkdownReport;
+import dev.statefulstack.internal.analysis.report.PlanText;
+import dev.statefulstack.internal.analysis.report.TextReport;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.action.Operation;
@@ -536,22 +540,22 @@ public final class Change {
         long open = skippedFiles.stream()
                 .filter(SkippedFile.Compared::affectsCluster)
                 .count();
-        return TextReport.summary(verdicts) + (open == 0 ? "" : ", " + open + " not compared");
+        return EffectLabels.summary(verdicts) + (open == 0 ? "" : ", " + open + " not compared");
     }
 
     /** The text report: what changes in each stack, an overview, the steps, the details by object, and the {@link #summary} as the last line. */
     public String text() {
-        return TextReport.of(this);
+        return TextReport.of(Reports.of(this));
     }
 
     /** The part of the text report that lists the {@link #steps}; empty if there is nothing to do. */
     public String procedure() {
-        return TextReport.procedure(this);
+        return TextReport.procedure(Reports.steps(steps()), isApplicable());
     }
 
     /** The JSON report: one object, followed by a line feed. */
     public String json() {
-        return Json.write(JsonReport.of(this));
+        return Json.write(JsonReport.of(Reports.of(this)));
     }
 
     /**
@@ -560,7 +564,7 @@ public final class Change {
      * @param changes by the folders of the clusters, in their order
      */
     public static String text(Map<String, Change> changes) {
-        return PlanText.ofClusters(changes, Change::text);
+        return PlanText.ofClusters(Reports.ofEach(changes), TextReport::of);
     }
 
     /**
@@ -573,7 +577,10 @@ public final class Change {
         if (changes.size() == 1) {
             return changes.values().iterator().next().json();
         }
-        return Json.write(JsonReport.ofAll(changes));
+        List<Verdict> all = changes.values().stream()
+                .flatMap(change -> change.verdicts.stream())
+                .toList();
+        return Json.write(JsonReport.ofAll(EffectLabels.summary(all), Reports.ofEach(changes)));
     }
 
     /**
@@ -582,7 +589,7 @@ public final class Change {
      * @param changes by the names of the environments, in their order
      */
     public static String json(Map<String, Change> changes) {
-        return Json.write(Json.object("environments", JsonReport.each(changes)));
+        return Json.write(Json.object("environments", JsonReport.each(Reports.ofEach(changes))));
     }
 
     /**
@@ -592,6 +599,6 @@ public final class Change {
      * @param changes by the names of the environments, in their order
      */
     public static String markdown(Map<String, Change> changes) {
-        return MarkdownReport.of(changes);
+        return MarkdownReport.of(Reports.ofEach(changes));
     }
 }

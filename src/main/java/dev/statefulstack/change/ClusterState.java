@@ -4,6 +4,7 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.diff.Comparison;
 import dev.statefulstack.internal.analysis.diff.Difference;
 import dev.statefulstack.internal.analysis.diff.StoredObject;
+import dev.statefulstack.internal.analysis.report.ShortList;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -197,7 +198,7 @@ final class ClusterState {
                     Effect.IN_PLACE,
                     ADOPTS,
                     new Pair(null, set.document()).spot(),
-                    "it adopts the running pods " + Overview.list(orphans));
+                    "it adopts the running pods " + ShortList.of(orphans));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.statefulstack.change;
 
-import dev.statefulstack.change.SummaryItem.Kind;
+import dev.statefulstack.internal.analysis.report.SummaryItem;
+import dev.statefulstack.internal.analysis.report.SummaryItem.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

@@ -1,6 +1,7 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.analysis.report.ShortList;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.manifest.ConfigNames;
 import dev.statefulstack.internal.model.manifest.Document;
@@ -76,7 +77,7 @@ final class ExternalChange {
                 ? ExternalPods.of(configMap).selector().entrySet().stream()
                         .map(Object::toString)
                         .collect(Collectors.joining(",", "the pods in " + configMap.namespace() + " with ", ""))
-                : Overview.list(readers.stream()
+                : ShortList.of(readers.stream()
                         .map(each -> each.document().toString())
                         .sorted()
                         .toList());

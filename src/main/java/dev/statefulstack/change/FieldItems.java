@@ -1,10 +1,11 @@
 package dev.statefulstack.change;
 
-import dev.statefulstack.change.SummaryItem.Kind;
 import dev.statefulstack.internal.analysis.diff.Comparison;
 import dev.statefulstack.internal.analysis.diff.Difference;
 import dev.statefulstack.internal.analysis.diff.EmbeddedJson;
 import dev.statefulstack.internal.analysis.diff.Values;
+import dev.statefulstack.internal.analysis.report.SummaryItem;
+import dev.statefulstack.internal.analysis.report.SummaryItem.Kind;
 import dev.statefulstack.internal.model.manifest.ConfigNames;
 import dev.statefulstack.internal.model.manifest.Groups;
 import dev.statefulstack.internal.model.manifest.Nodes;

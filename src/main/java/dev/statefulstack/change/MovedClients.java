@@ -1,6 +1,7 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.analysis.report.ShortList;
 import dev.statefulstack.internal.model.manifest.ConfigNames;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Documents;
@@ -81,7 +82,7 @@ final class MovedClients {
                 Effect.AT_RISK,
                 MOVED,
                 Objects.requireNonNull(empty.get(move.get(1))).spot(),
-                Overview.list(new TreeSet<>(names)) + " would move from " + move.get(0) + " to the new stack "
+                ShortList.of(new TreeSet<>(names)) + " would move from " + move.get(0) + " to the new stack "
                         + move.get(1) + ", which starts without data",
                 "keep the stack's name and namespace, or fill the new stack first: with .restoredFrom(...), or by"
                         + " applying it before its clients use it"));

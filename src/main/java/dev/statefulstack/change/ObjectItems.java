@@ -1,7 +1,8 @@
 package dev.statefulstack.change;
 
-import dev.statefulstack.change.SummaryItem.Kind;
 import dev.statefulstack.check.Counts;
+import dev.statefulstack.internal.analysis.report.SummaryItem;
+import dev.statefulstack.internal.analysis.report.SummaryItem.Kind;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Groups;
 import dev.statefulstack.internal.model.manifest.Nodes;

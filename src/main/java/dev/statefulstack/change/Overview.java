@@ -2,6 +2,9 @@ package dev.statefulstack.change;
 
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Severity;
+import dev.statefulstack.internal.analysis.report.Headline;
+import dev.statefulstack.internal.analysis.report.ShortList;
+import dev.statefulstack.internal.analysis.report.StackLine;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Groups;
@@ -14,55 +17,31 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** What follows the {@link Summary} in the text and Markdown reports: whether a change can be applied, and what it restarts. */
+/** Decides what the reports show after the {@link Summary}: whether a change can be applied, and what it restarts or deletes. */
 final class Overview {
-    /** Longer lists hide what matters. The details have every item. */
-    static final int MAX_ITEMS = 10;
-
     private final Change change;
     private final List<Step> steps;
     private final Reruns reruns;
 
-    Overview(Change change) {
+    Overview(Change change, List<Step> steps) {
         this.change = change;
-        steps = change.steps();
+        this.steps = steps;
         reruns = new Reruns(change.verdicts());
     }
 
-    /** Whether the change can be applied, and in how many steps. */
-    String headline() {
-        return headline(steps.size());
-    }
-
-    /** @param count of the steps, with those that {@code apply} adds */
-    String headline(int count) {
-        if (!change.isApplicable()) {
-            return change.has(List.of(Effect.REJECTED))
-                    ? "This change cannot be applied as it is."
-                    : "This change is not safe to apply.";
-        }
-        int risks = change.of(Effect.FAILING).size();
+    Headline headline() {
+        boolean isApplicable = change.isApplicable();
         long allowed = change.verdicts().stream()
                 .filter(verdict -> Effect.FAILING.contains(verdict.effect()))
                 .filter(verdict -> !verdict.allowed().isEmpty())
                 .count();
-        List<String> sentences = new ArrayList<>();
-        sentences.add(
-                count == 0
-                        ? "There is nothing to apply."
-                        : "This change can be applied in " + Counts.of(count, "step") + ".");
-        if (risks > 0) {
-            sentences.add("Review " + Counts.of(risks, "risk") + " first.");
-        }
-        if (allowed > 0) {
-            sentences.add(Counts.of(allowed, "risk is", "risks are") + " allowed by annotation.");
-        }
-        if (change.isIncomplete()) {
-            sentences.add("The plan is incomplete: some changed files were not compared.");
-        } else if (!steps.isEmpty() && isRoutine()) {
-            sentences.add("No risks were found.");
-        }
-        return String.join(" ", sentences);
+        return new Headline(
+                isApplicable,
+                change.has(List.of(Effect.REJECTED)),
+                change.isIncomplete(),
+                isApplicable && !steps.isEmpty() && isRoutine(),
+                change.of(Effect.FAILING).size(),
+                allowed);
     }
 
     /** A change without failing verdicts can still need care, such as switching clients to TLS first. */
@@ -106,7 +85,7 @@ final class Overview {
                 int reason = down.indexOf(" (");
                 Groups.add(byReason, down.substring(reason), down.substring(0, reason));
             }
-            byReason.forEach((reason, names) -> lines.add("Downtime: " + list(names) + reason));
+            byReason.forEach((reason, names) -> lines.add("Downtime: " + ShortList.of(names) + reason));
             add(lines, "Stops, restarts or reconfigures members", stepsWith(Action.Impact.DISRUPTS));
             add(lines, "Deletes objects", deletedFromRemainingStacks());
             add(lines, "Deletes data", stepsWith(Action.Impact.DELETES_DATA));
@@ -142,13 +121,8 @@ final class Overview {
 
     private static void add(List<String> lines, String label, Collection<String> items) {
         if (!items.isEmpty()) {
-            lines.add(label + ": " + list(items));
+            lines.add(label + ": " + ShortList.of(items));
         }
-    }
-
-    /** The first items, and how many more there are. */
-    static String list(Collection<String> items) {
-        return Counts.first(MAX_ITEMS, items);
     }
 
     private List<String> reruns() {

@@ -30,8 +30,7 @@ public record Pair(@Nullable Document before, @Nullable Document after) {
 
     /** The object with the line of the user's code that it comes from, where that is known. */
     public String title() {
-        String origin = document().origin();
-        return document() + (origin.isEmpty() ? "" : "  (" + origin + ")");
+        return document().title();
     }
 
     public String kind() {

@@ -1,6 +1,7 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.analysis.report.ShortList;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -77,7 +78,7 @@ final class RemovalRisks {
                     Effect.AT_RISK,
                     POLICY,
                     pair.spot(),
-                    "no NetworkPolicy of these manifests protects the pods of " + Overview.list(exposed) + " any more",
+                    "no NetworkPolicy of these manifests protects the pods of " + ShortList.of(exposed) + " any more",
                     "keep the NetworkPolicy in the manifests, unless another one protects these pods");
         }
     }

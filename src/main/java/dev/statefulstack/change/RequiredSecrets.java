@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.credential.ValueSource;
@@ -13,20 +14,24 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** A pod whose Secret is missing does not start, and the rollout or the Job waits for it. */
-final class RequiredSecrets {
+@Internal
+public final class RequiredSecrets {
     private static final String CHECK = "New pods start only if ";
 
     private RequiredSecrets() {}
 
-    static boolean isCheck(Step step) {
+    /** Whether the step only confirms that Secrets exist. */
+    public static boolean isCheck(Step step) {
         return step.actions().get(0).operation() instanceof Operation.CheckSecrets;
     }
 
-    static String titleInApply(Step check) {
-        Operation.CheckSecrets secrets =
-                (Operation.CheckSecrets) check.actions().get(0).operation();
+    /** {@code apply} has created the Secrets before its first step. Journals sign the title of the step, so that one stays. */
+    public static String titleInApply(Step step) {
+        if (!(step.actions().get(0).operation() instanceof Operation.CheckSecrets secrets)) {
+            return step.title();
+        }
         return "Check that "
-                + (secrets.keys().isEmpty() ? "the Secrets of the new pods exist." : check.printable(hasKeys(secrets)));
+                + (secrets.keys().isEmpty() ? "the Secrets of the new pods exist." : step.printable(hasKeys(secrets)));
     }
 
     private static String hasKeys(Operation.CheckSecrets check) {

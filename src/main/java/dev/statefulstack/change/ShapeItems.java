@@ -1,6 +1,7 @@
 package dev.statefulstack.change;
 
-import dev.statefulstack.change.SummaryItem.Kind;
+import dev.statefulstack.internal.analysis.report.SummaryItem;
+import dev.statefulstack.internal.analysis.report.SummaryItem.Kind;
 import dev.statefulstack.internal.model.manifest.Groups;
 import dev.statefulstack.internal.model.stack.SecureState;
 import dev.statefulstack.internal.text.values.Quantities;

@@ -2,6 +2,7 @@ package dev.statefulstack.change;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.analysis.diff.EmbeddedJson;
+import dev.statefulstack.internal.analysis.report.SummaryItem;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.ExternalPods;
 import dev.statefulstack.internal.model.manifest.Groups;

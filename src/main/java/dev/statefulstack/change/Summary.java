@@ -1,8 +1,10 @@
 package dev.statefulstack.change;
 
-import dev.statefulstack.change.StackLine.Verb;
-import dev.statefulstack.change.SummaryItem.Kind;
 import dev.statefulstack.check.Counts;
+import dev.statefulstack.internal.analysis.report.StackLine;
+import dev.statefulstack.internal.analysis.report.StackLine.Verb;
+import dev.statefulstack.internal.analysis.report.SummaryItem;
+import dev.statefulstack.internal.analysis.report.SummaryItem.Kind;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.ExternalPods;
 import dev.statefulstack.internal.model.manifest.Groups;

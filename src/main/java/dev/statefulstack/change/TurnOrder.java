@@ -1,6 +1,7 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.check.Counts;
+import dev.statefulstack.internal.analysis.report.ShortList;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.action.Wait;
@@ -105,7 +106,7 @@ final class TurnOrder {
         documents.descendingMap().forEach((place, own) -> {
             Turn turn = turn(remedies.getOrDefault(place, List.of()), own, later);
             turns.add(turn.named(Counts.first(
-                    Overview.MAX_ITEMS,
+                    ShortList.MAX_ITEMS,
                     turn.objects().stream()
                             .filter(each -> parents.containsKey(each.stackId()))
                             .map(Document::stack)

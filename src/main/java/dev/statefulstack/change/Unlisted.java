@@ -1,6 +1,7 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.internal.analysis.diff.ConfigVersions;
+import dev.statefulstack.internal.analysis.report.ShortList;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -137,7 +138,7 @@ final class Unlisted {
         List<String> notes = new ArrayList<>();
         stacks.forEach((owner, objects) -> notes.add("note: these manifests may be only a part of the stack "
                 + objects.get(0).stackId() + ", so its other objects are left alone: "
-                + Overview.list(objects.stream()
+                + ShortList.of(objects.stream()
                         .map(each -> each.kind() + " " + each.name())
                         .toList())
                 + "\n  To delete what you have removed, pass the script, the project or the generated directory"

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.Changes;
 import dev.statefulstack.PublicOptions;
 import dev.statefulstack.Samples;
+import dev.statefulstack.internal.analysis.report.StackLine;
+import dev.statefulstack.internal.analysis.report.SummaryItem;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.Phase;
 import dev.statefulstack.plan.Toleration;

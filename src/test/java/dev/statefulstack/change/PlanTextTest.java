@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Changes;
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.internal.analysis.report.PlanText;
+import dev.statefulstack.internal.analysis.report.Wrapping;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.kafka.ExternalAccess;
 import dev.statefulstack.kafka.KafkaStack;
@@ -41,7 +43,7 @@ class PlanTextTest {
     }
 
     private static String plan(Change change) {
-        return new PlanText(change, false).forPlan("");
+        return new PlanText(Reports.of(change), false).forPlan("");
     }
 
     @Test
@@ -50,7 +52,7 @@ class PlanTextTest {
         var connect = StatefulStack.kafkaConnect("connect").namespace("shop").uses(kafka);
         String shop = Environment.only(kafka, connect).yaml();
 
-        assertThat(new PlanText(between("", shop), false).forPlan(""))
+        assertThat(new PlanText(Reports.of(between("", shop)), false).forPlan(""))
                 .contains("+ kafka    Kafka 4.", "+ connect  Kafka Connect 4.");
     }
 
@@ -88,7 +90,7 @@ class PlanTextTest {
                 .backup(STORE)
                 .yaml();
 
-        assertThat(new PlanText(between("", shop), false)
+        assertThat(new PlanText(Reports.of(between("", shop)), false)
                         .forApply("", List.of("Wait."), "")
                         .replaceFirst("(?s)busybox:.*(?=valkey/)", "..., "))
                 .isEqualTo("""
@@ -126,7 +128,7 @@ class PlanTextTest {
         assertThat(plan(change))
                 .contains("\n~ db  adds backups; restarts 3 pods\n")
                 .doesNotContain("NetworkPolicy");
-        assertThat(new PlanText(change, true).forPlan(""))
+        assertThat(new PlanText(Reports.of(change), true).forPlan(""))
                 .contains("\n    allows port 24681 from pods .../instance=db,.../name=postgresql-backup\n")
                 .containsOnlyOnce("podSelector")
                 .contains("NetworkPolicy shop/db.jobs\n  in place  spec.podSelector")
@@ -194,10 +196,10 @@ class PlanTextTest {
     void applyShowsOnlyWhatDeletesOrNeedsAPerson(String row, int indent, String shown, String hidden) {
         Change change = row(CatalogueTest.FOLDER.resolve(row));
 
-        assertThat(new PlanText(change, false).stepsOfApply(List.of()))
+        assertThat(new PlanText(Reports.of(change), false).stepsOfApply(List.of()))
                 .contains("\n" + " ".repeat(indent) + shown)
                 .doesNotContain(hidden);
-        assertThat(new PlanText(change, true).stepsOfApply(List.of())).contains(hidden);
+        assertThat(new PlanText(Reports.of(change), true).stepsOfApply(List.of())).contains(hidden);
     }
 
     @ParameterizedTest

@@ -8,6 +8,7 @@ import dev.statefulstack.cassandra.CassandraImage;
 import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.elasticsearch.ElasticsearchImage;
 import dev.statefulstack.etcd.EtcdStack;
+import dev.statefulstack.internal.analysis.report.StackLine;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.kafka.KafkaImage;

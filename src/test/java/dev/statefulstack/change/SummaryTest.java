@@ -6,6 +6,8 @@ import dev.statefulstack.Changes;
 import dev.statefulstack.Samples;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.compat.ReleasedManifests;
+import dev.statefulstack.internal.analysis.report.PlanText;
+import dev.statefulstack.internal.analysis.report.StackLine;
 import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.plan.Grant;
@@ -37,8 +39,8 @@ class SummaryTest {
 
     private static List<String> reports(Change change) {
         return List.of(
-                new PlanText(change, true).forPlan(""),
-                new PlanText(change, false).forApply("", List.of(), ""),
+                new PlanText(Reports.of(change), true).forPlan(""),
+                new PlanText(Reports.of(change), false).forApply("", List.of(), ""),
                 change.text(),
                 Change.markdown(Map.of("", change)),
                 change.json());
@@ -97,7 +99,7 @@ class SummaryTest {
         assertThat(line(change))
                 .isEqualTo(
                         "memory 1Gi -> 4Gi; max_connections 100 -> 400; shared_buffers 256MB -> 2GB; restarts 3 pods");
-        assertThat(new PlanText(change, true).forPlan(""))
+        assertThat(new PlanText(Reports.of(change), true).forPlan(""))
                 .contains("Also in shop/db:\n  effective_cache_size 768MB -> 3072MB\n");
     }
 

@@ -3,8 +3,9 @@ package dev.statefulstack.pages;
 import dev.statefulstack.Changes;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Change;
-import dev.statefulstack.change.PlanText;
+import dev.statefulstack.change.Reports;
 import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.internal.analysis.report.PlanText;
 import dev.statefulstack.kafka.KafkaStack;
 import java.util.List;
 
@@ -63,7 +64,7 @@ final class PullRequestPicture {
         Change change = Changes.between(
                 Snapshot.ofFiles("main", kafka.replicas(3).manifests().files()),
                 Snapshot.ofFiles("branch", kafka.replicas(5).manifests().files()));
-        String text = new PlanText(change, false).forPlan("");
+        String text = new PlanText(Reports.of(change), false).forPlan("");
         return text.substring(0, text.indexOf("\nPlan: ")).lines().toList();
     }
 

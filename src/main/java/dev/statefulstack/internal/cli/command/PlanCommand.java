@@ -3,9 +3,10 @@ package dev.statefulstack.internal.cli.command;
 import dev.statefulstack.change.Applier;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
-import dev.statefulstack.change.PlanText;
+import dev.statefulstack.change.Reports;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
+import dev.statefulstack.internal.analysis.report.PlanText;
 import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.ops.cluster.RestoreTimes;
 import dev.statefulstack.internal.ops.daily.Operations;
@@ -189,7 +190,7 @@ final class PlanCommand implements Callable<Integer> {
                 err.println("note: the files still have the old version; run generate before you apply them");
             }
             if (format == Format.text && areClusters) {
-                out.print(PlanText.ofClusters(changes, change -> new PlanText(change, details).forPlan("")));
+                out.print(PlanText.ofClusters(Reports.ofEach(changes), report -> new PlanText(report, details).forPlan("")));
             }
             if (format == Format.json) {
                 out.print(
@@ -216,7 +217,7 @@ final class PlanCommand implements Callable<Integer> {
     private String text(VersionOptions.Comparison comparison, Change change) {
         boolean hasSteps = change.isApplicable() && !change.steps().isEmpty();
         return (hasSteps ? versions.first() : "")
-                + new PlanText(change, details).forPlan(versions.createSecrets(comparison));
+                + new PlanText(Reports.of(change), details).forPlan(versions.createSecrets(comparison));
     }
 
     private List<Effect> failing() {

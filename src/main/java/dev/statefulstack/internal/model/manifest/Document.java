@@ -139,6 +139,12 @@ public final class Document {
         return origin.toString();
     }
 
+    /** Returns the object's name in reports, followed by its origin if that is known. */
+    public String title() {
+        String line = origin();
+        return this + (line.isEmpty() ? "" : "  (" + line + ")");
+    }
+
     /** Returns the kustomization that transforms it, or null if its file can be applied as it is. */
     public @Nullable Kustomized kustomized() {
         return kustomized;

@@ -1,6 +1,6 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.change.PlanText;
+import dev.statefulstack.change.RequiredSecrets;
 import dev.statefulstack.change.StackSystems;
 import dev.statefulstack.change.Step;
 import dev.statefulstack.change.SystemComparison;
@@ -227,7 +227,7 @@ final class Execution {
     private void run(int index) {
         Step step = schedule.steps().get(index);
         int number = schedule.number(index);
-        log.heading("step " + number + "/" + (proposal.steps() + 1) + ": " + PlanText.titleInApply(step));
+        log.heading("step " + number + "/" + (proposal.steps() + 1) + ": " + RequiredSecrets.titleInApply(step));
         List<Position> pending = progress.pending(index);
         if (schedule.isDone(index, options) || pending.isEmpty()) {
             log.line("skipped: "
@@ -353,7 +353,7 @@ final class Execution {
     }
 
     private void perform(Step step, Action action) {
-        if (PlanText.checksSecrets(step)) {
+        if (RequiredSecrets.isCheck(step)) {
             runner.check(action);
         } else if (action.operation() instanceof Operation.Routine routine) {
             SessionConsole.run(session, action, routine);

@@ -1,6 +1,6 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.change.PlanText;
+import dev.statefulstack.change.RequiredSecrets;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.manifest.Claims;
@@ -32,7 +32,7 @@ record Journal(RecordStore store) {
             description.put(OperationRecord.TARGET, describe(operation.goal().manifests()));
             String title = track.from(position).stream()
                     .findFirst()
-                    .map(next -> PlanText.titleInApply(track.schedule().steps().get(next.step())))
+                    .map(next -> RequiredSecrets.titleInApply(track.schedule().steps().get(next.step())))
                     .orElse(Schedule.FINAL_WAIT);
             description.put(OperationRecord.PHASE, "at the step \"" + title + "\"");
             description.put(OperationRecord.ARGUMENTS, String.join("\n", flags(track.remaining(position))));

@@ -1,10 +1,11 @@
 package dev.statefulstack.internal.ops.apply;
 
 import dev.statefulstack.change.CertificateChange;
-import dev.statefulstack.change.PlanText;
-import dev.statefulstack.change.Wrapping;
+import dev.statefulstack.change.Reports;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Printable;
+import dev.statefulstack.internal.analysis.report.PlanText;
+import dev.statefulstack.internal.analysis.report.Wrapping;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.action.Wait;
 import dev.statefulstack.internal.ops.cluster.RestoreTimes;
@@ -25,7 +26,7 @@ record Preview(Proposal proposal, SecretPlan secrets, Certificates certificates,
         List<String> namespaces = proposal.survey().missingNamespaces();
         String first = entries(secrets.in(State.REFUSED)) + secrets.manualSteps(namespaces);
         PlanText plan =
-                new PlanText(CertificateChange.confirmed(proposal.change(), certificates::lacksNames), hasDetails);
+                new PlanText(Reports.of(CertificateChange.confirmed(proposal.change(), certificates::lacksNames)), hasDetails);
         boolean isApplicable = proposal.change().isApplicable();
         String preparation = isApplicable ? preparation(hasDetails) : "";
         List<String> lastSteps = isApplicable

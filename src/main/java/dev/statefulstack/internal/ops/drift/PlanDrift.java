@@ -2,8 +2,9 @@ package dev.statefulstack.internal.ops.drift;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Change;
-import dev.statefulstack.change.JsonReport;
+import dev.statefulstack.change.Reports;
 import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.internal.analysis.report.JsonReport;
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.text.yaml.Json;
@@ -50,7 +51,7 @@ public final class PlanDrift {
 
     /** Returns the whole JSON report. */
     public String json(Map<String, Change> changes) {
-        return Json.write(Json.object("environments", JsonReport.each(changes), "drift", differences));
+        return Json.write(Json.object("environments", JsonReport.each(Reports.ofEach(changes)), "drift", differences));
     }
 
     /** Returns the end of the pull request comment. */

@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.ops.secrets;
 
-import dev.statefulstack.change.Wrapping;
 import dev.statefulstack.check.Printable;
+import dev.statefulstack.internal.analysis.report.Wrapping;
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.credential.SecretNeed;
 import dev.statefulstack.internal.model.manifest.Document;

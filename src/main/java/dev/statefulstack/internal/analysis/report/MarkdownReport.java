@@ -1,5 +1,6 @@
-package dev.statefulstack.change;
+package dev.statefulstack.internal.analysis.report;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.check.Rule;
@@ -10,7 +11,8 @@ import java.util.Set;
 import java.util.StringJoiner;
 
 /** The report of {@code plan} as a pull request comment: the summary and the overview, then the steps and the details, both collapsed. */
-final class MarkdownReport {
+@Internal
+public final class MarkdownReport {
     /** CI jobs find their previous comment by this line. */
     private static final String MARK = "<!-- statefulstack plan -->\n";
 
@@ -19,28 +21,28 @@ final class MarkdownReport {
 
     private MarkdownReport() {}
 
-    /** @param changes by the names of the environments; a single one may have none */
-    static String of(Map<String, Change> changes) {
+    /** @param reports by the names of the environments; a single one may have none */
+    public static String of(Map<String, ChangeReport> reports) {
         StringBuilder out = new StringBuilder(MARK);
         StringJoiner same = new StringJoiner(", ");
-        changes.forEach((environment, change) -> {
-            if (change.verdicts().isEmpty() && !change.isIncomplete()) {
+        reports.forEach((environment, report) -> {
+            if (report.entries().isEmpty() && !report.isIncomplete()) {
                 same.add(environment.isEmpty() ? "the manifests" : text(environment));
                 return;
             }
             out.append("### ").append(environment.isEmpty() ? "plan" : text(environment));
-            out.append(": ").append(text(change.summary())).append("\n\n");
-            summary(change, out);
-            overview(change, out);
-            risks(change, out);
-            procedure(change, out);
-            String details = "```text\n" + fenced(SummaryText.others(change.userChange()) + TextReport.objects(change))
+            out.append(": ").append(text(report.summary())).append("\n\n");
+            summary(report, out);
+            overview(report, out);
+            risks(report, out);
+            procedure(report, out);
+            String details = "```text\n" + fenced(SummaryText.others(report) + TextReport.objects(report))
                     + "```\n";
             boolean fits = out.length() + details.length() < MAX_LENGTH;
-            if (!change.verdicts().isEmpty()) {
+            if (!report.entries().isEmpty()) {
                 folded("Everything that changes", fits ? details : "It is too long for a comment: run `plan`.\n", out);
             }
-            skippedFiles(change, out);
+            skippedFiles(report, out);
         });
         if (same.length() > 0) {
             out.append("Nothing changes in ").append(same).append(".\n");
@@ -48,8 +50,8 @@ final class MarkdownReport {
         return Printable.text(out.toString());
     }
 
-    private static void summary(Change change, StringBuilder out) {
-        String lines = SummaryText.of(change.userChange(), false);
+    private static void summary(ChangeReport report, StringBuilder out) {
+        String lines = SummaryText.of(report, false);
         // The risks and the steps need room too.
         int room = Math.max(0, MAX_LENGTH - out.length()) / 4;
         if (lines.length() > room) {
@@ -59,45 +61,45 @@ final class MarkdownReport {
         out.append(lines.isEmpty() ? "" : "```diff\n" + fenced(lines) + "```\n\n");
     }
 
-    private static void overview(Change change, StringBuilder out) {
-        Overview overview = new Overview(change);
-        out.append("**").append(overview.headline()).append("**\n\n");
-        List<String> impact = overview.impact();
+    private static void overview(ChangeReport report, StringBuilder out) {
+        out.append("**").append(report.headline().text(report.steps().size())).append("**\n\n");
+        List<String> impact = report.impact();
         impact.forEach(line -> out.append("- ").append(text(line)).append('\n'));
         out.append(impact.isEmpty() ? "" : "\n");
     }
 
-    private static void risks(Change change, StringBuilder out) {
-        List<Verdict> risks = change.of(Effect.FAILING);
+    private static void risks(ChangeReport report, StringBuilder out) {
+        List<Risk> risks = report.risks();
         if (risks.isEmpty()) {
             return;
         }
         out.append("| | what | why |\n|---|---|---|\n");
         Set<Rule> explained = new HashSet<>();
-        for (Verdict verdict : risks.subList(0, Math.min(Overview.MAX_ITEMS, risks.size()))) {
-            String why = explained.add(verdict.rule()) ? verdict.why() : "see " + verdict.id() + " above";
-            out.append("| **").append(verdict.label()).append("** | ");
-            out.append(text(verdict.spot().object().title())).append("<br>");
-            out.append(text(verdict.what())).append(" [").append(verdict.id()).append("] | ");
+        for (Risk risk : risks.subList(0, Math.min(ShortList.MAX_ITEMS, risks.size()))) {
+            ReportEntry entry = risk.entry();
+            String why = explained.add(entry.rule()) ? risk.why() : "see " + entry.rule().id() + " above";
+            out.append("| **").append(risk.label()).append("** | ");
+            out.append(text(entry.place().object().title())).append("<br>");
+            out.append(text(entry.what())).append(" [").append(entry.rule().id()).append("] | ");
             out.append(text(why)).append(" |\n");
         }
-        int more = risks.size() - Overview.MAX_ITEMS;
+        int more = risks.size() - ShortList.MAX_ITEMS;
         out.append(more > 0 ? "\n" + Counts.of(more, "more is", "more are") + " in the details.\n\n" : "\n");
     }
 
-    private static void procedure(Change change, StringBuilder out) {
-        if (!change.isApplicable()) {
+    private static void procedure(ChangeReport report, StringBuilder out) {
+        if (!report.isApplicable()) {
             out.append("**Do not merge this.** What to do instead:\n\n");
-            change.steps()
+            report.steps()
                     .forEach(step -> out.append("- ").append(text(step.title())).append('\n'));
             out.append('\n');
-        } else if (change.steps().size() == 1
-                && change.steps().get(0).commands().isEmpty()) {
-            out.append(text(change.steps().get(0).title())).append("\n\n");
-        } else if (!change.steps().isEmpty()) {
+        } else if (report.steps().size() == 1
+                && report.steps().get(0).commands().isEmpty()) {
+            out.append(text(report.steps().get(0).title())).append("\n\n");
+        } else if (!report.steps().isEmpty()) {
             StringBuilder steps = new StringBuilder();
             int number = 0;
-            for (Step step : change.steps()) {
+            for (ReportStep step : report.steps()) {
                 steps.append(++number).append(". ").append(text(step.title())).append("\n\n");
                 if (!step.commands().isEmpty()) {
                     steps.append("   ```sh\n   ")
@@ -110,9 +112,9 @@ final class MarkdownReport {
     }
 
     /** Changed files that were not compared are never collapsed. */
-    private static void skippedFiles(Change change, StringBuilder out) {
-        String skipped = TextReport.skippedFiles(change);
-        if (change.isIncomplete()) {
+    private static void skippedFiles(ChangeReport report, StringBuilder out) {
+        String skipped = TextReport.skippedFiles(report);
+        if (report.isIncomplete()) {
             out.append("**These files were not compared:**\n\n```text\n")
                     .append(fenced(skipped))
                     .append("```\n\n");

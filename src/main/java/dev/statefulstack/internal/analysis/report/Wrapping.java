@@ -1,4 +1,4 @@
-package dev.statefulstack.change;
+package dev.statefulstack.internal.analysis.report;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Printable;
@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /** Breaks sentences at 80 columns. It never breaks a command, or a flag from the words around it, so that they can be copied. */
 @Internal
 public final class Wrapping {
-    static final int COLUMNS = 80;
+    public static final int COLUMNS = 80;
 
     /** Where a command starts in a sentence. Its end is unknown, so the rest of the sentence stays in one line. */
     private static final Pattern COMMAND = Pattern.compile(

@@ -1,4 +1,4 @@
-package dev.statefulstack.change;
+package dev.statefulstack.internal.analysis.report;
 
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.manifest.Groups;
@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Prints the {@link Summary} for the text and Markdown reports. */
+/** Prints the lines of the stacks, and the new images, for the text and Markdown reports. */
 final class SummaryText {
     private static final int MOST_STACKS = 20;
 
@@ -16,8 +16,8 @@ final class SummaryText {
     private SummaryText() {}
 
     /** With details, it lists all stacks and images. */
-    static String of(Summary summary, boolean hasDetails) {
-        List<StackLine> stacks = summary.stacks();
+    static String of(ChangeReport report, boolean hasDetails) {
+        List<StackLine> stacks = report.stacks();
         Map<String, List<StackLine>> namespaces = new LinkedHashMap<>();
         int shown = 0;
         int width = 0;
@@ -45,18 +45,18 @@ final class SummaryText {
             }
         }
         out.append(shown < stacks.size() ? "  and " + (stacks.size() - shown) + " more\n" : "");
-        List<String> images = summary.newImages();
+        List<String> images = report.newImages();
         if (!images.isEmpty()) {
             out.append(
-                    Wrapping.lines("New images: ", 2, hasDetails ? String.join(", ", images) : Overview.list(images)));
+                    Wrapping.lines("New images: ", 2, hasDetails ? String.join(", ", images) : ShortList.of(images)));
         }
         return out.toString();
     }
 
     /** Returns what the stacks' lines leave out; empty for nothing. */
-    static String others(Summary summary) {
+    static String others(ChangeReport report) {
         StringBuilder out = new StringBuilder();
-        for (StackLine stack : summary.stacks()) {
+        for (StackLine stack : report.stacks()) {
             List<SummaryItem> others = stack.others();
             if (!others.isEmpty()) {
                 String name = (stack.namespace().isEmpty() ? "" : stack.namespace() + "/") + stack.name();

@@ -1,5 +1,6 @@
-package dev.statefulstack.change;
+package dev.statefulstack.internal.analysis.report;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.analysis.diff.Values;
 import dev.statefulstack.internal.text.redact.Redactor;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param text the wording of all formats
  * @param isDerived whether it follows from another item, so that only the details show it
  */
-record SummaryItem(
+@Internal
+public record SummaryItem(
         Kind kind,
         String subject,
         @Nullable String before,
@@ -21,7 +23,7 @@ record SummaryItem(
         String text,
         boolean isDerived) {
     /** In the order of a stack's line. */
-    enum Kind {
+    public enum Kind {
         STACK,
         LIBRARY,
         SIZE,
@@ -40,16 +42,16 @@ record SummaryItem(
         OUTCOME
     }
 
-    static SummaryItem of(Kind kind, String text) {
+    public static SummaryItem of(Kind kind, String text) {
         return of(kind, text, text);
     }
 
-    static SummaryItem of(Kind kind, String subject, String text) {
+    public static SummaryItem of(Kind kind, String subject, String text) {
         return new SummaryItem(kind, subject, "", "", text, false);
     }
 
     /** Returns {@code adds topic orders (6 partitions)}, {@code removes ...}, or both values. */
-    static SummaryItem thing(Kind kind, String subject, @Nullable String before, @Nullable String after) {
+    public static SummaryItem thing(Kind kind, String subject, @Nullable String before, @Nullable String after) {
         if (before != null && after != null) {
             return value(kind, subject, before, after);
         }
@@ -61,7 +63,7 @@ record SummaryItem(
     }
 
     /** Returns {@code work_mem 4MB -> 8MB}, {@code sets ...} or {@code unsets ...}. Values that read the same differ in a secret. */
-    static SummaryItem value(Kind kind, String subject, @Nullable String before, @Nullable String after) {
+    public static SummaryItem value(Kind kind, String subject, @Nullable String before, @Nullable String after) {
         String text;
         if (before == null) {
             text = "sets " + subject + " to " + Values.cut(visible(after));
@@ -79,19 +81,19 @@ record SummaryItem(
         return value == null || value.isEmpty() ? "\"\"" : value;
     }
 
-    SummaryItem worded(String words) {
+    public SummaryItem worded(String words) {
         return new SummaryItem(kind, subject, before, after, words, isDerived);
     }
 
-    SummaryItem as(Kind other) {
+    public SummaryItem as(Kind other) {
         return new SummaryItem(other, subject, before, after, text, isDerived);
     }
 
-    SummaryItem derivedIf(boolean follows) {
+    public SummaryItem derivedIf(boolean follows) {
         return new SummaryItem(kind, subject, before, after, text, isDerived || follows);
     }
 
-    SummaryItem redacted(Redactor redactor) {
+    public SummaryItem redacted(Redactor redactor) {
         return new SummaryItem(
                 kind,
                 redactor.message(subject),

@@ -1,6 +1,7 @@
-package dev.statefulstack.change;
+package dev.statefulstack.internal.analysis.report;
 
-import dev.statefulstack.change.SummaryItem.Kind;
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.analysis.report.SummaryItem.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,9 +13,14 @@ import java.util.Set;
  * What a change does to one stack. A third-party workload counts as a stack, with the objects that share its instance label or start with
  * its name.
  */
-record StackLine(Verb verb, String namespace, String name, List<SummaryItem> items) {
+@Internal
+public record StackLine(Verb verb, String namespace, String name, List<SummaryItem> items) {
+    public StackLine {
+        items = List.copyOf(items);
+    }
+
     /** In the order of the totals. */
-    enum Verb {
+    public enum Verb {
         ADD('+'),
         CHANGE('~'),
         STOP('!'),
@@ -33,7 +39,7 @@ record StackLine(Verb verb, String namespace, String name, List<SummaryItem> ite
     private static final int MOST_DECLARED = 20;
 
     /** Returns the line without its sign and name. */
-    String text() {
+    public String text() {
         List<SummaryItem> shown = shown();
         long more = items.stream().filter(item -> !item.isDerived()).count() - shown.size();
         List<String> parts =
