@@ -82,6 +82,16 @@ class GitTest {
     }
 
     @Test
+    void everyReaderThrowsTheExceptionOfTheApi() {
+        assertThatThrownBy(() -> new Commit("a".repeat(40), "deploy").manifests(repository))
+                .isInstanceOf(UnusableInputException.class)
+                .hasMessageContaining("git cannot read it")
+                .hasNoCause();
+        assertThatThrownBy(() -> Snapshot.base("deploy", "")).isInstanceOf(UnusableInputException.class);
+        assertThatThrownBy(() -> Snapshot.texts("-x:deploy", List.of("a"))).isInstanceOf(UnusableInputException.class);
+    }
+
+    @Test
     void aLinkIsReadAsTheFileThatItLeadsTo() throws IOException, InterruptedException {
         Files.createSymbolicLink(repository.resolve("deploy/link.yaml"), Path.of("../shared.txt"));
         Files.writeString(repository.resolve("shared.txt"), MAP.replace("name: x", "name: linked") + "old\n");
