@@ -1,4 +1,5 @@
 # Starts the server. A node with a new disk copies its data from the others, also if it had another disk before.
+# The caller sets members to the name of the datacenter's headless Service.
 new=@{data}/new-disk
 [ -e @{data}/data/system ] || touch "$new"
 
@@ -7,7 +8,7 @@ is_up() {
 }
 
 pods() {
-  getent ahosts @{members} | sed -n 's/ .*STREAM.*//p'
+  getent ahosts "$members" | sed -n 's/ .*STREAM.*//p'
 }
 
 # Finds the address that this pod had with its lost disk: that of the only node that is down. It is sure if no other pod is missing,

@@ -66,7 +66,8 @@ final class ApiComparison {
             String name = type.getFullyQualifiedName();
             add(found, name, type);
             add(found, name, type.getSuperclass());
-            type.getInterfaces().forEach(each -> add(found, name + " implements " + each.getFullyQualifiedName(), each));
+            type.getInterfaces()
+                    .forEach(each -> add(found, name + " implements " + each.getFullyQualifiedName(), each));
             type.getFields().forEach(each -> add(found, name + "#" + each.getName(), each));
             type.getGenericTemplates().forEach(each -> add(found, name, each));
             type.getConstructors().forEach(each -> addBehavior(found, name + "#" + signature(each), each));

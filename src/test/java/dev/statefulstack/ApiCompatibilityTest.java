@@ -68,7 +68,8 @@ class ApiCompatibilityTest {
                 + " import dev.statefulstack.annotation.Internal; public ";
         String inherited = declaration.contains("/*") ? declaration.replaceAll(".*/\\*(.*)\\*/", "public $1") : "";
         Path api = Files.writeString(classes.resolve("Api.java"), header + declaration);
-        Path base = Files.writeString(classes.resolve("Base.java"), header + "@Internal class Base {" + inherited + "}");
+        Path base =
+                Files.writeString(classes.resolve("Base.java"), header + "@Internal class Base {" + inherited + "}");
         run("javac", "-proc:none", "-cp", "target/classes", "-d", classes.toString(), api.toString(), base.toString());
         return jar(classes);
     }

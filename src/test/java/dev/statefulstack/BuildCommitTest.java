@@ -39,10 +39,11 @@ class BuildCommitTest {
     })
     void onlyTheProjectsOwnCommitIsRecorded(String setUp, boolean isKnown) throws Exception {
         String script = BUILD.formatted(setUp) + (isKnown ? "git rev-parse HEAD" : "");
-        String program = Path.of("src/main/build/MakeSources.java").toAbsolutePath().toString();
+        String program =
+                Path.of("src/main/build/MakeSources.java").toAbsolutePath().toString();
 
-        Processes.Result result =
-                Processes.run(folder, Map.of(), List.of("bash", "-ec", script, "bash", Processes.tool("java"), program));
+        Processes.Result result = Processes.run(
+                folder, Map.of(), List.of("bash", "-ec", script, "bash", Processes.tool("java"), program));
 
         assertThat(result.exitCode()).as(result.err()).isZero();
         assertThat(folder.resolve("project/commit.txt"))

@@ -47,6 +47,10 @@ final class CassandraModeler {
 
     private static final String OWN_ADDRESS = "POD_IP";
 
+    static final String SCRIPTS = "/etc/statefulstack/cassandra";
+    private static final String START = "start.sh";
+    private static final String RESTART = "restart.sh";
+
     /** The image's default, set explicitly because it cannot change later. */
     static final int NUM_TOKENS = 16;
 
@@ -124,11 +128,12 @@ final class CassandraModeler {
                 logging(),
                 Collections.singletonMap(
                         LOGBACK, Template.load("cassandra/" + LOGBACK).fill("logs", CassandraImage.LOGS)));
-        StackModel model = settings.model(
-                "cassandra",
-                version.toString(),
-                new StackModel.Parts(
-                        groups, members, guards, agent == null ? List.of(logging) : List.of(logging, agent.config())));
+        List<ConfigData> configs = new ArrayList<>(List.of(logging, new ConfigData(scripts(), scriptFiles())));
+        if (agent != null) {
+            configs.add(agent.config());
+        }
+        StackModel model =
+                settings.model("cassandra", version.toString(), new StackModel.Parts(groups, members, guards, configs));
         return GATE.applyTo(model);
     }
 
@@ -146,6 +151,20 @@ final class CassandraModeler {
 
     private String logging() {
         return settings.name() + "-logging";
+    }
+
+    private String scripts() {
+        return settings.name() + "-scripts";
+    }
+
+    /** The container's command sources these, so that they can change its variables. */
+    private static Map<String, String> scriptFiles() {
+        Map<String, String> files = new TreeMap<>();
+        files.put(START, Template.load("cassandra/" + START).fill("data", CassandraImage.DATA));
+        files.put(
+                RESTART,
+                Template.load("cassandra/" + RESTART).fill("data", CassandraImage.DATA, "logs", CassandraImage.LOGS));
+        return files;
     }
 
     /** Whether Argo CD updates the racks one at a time. */
@@ -169,6 +188,7 @@ final class CassandraModeler {
                 Storage.Files.Source.CONFIG_MAP,
                 logging(),
                 LOGBACK));
+        files.add(new Storage.Files("scripts", SCRIPTS, Storage.Files.Source.CONFIG_MAP, scripts()));
         files.addAll(security.files());
         Storage storage = new Storage(
                 List.of(settings.release() == null ? data : data.withSubPath(BitnamiChart.DATA_FOLDER)),
@@ -195,9 +215,9 @@ final class CassandraModeler {
                 Template.load("cassandra/ipv6.sh").fill() + security.script() + CassandraBackup.restoreScript(settings);
         if (!"false".equals(config(settings).get("auto_bootstrap"))) {
             String members = settings.dns().service(Identity.headless(center.objectName()));
-            script += Template.load("cassandra/start.sh").fill("data", CassandraImage.DATA, "members", members);
+            script += "members=" + members + "\n. " + SCRIPTS + "/" + START + "\n";
         }
-        script += Template.load("cassandra/restart.sh").fill("data", CassandraImage.DATA, "logs", CassandraImage.LOGS);
+        script += ". " + SCRIPTS + "/" + RESTART + "\n";
         script += "exec docker-entrypoint.sh cassandra -f\n";
         return new Container.Command(List.of("bash", "-ec", script), List.of());
     }

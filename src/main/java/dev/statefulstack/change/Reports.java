@@ -65,9 +65,14 @@ public final class Reports {
         Effect effect = verdict.effect();
         boolean isPodTemplate = spot.path().equals(TemplateChange.PATH);
         return new ReportEntry(
-                new ReportEntry.Place(spot.object().document(), spot.path(), isPodTemplate, spot.before(), spot.after()),
+                new ReportEntry.Place(
+                        spot.object().document(), spot.path(), isPodTemplate, spot.before(), spot.after()),
                 new ReportEntry.Outcome(
-                        effect.id(), effect.toString(), EffectLabels.of(verdict), effect == Effect.ROLLS, verdict.pods()),
+                        effect.id(),
+                        effect.toString(),
+                        EffectLabels.of(verdict),
+                        effect == Effect.ROLLS,
+                        verdict.pods()),
                 verdict.rule(),
                 CommonRules.isPlain(verdict.rule()),
                 verdict.what(),

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.Resources;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.internal.model.stack.BootstrapGate;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -188,12 +190,25 @@ class NewDiskTest {
                 echo "$POD_IP" >>"$FOLDER/up"
                 """);
 
-        Container container = Resources.container(Resources.only(
-                StatefulStack.cassandra("cassandra").namespace("production").replicas(3), StatefulSet.class));
+        CassandraStack stack =
+                StatefulStack.cassandra("cassandra").namespace("production").replicas(3);
+        for (HasMetadata object : stack.resources()) {
+            if (object instanceof ConfigMap map && map.getMetadata().getName().startsWith("cassandra-scripts")) {
+                for (Map.Entry<String, String> file : map.getData().entrySet()) {
+                    Files.writeString(
+                            programs.resolve(file.getKey()),
+                            file.getValue()
+                                    .replace(
+                                            CassandraImage.DATA,
+                                            folder.resolve("disk").toString()));
+                }
+            }
+        }
+        Container container = Resources.container(Resources.only(stack, StatefulSet.class));
         List<String> command = new ArrayList<>();
         List<String> words = container.getCommand();
         for (String word : words.subList(BootstrapGate.COMMAND.size(), words.size())) {
-            command.add(word.replace(CassandraImage.DATA, folder.resolve("disk").toString()));
+            command.add(word.replace(CassandraModeler.SCRIPTS, programs.toString()));
         }
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         Map<String, String> environment = builder.environment();

@@ -199,7 +199,8 @@ class PlanTextTest {
         assertThat(new PlanText(Reports.of(change), false).stepsOfApply(List.of()))
                 .contains("\n" + " ".repeat(indent) + shown)
                 .doesNotContain(hidden);
-        assertThat(new PlanText(Reports.of(change), true).stepsOfApply(List.of())).contains(hidden);
+        assertThat(new PlanText(Reports.of(change), true).stepsOfApply(List.of()))
+                .contains(hidden);
     }
 
     @ParameterizedTest

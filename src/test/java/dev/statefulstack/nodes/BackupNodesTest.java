@@ -195,8 +195,10 @@ class BackupNodesTest {
     @Test
     @Tag("release")
     void valkeyWithOneVeryLargeKey() throws IOException {
-        ValkeyStack cache =
-                StatefulStack.valkey("cache").namespace("production").replicas(1).backup(STORE);
+        ValkeyStack cache = StatefulStack.valkey("cache")
+                .namespace("production")
+                .replicas(1)
+                .backup(STORE);
         try (BackupRun run = new BackupRun("valkey")) {
             run.scenario.start(cache.yaml());
             run.in(

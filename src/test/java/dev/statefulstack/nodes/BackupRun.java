@@ -166,8 +166,7 @@ final class BackupRun implements AutoCloseable {
 
     /** Runs the action while the store works, but receives only at this rate. */
     void withSlowStore(int megabytesPerSecond, Runnable action) {
-        droppingPackets(
-                "-m hashlimit --hashlimit-name store --hashlimit-above " + megabytesPerSecond + "mb/s", action);
+        droppingPackets("-m hashlimit --hashlimit-name store --hashlimit-above " + megabytesPerSecond + "mb/s", action);
     }
 
     private void droppingPackets(String match, Runnable action) {

@@ -36,8 +36,7 @@ final class MirrorRun {
             ? KafkaConnectNodesTest.CONNECT
             : KafkaConnectNodesTest.CONNECT.image("apache/kafka:4.3.1");
 
-    private static final KafkaConnectStack CONNECT = WORKERS
-            .replicas(1)
+    private static final KafkaConnectStack CONNECT = WORKERS.replicas(1)
             .secure()
             .monitoring(Prometheus.withoutOperator())
             .envFromSecret("OUTSIDE_PASSWORD", "old-login-orders", "password")

@@ -237,7 +237,8 @@ class PostgreSqlUpgradeNodesTest {
         members.atPrimary("postgres", "CREATE DATABASE series");
         members.atPrimary("series", "CREATE EXTENSION timescaledb");
         members.atPrimary(
-                "series", "CREATE TABLE readings (at timestamptz NOT NULL); SELECT create_hypertable('readings', 'at')");
+                "series",
+                "CREATE TABLE readings (at timestamptz NOT NULL); SELECT create_hypertable('readings', 'at')");
         assertThat(scenario.run("statefulstack apply --yes " + scenario.file("newer.yaml", newer) + " 2>&1")
                         .out())
                 .contains("the database series uses $libdir/timescaledb-");

@@ -53,8 +53,7 @@ public final class Git {
      */
     public String base(String revision) {
         if (revision.isEmpty() || revision.startsWith("-")) {
-            throw new InputException(
-                    "'" + revision + "' is not a git revision; specify one such as origin/main");
+            throw new InputException("'" + revision + "' is not a git revision; specify one such as origin/main");
         }
         try {
             run(revision, "cat-file", "-e", revision + "^{commit}");

@@ -243,8 +243,7 @@ public final class VersionFiles {
         }
         if (!problems.isEmpty()) {
             int more = problems.size() - MAX_PROBLEMS;
-            throw new InputException(String.join(
-                            "\n", problems.subList(0, Math.min(MAX_PROBLEMS, problems.size())))
+            throw new InputException(String.join("\n", problems.subList(0, Math.min(MAX_PROBLEMS, problems.size())))
                     + (more > 0 ? "\n... and " + more + " more" : ""));
         }
     }

@@ -15,7 +15,12 @@ import java.util.List;
  */
 @Internal
 public record Headline(
-        boolean isApplicable, boolean isRejected, boolean isIncomplete, boolean isRoutine, int risks, long allowedRisks) {
+        boolean isApplicable,
+        boolean isRejected,
+        boolean isIncomplete,
+        boolean isRoutine,
+        int risks,
+        long allowedRisks) {
     /** @param steps how many there are, with those that {@code apply} adds */
     String text(int steps) {
         if (!isApplicable) {

@@ -55,12 +55,18 @@ public final class JsonReport {
             report.entries().forEach(entry -> verdicts.add(of(entry)));
         }
         return Json.object(
-                "summary", summary,
-                "stacks", stacks(reports),
-                "newImages", newImages(reports),
-                "applicable", reports.stream().allMatch(ChangeReport::isApplicable),
-                "steps", steps,
-                "verdicts", verdicts);
+                "summary",
+                summary,
+                "stacks",
+                stacks(reports),
+                "newImages",
+                newImages(reports),
+                "applicable",
+                reports.stream().allMatch(ChangeReport::isApplicable),
+                "steps",
+                steps,
+                "verdicts",
+                verdicts);
     }
 
     private static List<Object> stacks(Collection<ChangeReport> reports) {

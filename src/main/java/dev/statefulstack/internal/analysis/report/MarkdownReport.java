@@ -36,8 +36,7 @@ public final class MarkdownReport {
             overview(report, out);
             risks(report, out);
             procedure(report, out);
-            String details = "```text\n" + fenced(SummaryText.others(report) + TextReport.objects(report))
-                    + "```\n";
+            String details = "```text\n" + fenced(SummaryText.others(report) + TextReport.objects(report)) + "```\n";
             boolean fits = out.length() + details.length() < MAX_LENGTH;
             if (!report.entries().isEmpty()) {
                 folded("Everything that changes", fits ? details : "It is too long for a comment: run `plan`.\n", out);
@@ -77,10 +76,15 @@ public final class MarkdownReport {
         Set<Rule> explained = new HashSet<>();
         for (Risk risk : risks.subList(0, Math.min(ShortList.MAX_ITEMS, risks.size()))) {
             ReportEntry entry = risk.entry();
-            String why = explained.add(entry.rule()) ? risk.why() : "see " + entry.rule().id() + " above";
+            String why = explained.add(entry.rule())
+                    ? risk.why()
+                    : "see " + entry.rule().id() + " above";
             out.append("| **").append(risk.label()).append("** | ");
             out.append(text(entry.place().object().title())).append("<br>");
-            out.append(text(entry.what())).append(" [").append(entry.rule().id()).append("] | ");
+            out.append(text(entry.what()))
+                    .append(" [")
+                    .append(entry.rule().id())
+                    .append("] | ");
             out.append(text(why)).append(" |\n");
         }
         int more = risks.size() - ShortList.MAX_ITEMS;

@@ -80,7 +80,8 @@ public final class PlanText {
         if (steps.isEmpty() && lastSteps.isEmpty()) {
             return "";
         }
-        StringBuilder out = new StringBuilder(report.isApplicable() ? "Steps:\n" : TextReport.heading(report.isApplicable()));
+        StringBuilder out =
+                new StringBuilder(report.isApplicable() ? "Steps:\n" : TextReport.heading(report.isApplicable()));
         for (int i = 0; i < steps.size(); i++) {
             ReportStep step = steps.get(i);
             boolean isManual = report.isApplicable() && step.isManual();
@@ -88,7 +89,8 @@ public final class PlanText {
             if (hasDetails || isManual) {
                 out.append(commands(step.commands()));
             } else {
-                step.destructiveCommands().forEach(command -> out.append(COMMAND).append(command).append('\n'));
+                step.destructiveCommands()
+                        .forEach(command -> out.append(COMMAND).append(command).append('\n'));
             }
         }
         for (int i = 0; i < lastSteps.size(); i++) {
@@ -141,7 +143,10 @@ public final class PlanText {
         risks.addAll(report.warnings());
         StringBuilder out = new StringBuilder();
         Set<Rule> explained = new HashSet<>();
-        risks.stream().limit(ShortList.MAX_ITEMS).forEach(risk -> out.append(risk(risk, explained.add(risk.entry().rule()))));
+        risks.stream()
+                .limit(ShortList.MAX_ITEMS)
+                .forEach(
+                        risk -> out.append(risk(risk, explained.add(risk.entry().rule()))));
         if (risks.size() > ShortList.MAX_ITEMS) {
             out.append("  and ").append(risks.size() - ShortList.MAX_ITEMS).append(" more\n");
         }
@@ -153,9 +158,10 @@ public final class PlanText {
     private static String risk(Risk risk, boolean isExplained) {
         ReportEntry entry = risk.entry();
         ReportEntry.Place place = entry.place();
-        String label = Character.toUpperCase(risk.label().charAt(0)) + risk.label().substring(1);
-        StringBuilder out = new StringBuilder(
-                Wrapping.lines("  ", 4, label + ": " + place.object() + " [" + entry.rule().id() + "]"));
+        String label =
+                Character.toUpperCase(risk.label().charAt(0)) + risk.label().substring(1);
+        StringBuilder out = new StringBuilder(Wrapping.lines(
+                "  ", 4, label + ": " + place.object() + " [" + entry.rule().id() + "]"));
         List<String> lines = entry.what().lines().toList();
         int shown = Math.min(lines.size(), isExplained || risk.isDrift() ? MOST_LINES_OF_RISK : 1);
         for (int i = 0; i < shown; i++) {
@@ -180,7 +186,9 @@ public final class PlanText {
     private String totals() {
         StringJoiner totals = new StringJoiner(", ", "Plan: ", ".");
         for (StackLine.Verb verb : StackLine.Verb.values()) {
-            long count = report.stacks().stream().filter(stack -> stack.verb() == verb).count();
+            long count = report.stacks().stream()
+                    .filter(stack -> stack.verb() == verb)
+                    .count();
             if (count > 0 || verb != StackLine.Verb.STOP) {
                 totals.add(count + " to " + verb.name().toLowerCase(Locale.ROOT));
             }

@@ -52,13 +52,15 @@ public final class TextReport {
             String path = entry.place().path();
             lines.add(Character.toUpperCase(effect.charAt(0)) + effect.substring(1) + ": "
                     + entry.place().object() + (path.isEmpty() ? "" : ", " + path) + ": "
-                    + entry.what().lines().findFirst().orElse("") + " [" + entry.rule().id() + "]");
+                    + entry.what().lines().findFirst().orElse("") + " ["
+                    + entry.rule().id() + "]");
         }
         if (risks.size() > ShortList.MAX_ITEMS) {
             lines.add("... and " + (risks.size() - ShortList.MAX_ITEMS) + " more in the details");
         }
         lines.addAll(report.impact());
-        StringBuilder out = new StringBuilder(report.headline().text(report.steps().size())).append('\n');
+        StringBuilder out =
+                new StringBuilder(report.headline().text(report.steps().size())).append('\n');
         lines.forEach(line -> out.append("  ").append(Printable.line(line)).append('\n'));
         return out.toString();
     }
@@ -92,12 +94,7 @@ public final class TextReport {
         objects.forEach((object, entries) -> {
             ReportEntry first = entries.get(0);
             List<Object> key = entries.size() == 1 && first.place().path().isEmpty()
-                    ? List.of(
-                            first.outcome().label(),
-                            first.rule(),
-                            first.what(),
-                            first.allowed(),
-                            first.fix())
+                    ? List.of(first.outcome().label(), first.rule(), first.what(), first.allowed(), first.fix())
                     : List.of(object);
             groups.computeIfAbsent(key, unused -> new ArrayList<>()).add(entries);
         });

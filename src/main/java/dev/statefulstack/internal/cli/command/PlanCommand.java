@@ -190,7 +190,8 @@ final class PlanCommand implements Callable<Integer> {
                 err.println("note: the files still have the old version; run generate before you apply them");
             }
             if (format == Format.text && areClusters) {
-                out.print(PlanText.ofClusters(Reports.ofEach(changes), report -> new PlanText(report, details).forPlan("")));
+                out.print(PlanText.ofClusters(
+                        Reports.ofEach(changes), report -> new PlanText(report, details).forPlan("")));
             }
             if (format == Format.json) {
                 out.print(

@@ -103,8 +103,8 @@ record Index(String owner, List<String> names) {
                     + "\n  fix: if these are the same stacks, "
                     + (owner.isEmpty()
                             ? "add --owner " + word
-                            : "pass --owner " + word + ", or, if you renamed the project, update"
-                                    + " the line '" + OWNER.strip() + "' in the folder's " + FILE)
+                            : "pass --owner " + word + ", or, if you renamed the project, update" + " the line '"
+                                    + OWNER.strip() + "' in the folder's " + FILE)
                     + "; otherwise use a separate folder for each project");
         }
     }

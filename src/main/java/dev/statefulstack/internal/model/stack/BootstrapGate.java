@@ -82,7 +82,7 @@ public record BootstrapGate(
     }
 
     /**
-     * Like {@link #applyTo(Plan)}, for a system in which some groups hold data but cannot form a cluster.
+     * Like {@link #applyTo(StackModel)}, for a system in which some groups hold data but cannot form a cluster.
      *
      * @param isWitness true for these groups. They never wait, but no cluster is bootstrapped until they have answered that they are empty
      */

@@ -32,7 +32,8 @@ record Journal(RecordStore store) {
             description.put(OperationRecord.TARGET, describe(operation.goal().manifests()));
             String title = track.from(position).stream()
                     .findFirst()
-                    .map(next -> RequiredSecrets.titleInApply(track.schedule().steps().get(next.step())))
+                    .map(next -> RequiredSecrets.titleInApply(
+                            track.schedule().steps().get(next.step())))
                     .orElse(Schedule.FINAL_WAIT);
             description.put(OperationRecord.PHASE, "at the step \"" + title + "\"");
             description.put(OperationRecord.ARGUMENTS, String.join("\n", flags(track.remaining(position))));

@@ -25,8 +25,8 @@ record Preview(Proposal proposal, SecretPlan secrets, Certificates certificates,
     String text(boolean hasDetails) {
         List<String> namespaces = proposal.survey().missingNamespaces();
         String first = entries(secrets.in(State.REFUSED)) + secrets.manualSteps(namespaces);
-        PlanText plan =
-                new PlanText(Reports.of(CertificateChange.confirmed(proposal.change(), certificates::lacksNames)), hasDetails);
+        PlanText plan = new PlanText(
+                Reports.of(CertificateChange.confirmed(proposal.change(), certificates::lacksNames)), hasDetails);
         boolean isApplicable = proposal.change().isApplicable();
         String preparation = isApplicable ? preparation(hasDetails) : "";
         List<String> lastSteps = isApplicable

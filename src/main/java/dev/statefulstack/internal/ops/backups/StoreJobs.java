@@ -76,7 +76,8 @@ final class StoreJobs {
             return result != null && (!result.isSuccess() || BackupList.isList(result.text()))
                     ? result
                     : new Result(
-                            false, "the Job " + job.name() + " or its log has disappeared\n  fix: run the same command");
+                            false,
+                            "the Job " + job.name() + " or its log has disappeared\n  fix: run the same command");
         } finally {
             job.discard(false);
         }

@@ -28,7 +28,8 @@ public record JobRunner(Kube kube, Waiter waiter, ProgressLog log, Duration time
                 throw StoppedException.failed("kubectl cannot create " + job + ": " + Kube.withoutEffect(created));
             }
         }
-        // The pod is pending while it pulls a server's images and attaches its volume, so only the user's timeout applies.
+        // The pod is pending while it pulls a server's images and attaches its volume, so only the user's timeout
+        // applies.
         WorkloadStatus status = job.await(timeout, false);
         if (status == null) {
             throw StoppedException.failed(manifest + " was deleted before it was seen to complete");
