@@ -17,6 +17,8 @@ final class CassandraContent {
         content.namesSettings(flag -> flag.startsWith(SETTING) ? flag.substring(SETTING.length()) : "");
         content.sizes(
                 "env (MAX_HEAP_SIZE|HEAP_NEWSIZE|MAX_DIRECT_MEMORY_SIZE)|native_transport_max_concurrent_connections");
+        content.securityManages("keyspace replication\\..*");
+        content.securitySets("env HOME", "/tmp");
         content.containers().stream()
                 .flatMap(container -> Nodes.texts(container.get("command")).stream())
                 .flatMap(script -> REPAIRS.matcher(script).results())

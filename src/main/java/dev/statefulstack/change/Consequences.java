@@ -37,16 +37,18 @@ final class Consequences {
     private Consequences() {}
 
     /** Returns the items in their order, with the derived ones marked. */
-    static List<SummaryItem> marked(List<SummaryItem> all, StackVersion now) {
+    static List<SummaryItem> marked(List<SummaryItem> all, StackVersion old, StackVersion now) {
         List<SummaryItem> items = new ArrayList<>(new LinkedHashSet<>(all));
         items.sort(Comparator.comparing(SummaryItem::kind));
         for (SummaryItem cause : List.copyOf(items)) {
             if (cause.kind().compareTo(Kind.DECLARATION) <= 0) {
                 items.removeIf(item -> repeats(item, cause));
                 if (now.isGenerated()) {
-                    Predicate<SummaryItem> follows = following(cause, now.content());
-                    items.replaceAll(
-                            item -> item.derivedIf(!item.equals(cause) && mayFollow(item) && follows.test(item)));
+                    Predicate<SummaryItem> usual = following(cause, now.content()).and(Consequences::mayFollow);
+                    Predicate<SummaryItem> follows = cause.subject().equals("security")
+                            ? item -> followsSecurity(item, old.content(), now.content(), usual)
+                            : usual;
+                    items.replaceAll(item -> item.derivedIf(!item.equals(cause) && follows.test(item)));
                 }
             }
         }
@@ -56,6 +58,20 @@ final class Consequences {
             items.replaceAll(item -> item.derivedIf(isMinor.test(item)));
         }
         return items;
+    }
+
+    /** A system names the settings of {@code secure} itself, because a word such as "ssl" or "user" is also in the user's. */
+    private static boolean followsSecurity(
+            SummaryItem item, StackContent old, StackContent now, Predicate<SummaryItem> usual) {
+        if (!now.namesSecuritySettings() || (item.kind() != Kind.SETTING && item.kind() != Kind.ACCESS)) {
+            return usual.test(item);
+        }
+        // A sidecar can have the server's variables, and others for its client.
+        String setting = item.subject().replaceFirst("^container \\S+ ", "");
+        String before = old.withoutSecurity(setting, item.before());
+        return before == null
+                ? !setting.equals(item.subject()) && usual.test(item)
+                : before.equals(now.withoutSecurity(setting, item.after()));
     }
 
     /** By the subject of a cause, what to find in the subject, values or place of its consequences. */

@@ -40,11 +40,13 @@ final class ContentItems {
             List<String> after = now.unread().getOrDefault(file, List.of());
             if (!new HashSet<>(before).equals(new HashSet<>(after))) {
                 // The format is unknown, and so is what is secret in it.
-                items.add(SummaryItem.thing(
+                SummaryItem item = SummaryItem.thing(
                         LibraryUpgrade.isProgram(file) ? Kind.PROGRAM : Kind.FIELD,
                         "file " + file,
                         before.isEmpty() ? null : "",
-                        after.isEmpty() ? null : ""));
+                        after.isEmpty() ? null : "");
+                String path = (after.isEmpty() ? old : now).pathOf(file);
+                items.add(item.worded(item.text().replace(item.subject(), "file " + path)));
             }
         }
         return items;

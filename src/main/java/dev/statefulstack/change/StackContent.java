@@ -8,6 +8,7 @@ import dev.statefulstack.internal.model.manifest.ExternalPods;
 import dev.statefulstack.internal.model.manifest.Groups;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
@@ -41,6 +42,7 @@ public final class StackContent {
 
     private final Map<Entry, String> entries = new LinkedHashMap<>();
     private final Map<String, String> defaults = new HashMap<>();
+    private final Map<String, UnaryOperator<String>> ofSecurity = new LinkedHashMap<>();
     private Predicate<String> isSized = name -> false;
     private UnaryOperator<String> settingOf = variable -> "";
 
@@ -167,6 +169,30 @@ public final class StackContent {
         isSized = Pattern.compile(settings).asMatchPredicate();
     }
 
+    /** Names the settings that {@code secure} manages, by a regular expression. */
+    public void securityManages(String settings) {
+        securityChanges(settings, value -> "");
+    }
+
+    /** Names a setting with a value that {@code secure} adds or removes. Any other value is the user's. */
+    public void securitySets(String setting, String generated) {
+        securityChanges(Pattern.quote(setting), value -> value.equals(generated) ? "" : value);
+    }
+
+    /** Names settings or access rules by a regular expression. The function strips what {@code secure} decides from a value. */
+    public void securityChanges(String settings, UnaryOperator<String> rest) {
+        ofSecurity.put(settings, rest);
+    }
+
+    /** Returns the memory limit of the first StatefulSet's server in bytes, or 0 if it is unknown. */
+    public long memoryLimit() {
+        return workloads.stream()
+                .filter(Workload::isStatefulSet)
+                .findFirst()
+                .map(set -> Quantities.parseBytes(Nodes.text(set.mainContainer(), "resources", "limits", "memory")))
+                .orElse(0L);
+    }
+
     /** Sets how to find the setting that a variable or flag stands for. The function returns an empty string for none. */
     public void namesSettings(UnaryOperator<String> ofVariable) {
         settingOf = ofVariable;
@@ -183,6 +209,31 @@ public final class StackContent {
     @Nullable
     String valueOf(Entry entry) {
         return entries.getOrDefault(entry, entry.owner().isEmpty() ? defaults.get(entry.name()) : null);
+    }
+
+    /** Returns the path at which a key is mounted, or the key if no mount shows it. */
+    String pathOf(String key) {
+        return containers().stream()
+                .flatMap(container -> Nodes.maps(container, "volumeMounts").stream())
+                .filter(mount -> Nodes.text(mount, "subPath").equals(key))
+                .map(mount -> Nodes.text(mount, "mountPath"))
+                .filter(path -> path.replace('/', '.').equals("." + key))
+                .findFirst()
+                .orElse(key);
+    }
+
+    boolean namesSecuritySettings() {
+        return !ofSecurity.isEmpty();
+    }
+
+    /** Returns a value without what {@code secure} decides, or null if {@code secure} does not affect the setting. */
+    @Nullable
+    String withoutSecurity(String setting, @Nullable String value) {
+        return ofSecurity.entrySet().stream()
+                .filter(rule -> setting.matches(rule.getKey()))
+                .findFirst()
+                .map(rule -> value == null ? "" : rule.getValue().apply(value))
+                .orElse(null);
     }
 
     boolean isSized(String setting) {

@@ -153,7 +153,7 @@ record Summary(List<StackLine> stacks, List<String> newImages) {
         }
         all.addAll(ContentItems.of(old.content(), now.content(), redactor));
         all.addAll(ObjectItems.of(pairs, old, now, redactor));
-        List<SummaryItem> items = Consequences.marked(all, now);
+        List<SummaryItem> items = Consequences.marked(all, old, now);
         if (items.stream().allMatch(SummaryItem::isDerived)) {
             // No field differs, as in a Kubernetes upgrade, or none that has a name here.
             Reruns reruns = new Reruns(verdicts);

@@ -23,6 +23,9 @@ final class ElasticsearchContent {
                                 .replace('_', '.')
                                 .replace("..", "_")
                         : "");
+        content.securityManages("env ELASTIC_PASSWORD|xpack\\.security\\.enabled"
+                + "|xpack\\.security\\.(http|transport)\\.ssl\\.(enabled|key|certificate|certificate_authorities)");
+        content.securitySets("xpack.security.transport.ssl.verification_mode", "certificate");
         content.lines("initial-master-nodes").forEach(nodes -> content.sets("", "cluster.initial_master_nodes", nodes));
         for (String line : content.lines(ElasticsearchUsers.ROLES)) {
             String[] words = line.split(" ", 2);

@@ -18,6 +18,10 @@ final class EtcdContent {
                                 .replace('_', '-')
                         : "");
         content.sizes("quota-backend-bytes|snapshot-(count|catchup-entries)|env GOMEMLIMIT");
+        content.securityManages("(listen|(initial-)?advertise)-(peer|client)-urls|(peer-)?(cert|key|trusted-ca)-file"
+                + "|peer-(client-cert-auth|skip-client-san-verification)|env ETCDCTL_(CACERT|USER|PASSWORD)");
+        content.securityChanges("initial-cluster", members -> members.replaceAll("https?://|:\\d+", ""));
+        content.securitySets("env ETCDCTL_DIAL_TIMEOUT", "10s");
         for (String line : content.lines("permissions")) {
             List<String> words = List.of(line.split(" ", -1));
             for (String permission : words.subList(1, words.size())) {

@@ -27,6 +27,7 @@ final class KafkaContent {
         content.namesSettings(
                 name -> name.startsWith("KAFKA_") && !name.endsWith("_OPTS") ? KafkaConfig.key(name) : "");
         content.sizes(".*max\\.connections|queued\\.max\\.request\\.bytes|log\\.cleaner\\.dedupe\\.buffer\\.size");
+        nameSecuritySettings(content);
         content.containers().forEach(container -> users(container, content));
         Map<String, List<Acl>> acls = new LinkedHashMap<>();
         for (String line : content.lines(Declarations.FILE)) {
@@ -53,6 +54,22 @@ final class KafkaContent {
             }
         }
         acls.forEach((login, own) -> permissions(own).forEach(permission -> content.grants(login, permission)));
+    }
+
+    private static void nameSecuritySettings(StackContent content) {
+        content.securityManages("(advertised\\.)?listeners|controller\\.listener\\.names|inter\\.broker\\.listener\\.name"
+                + "|listener\\.security\\.protocol\\.map|config\\.providers(\\.dir\\.class)?"
+                + "|authorizer\\.class\\.name"
+                + "|listener\\.name\\.(secure|members|quorum)\\.(ssl\\.((key|trust)store\\..*|client\\.auth|allow\\..*)"
+                + "|sasl\\.enabled\\.mechanisms|scram-sha-512\\.sasl\\.jaas\\.config)");
+        content.securityChanges(
+                "controller\\.quorum\\.(voters|bootstrap\\.servers)", voters -> voters.replaceAll(":\\d+", ""));
+        // The user's super users follow those of the stack.
+        content.securityChanges(
+                Pattern.quote(ConfigKey.SUPER_USERS.name()),
+                users -> users.replaceFirst("^User:CN=[^;]+;User:" + Passwords.ADMIN + "(;|$)", ""));
+        List<String> computed = KafkaSizing.defaultConnections(content.memoryLimit());
+        content.securityChanges(Pattern.quote(KafkaSizing.CONNECTIONS), limit -> computed.contains(limit) ? "" : limit);
     }
 
     /** Reads the users of {@code .scram} and {@code .plain}, whose passwords are keys with their names. */

@@ -8,12 +8,26 @@ import java.util.List;
 
 /** Reads what a stack declares from its manifests, for the summary of {@code plan}. */
 final class PostgreSqlContent {
+    private static final String HBA_LINE = "pg_hba line";
+
+    /** The lines that {@link PostgreSqlConfig} may write before the user's, in their order. */
+    private static final List<String> FIRST_LINES = List.of(
+            "local all,replication all trust",
+            "host(ssl)? replication,postgres standby all scram-sha-256( clientcert=verify-ca)?",
+            "host all,replication standby all reject",
+            "hostssl postgres monitoring all scram-sha-256",
+            "hostnossl all,replication all all reject",
+            "host(ssl)? postgres " + Pooler.USER + " all scram-sha-256");
+
+    private static final String LAST_LINE = "host(ssl)? all all all scram-sha-256";
 
     private PostgreSqlContent() {}
 
     static void read(StackContent content) {
         content.sizes(
                 "shared_buffers|effective_cache_size|(maintenance_)?work_mem|max_wal_size|max_slot_wal_keep_size");
+        content.securityManages("certificate|ssl|ssl_(ca|cert|key)_file|use_unix_socket_repl");
+        content.securityManages("pooler (client|server)_tls_((ca|cert|key)_file|sslmode)");
         content.defaultsTo("max_connections", "100");
         content.defaultsTo("wal_level", "replica");
         content.readSettings("pooler", "pgbouncer.ini");
@@ -43,9 +57,28 @@ final class PostgreSqlContent {
                 if (patroni.get("postgresql") instanceof MapNode server) {
                     content.setsAll("", "", server.get("parameters"));
                     content.setsAll("", "", server.with("parameters", null).with("pg_hba", null));
-                    Nodes.items(server, "pg_hba").forEach(line -> content.admits("pg_hba line", Nodes.text(line)));
+                    readHba(Nodes.texts(server.get("pg_hba")), content);
                 }
             }
+        }
+    }
+
+    /** Tells the generated lines by their position, because a line of the user can have the same text. */
+    private static void readHba(List<String> lines, StackContent content) {
+        lines.forEach(line -> content.admits(HBA_LINE, line));
+        int start = 0;
+        for (String generated : FIRST_LINES) {
+            if (start < lines.size() && lines.get(start).matches(generated)) {
+                start++;
+            }
+        }
+        int end = lines.size();
+        if (end > start && lines.get(end - 1).matches(LAST_LINE)) {
+            end--;
+        }
+        List<String> own = lines.subList(start, end);
+        if (!lines.isEmpty()) {
+            content.securityChanges(HBA_LINE, line -> lines.contains(line) && !own.contains(line) ? "" : line);
         }
     }
 

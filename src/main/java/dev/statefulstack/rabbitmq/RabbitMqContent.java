@@ -26,6 +26,13 @@ final class RabbitMqContent {
     static void read(StackContent content) {
         content.readSettings("", "90-stack.conf");
         content.sizes("total_memory_available_override_value|connection_max|disk_free_limit.absolute");
+        content.securityManages("listeners\\.(tcp|ssl\\.default)|management\\.(ssl|tcp)\\.port");
+        content.securityChanges(
+                "(ssl_options|management\\.ssl)\\.(cacert|cert|key)file",
+                file -> file.matches("/etc/rabbitmq/tls/(ca\\.crt|tls\\.crt|tls\\.key)") ? "" : file);
+        content.securitySets("anonymous_login_user", "none");
+        List<String> computed = RabbitMqSizing.defaultConnections(content.memoryLimit());
+        content.securityChanges(RabbitMqSizing.CONNECTIONS, limit -> computed.contains(limit) ? "" : limit);
         content.lines("rabbitmq.enabled_plugins")
                 .forEach(line -> WORD.matcher(line)
                         .results()

@@ -89,9 +89,19 @@ record RabbitMqSizing(Settings settings) implements Sizing {
     }
 
     private long defaultConnections() {
-        long aboveAlarm = memory() - resident().bytes() - TOOLS.bytes();
-        long belowAlarm = resident().bytes() - EMPTY_NODE_BYTES;
-        return Math.max(memory() / 8, Math.min(aboveAlarm, belowAlarm)) / connectionBytes();
+        return ofConnections(memory(), resident().bytes()) / connectionBytes();
+    }
+
+    /** Returns the limits that a node with the default watermark gets, without and with TLS. */
+    static List<String> defaultConnections(long memory) {
+        long bytes = ofConnections(memory, watermark(Map.of(), available(memory)).bytes());
+        return List.of(Long.toString(bytes / PLAIN_CONNECTION_BYTES), Long.toString(bytes / TLS_CONNECTION_BYTES));
+    }
+
+    private static long ofConnections(long memory, long watermark) {
+        long aboveAlarm = memory - watermark - TOOLS.bytes();
+        long belowAlarm = watermark - EMPTY_NODE_BYTES;
+        return Math.max(memory / 8, Math.min(aboveAlarm, belowAlarm));
     }
 
     private long connectionBytes() {
@@ -101,7 +111,11 @@ record RabbitMqSizing(Settings settings) implements Sizing {
     }
 
     private long available() {
-        return memory() - Math.min(memory() / 5, 2 * GIB);
+        return available(memory());
+    }
+
+    private static long available(long memory) {
+        return memory - Math.min(memory / 5, 2 * GIB);
     }
 
     private long memory() {

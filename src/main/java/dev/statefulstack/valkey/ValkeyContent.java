@@ -22,11 +22,16 @@ final class ValkeyContent {
             content.readSettings("", program + ".conf");
             for (String line : content.lines(program + ".settings.sh")) {
                 String[] variable = line.replace("'", "").split("=", 2);
-                content.sets(
-                        variable[0].equals("maxclients") ? "Sentinel" : "", variable[0], variable[variable.length - 1]);
+                // The other variables repeat the storage, or a setting of the server.
+                if (variable[0].equals("maxclients")) {
+                    content.sets("Sentinel", variable[0], variable[variable.length - 1]);
+                }
             }
         }
         content.sizes("maxmemory|maxclients|client-output-buffer-limit|repl-backlog-size");
+        content.securityManages("port|tls-(port|(cert|key|ca-cert)-file|replication)|Sentinel maxclients");
+        content.securitySets("tls-auth-clients", "no");
+        content.securitySets("tls-auto-reload-interval", "15");
         for (String line : content.lines("users")) {
             List<String> words =
                     RULE.matcher(line).results().map(MatchResult::group).toList();

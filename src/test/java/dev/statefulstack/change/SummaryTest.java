@@ -187,6 +187,29 @@ class SummaryTest {
     }
 
     @Test
+    void anUpgradeNamesNoScriptVariable() throws IOException {
+        String name = "valkey/secure";
+
+        assertThat(line(between(ReleasedManifests.of("913f752").get(name), golden(name))))
+                .startsWith("statefulstack upgrade")
+                .doesNotContain("has_disk", "raises_buffer", "replica_priority");
+    }
+
+    @Test
+    void theDetailsListTheSettingsOfSecure() {
+        var search = StatefulStack.elasticsearch("search").namespace("shop");
+        Change change = between(
+                search.insecure().yaml(),
+                search.secure().config("xpack.security.audit.enabled", "true").yaml());
+
+        assertThat(line(change))
+                .startsWith(".secure(); sets xpack.security.audit.enabled to true; no longer allows")
+                .doesNotContain("ssl");
+        assertThat(new PlanText(Reports.of(change), true).forPlan(""))
+                .contains("  sets xpack.security.http.ssl.enabled to true\n");
+    }
+
+    @Test
     void anEditedProgramIsNoUpgrade() {
         String edited =
                 KAFKA.topic("payments", 6).yaml().replace("Topics.java: |\n", "Topics.java: |\n    // edited\n");
