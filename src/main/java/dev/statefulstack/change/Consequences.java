@@ -44,7 +44,8 @@ final class Consequences {
             if (cause.kind().compareTo(Kind.DECLARATION) <= 0) {
                 items.removeIf(item -> repeats(item, cause));
                 if (now.isGenerated()) {
-                    Predicate<SummaryItem> usual = following(cause, now.content()).and(Consequences::mayFollow);
+                    Predicate<SummaryItem> usual =
+                            following(cause, now.content()).and(Consequences::mayFollow);
                     Predicate<SummaryItem> follows = cause.subject().equals("security")
                             ? item -> followsSecurity(item, old.content(), now.content(), usual)
                             : usual;

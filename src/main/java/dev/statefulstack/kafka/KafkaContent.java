@@ -57,11 +57,12 @@ final class KafkaContent {
     }
 
     private static void nameSecuritySettings(StackContent content) {
-        content.securityManages("(advertised\\.)?listeners|controller\\.listener\\.names|inter\\.broker\\.listener\\.name"
-                + "|listener\\.security\\.protocol\\.map|config\\.providers(\\.dir\\.class)?"
-                + "|authorizer\\.class\\.name"
-                + "|listener\\.name\\.(secure|members|quorum)\\.(ssl\\.((key|trust)store\\..*|client\\.auth|allow\\..*)"
-                + "|sasl\\.enabled\\.mechanisms|scram-sha-512\\.sasl\\.jaas\\.config)");
+        content.securityManages(
+                "(advertised\\.)?listeners|controller\\.listener\\.names|inter\\.broker\\.listener\\.name"
+                        + "|listener\\.security\\.protocol\\.map|config\\.providers(\\.dir\\.class)?"
+                        + "|authorizer\\.class\\.name"
+                        + "|listener\\.name\\.(secure|members|quorum)\\.(ssl\\.((key|trust)store\\..*|client\\.auth|allow\\..*)"
+                        + "|sasl\\.enabled\\.mechanisms|scram-sha-512\\.sasl\\.jaas\\.config)");
         content.securityChanges(
                 "controller\\.quorum\\.(voters|bootstrap\\.servers)", voters -> voters.replaceAll(":\\d+", ""));
         // The user's super users follow those of the stack.
