@@ -37,7 +37,7 @@ public final class Values {
 
     private Values() {}
 
-    /** @param redactor masks the secrets of both nodes */
+    /** Describes the change of a field, such as {@code 10Gi -> 20Gi}, without the secrets that the redactor knows. */
     public static String change(Redactor redactor, @Nullable Node before, @Nullable Node after) {
         Node old = before == null ? null : redactor.node(before);
         Node now = after == null ? null : redactor.node(after);
