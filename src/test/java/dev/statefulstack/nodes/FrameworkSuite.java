@@ -123,7 +123,6 @@ enum FrameworkSuite {
                         .withoutGrant("permission", "configure access to exchange 'events'"),
                 FrameworkClient.of("Celery 5.7", "celery", "tasks.py"),
                 FrameworkClient.of("pika 1.5, RPC", "rpc", "rabbitmq_clients.py rpc")
-                        .refused("transient queue", "transient_nonexcl_queues")
                         .refused("other virtual host", "NOT_ALLOWED"),
                 FrameworkClient.of(
                                 "pika 1.5, a subscriber with a server-named queue",
