@@ -21,7 +21,7 @@ public final class MarkdownReport {
 
     private MarkdownReport() {}
 
-    /** @param reports by the names of the environments; a single one may have none */
+    /** Returns the comment for the reports, which are keyed by environment. A single one may have an empty name. */
     public static String of(Map<String, ChangeReport> reports) {
         StringBuilder out = new StringBuilder(MARK);
         StringJoiner same = new StringJoiner(", ");
