@@ -44,7 +44,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cassandra-scripts-5b47041a34
+  name: cassandra-scripts-1a33e6420a
   namespace: production
   labels:
     app.kubernetes.io/instance: cassandra
@@ -80,9 +80,8 @@ data:
     done &
   start.sh: |
     # Starts the server. A node with a new disk copies its data from the others, also if it had another disk before.
-    # The caller sets members to the name of the datacenter's headless Service.
-    new=/var/lib/cassandra/new-disk
-    [ -e /var/lib/cassandra/data/system ] || touch "$new"
+    # The caller sets members (the datacenter's headless Service), new (the marker of a new disk) and system (the system keyspace).
+    [ -e "$system" ] || touch "$new"
 
     is_up() {
       timeout 3 bash -c ": >/dev/tcp/$1/9042" 2>/dev/null
@@ -1331,6 +1330,8 @@ spec:
             (umask 077 && printf '[PlainTextAuthProvider]\nusername = admin\npassword = %s\n' "$(cat /etc/statefulstack/admin-password)" >"$HOME/.cassandra/credentials")
           fi
           members=cassandra-headless.production.svc.cluster.local
+          new=/var/lib/cassandra/new-disk
+          system=/var/lib/cassandra/data/system
           . /etc/statefulstack/cassandra/start.sh
           . /etc/statefulstack/cassandra/restart.sh
           exec docker-entrypoint.sh cassandra -f
@@ -1506,7 +1507,7 @@ spec:
           name: cassandra-logging-3b05bd409a
       - name: scripts
         configMap:
-          name: cassandra-scripts-5b47041a34
+          name: cassandra-scripts-1a33e6420a
       - name: tls
         secret:
           secretName: cassandra-tls

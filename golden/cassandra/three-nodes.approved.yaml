@@ -43,7 +43,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cassandra-scripts-5b47041a34
+  name: cassandra-scripts-1a33e6420a
   namespace: production
   labels:
     app.kubernetes.io/instance: cassandra
@@ -78,9 +78,8 @@ data:
     done &
   start.sh: |
     # Starts the server. A node with a new disk copies its data from the others, also if it had another disk before.
-    # The caller sets members to the name of the datacenter's headless Service.
-    new=/var/lib/cassandra/new-disk
-    [ -e /var/lib/cassandra/data/system ] || touch "$new"
+    # The caller sets members (the datacenter's headless Service), new (the marker of a new disk) and system (the system keyspace).
+    [ -e "$system" ] || touch "$new"
 
     is_up() {
       timeout 3 bash -c ": >/dev/tcp/$1/9042" 2>/dev/null
@@ -653,6 +652,8 @@ spec:
             printf -v JVM_EXTRA_OPTS %s "-Djava.net.preferIPv4Stack=false ${JVM_EXTRA_OPTS-}"
           fi
           members=cassandra-headless.production.svc.cluster.local
+          new=/var/lib/cassandra/new-disk
+          system=/var/lib/cassandra/data/system
           . /etc/statefulstack/cassandra/start.sh
           . /etc/statefulstack/cassandra/restart.sh
           exec docker-entrypoint.sh cassandra -f
@@ -804,7 +805,7 @@ spec:
           name: cassandra-logging-3b05bd409a
       - name: scripts
         configMap:
-          name: cassandra-scripts-5b47041a34
+          name: cassandra-scripts-1a33e6420a
       - name: bootstrap-gate
         configMap:
           name: cassandra-gate

@@ -43,7 +43,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cassandra-scripts-5b47041a34
+  name: cassandra-scripts-1a33e6420a
   namespace: production
   labels:
     app.kubernetes.io/instance: cassandra
@@ -78,9 +78,8 @@ data:
     done &
   start.sh: |
     # Starts the server. A node with a new disk copies its data from the others, also if it had another disk before.
-    # The caller sets members to the name of the datacenter's headless Service.
-    new=/var/lib/cassandra/new-disk
-    [ -e /var/lib/cassandra/data/system ] || touch "$new"
+    # The caller sets members (the datacenter's headless Service), new (the marker of a new disk) and system (the system keyspace).
+    [ -e "$system" ] || touch "$new"
 
     is_up() {
       timeout 3 bash -c ": >/dev/tcp/$1/9042" 2>/dev/null
@@ -729,6 +728,8 @@ spec:
             printf -v JVM_EXTRA_OPTS %s "-Djava.net.preferIPv4Stack=false ${JVM_EXTRA_OPTS-}"
           fi
           members=cassandra-dc1-headless.production.svc.cluster.local
+          new=/var/lib/cassandra/new-disk
+          system=/var/lib/cassandra/data/system
           . /etc/statefulstack/cassandra/start.sh
           . /etc/statefulstack/cassandra/restart.sh
           exec docker-entrypoint.sh cassandra -f
@@ -880,7 +881,7 @@ spec:
           name: cassandra-logging-3b05bd409a
       - name: scripts
         configMap:
-          name: cassandra-scripts-5b47041a34
+          name: cassandra-scripts-1a33e6420a
       - name: bootstrap-gate
         configMap:
           name: cassandra-gate
@@ -1016,6 +1017,8 @@ spec:
             printf -v JVM_EXTRA_OPTS %s "-Djava.net.preferIPv4Stack=false ${JVM_EXTRA_OPTS-}"
           fi
           members=cassandra-dc1-headless.production.svc.cluster.local
+          new=/var/lib/cassandra/new-disk
+          system=/var/lib/cassandra/data/system
           . /etc/statefulstack/cassandra/start.sh
           . /etc/statefulstack/cassandra/restart.sh
           exec docker-entrypoint.sh cassandra -f
@@ -1167,7 +1170,7 @@ spec:
           name: cassandra-logging-3b05bd409a
       - name: scripts
         configMap:
-          name: cassandra-scripts-5b47041a34
+          name: cassandra-scripts-1a33e6420a
       - name: bootstrap-gate
         configMap:
           name: cassandra-gate
@@ -1303,6 +1306,8 @@ spec:
             printf -v JVM_EXTRA_OPTS %s "-Djava.net.preferIPv4Stack=false ${JVM_EXTRA_OPTS-}"
           fi
           members=cassandra-dc1-headless.production.svc.cluster.local
+          new=/var/lib/cassandra/new-disk
+          system=/var/lib/cassandra/data/system
           . /etc/statefulstack/cassandra/start.sh
           . /etc/statefulstack/cassandra/restart.sh
           exec docker-entrypoint.sh cassandra -f
@@ -1454,7 +1459,7 @@ spec:
           name: cassandra-logging-3b05bd409a
       - name: scripts
         configMap:
-          name: cassandra-scripts-5b47041a34
+          name: cassandra-scripts-1a33e6420a
       - name: bootstrap-gate
         configMap:
           name: cassandra-gate
@@ -1590,6 +1595,8 @@ spec:
             printf -v JVM_EXTRA_OPTS %s "-Djava.net.preferIPv4Stack=false ${JVM_EXTRA_OPTS-}"
           fi
           members=cassandra-dc2-headless.production.svc.cluster.local
+          new=/var/lib/cassandra/new-disk
+          system=/var/lib/cassandra/data/system
           . /etc/statefulstack/cassandra/start.sh
           . /etc/statefulstack/cassandra/restart.sh
           exec docker-entrypoint.sh cassandra -f
@@ -1741,7 +1748,7 @@ spec:
           name: cassandra-logging-3b05bd409a
       - name: scripts
         configMap:
-          name: cassandra-scripts-5b47041a34
+          name: cassandra-scripts-1a33e6420a
       - name: bootstrap-gate
         configMap:
           name: cassandra-gate
@@ -1877,6 +1884,8 @@ spec:
             printf -v JVM_EXTRA_OPTS %s "-Djava.net.preferIPv4Stack=false ${JVM_EXTRA_OPTS-}"
           fi
           members=cassandra-dc2-headless.production.svc.cluster.local
+          new=/var/lib/cassandra/new-disk
+          system=/var/lib/cassandra/data/system
           . /etc/statefulstack/cassandra/start.sh
           . /etc/statefulstack/cassandra/restart.sh
           exec docker-entrypoint.sh cassandra -f
@@ -2028,7 +2037,7 @@ spec:
           name: cassandra-logging-3b05bd409a
       - name: scripts
         configMap:
-          name: cassandra-scripts-5b47041a34
+          name: cassandra-scripts-1a33e6420a
       - name: bootstrap-gate
         configMap:
           name: cassandra-gate
@@ -2164,6 +2173,8 @@ spec:
             printf -v JVM_EXTRA_OPTS %s "-Djava.net.preferIPv4Stack=false ${JVM_EXTRA_OPTS-}"
           fi
           members=cassandra-dc2-headless.production.svc.cluster.local
+          new=/var/lib/cassandra/new-disk
+          system=/var/lib/cassandra/data/system
           . /etc/statefulstack/cassandra/start.sh
           . /etc/statefulstack/cassandra/restart.sh
           exec docker-entrypoint.sh cassandra -f
@@ -2315,7 +2326,7 @@ spec:
           name: cassandra-logging-3b05bd409a
       - name: scripts
         configMap:
-          name: cassandra-scripts-5b47041a34
+          name: cassandra-scripts-1a33e6420a
       - name: bootstrap-gate
         configMap:
           name: cassandra-gate

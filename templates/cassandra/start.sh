@@ -1,7 +1,6 @@
 # Starts the server. A node with a new disk copies its data from the others, also if it had another disk before.
-# The caller sets members to the name of the datacenter's headless Service.
-new=@{data}/new-disk
-[ -e @{data}/data/system ] || touch "$new"
+# The caller sets members (the datacenter's headless Service), new (the marker of a new disk) and system (the system keyspace).
+[ -e "$system" ] || touch "$new"
 
 is_up() {
   timeout 3 bash -c ": >/dev/tcp/$1/9042" 2>/dev/null

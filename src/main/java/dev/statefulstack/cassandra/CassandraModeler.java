@@ -160,7 +160,7 @@ final class CassandraModeler {
     /** The container's command sources these, so that they can change its variables. */
     private static Map<String, String> scriptFiles() {
         Map<String, String> files = new TreeMap<>();
-        files.put(START, Template.load("cassandra/" + START).fill("data", CassandraImage.DATA));
+        files.put(START, Template.load("cassandra/" + START).fill());
         files.put(
                 RESTART,
                 Template.load("cassandra/" + RESTART).fill("data", CassandraImage.DATA, "logs", CassandraImage.LOGS));
@@ -215,7 +215,9 @@ final class CassandraModeler {
                 Template.load("cassandra/ipv6.sh").fill() + security.script() + CassandraBackup.restoreScript(settings);
         if (!"false".equals(config(settings).get("auto_bootstrap"))) {
             String members = settings.dns().service(Identity.headless(center.objectName()));
-            script += "members=" + members + "\n. " + SCRIPTS + "/" + START + "\n";
+            // plan would report a moved data directory if the command no longer named these paths.
+            script += "members=" + members + "\nnew=" + CassandraImage.DATA + "/new-disk\nsystem=" + CassandraImage.DATA
+                    + "/data/system\n. " + SCRIPTS + "/" + START + "\n";
         }
         script += ". " + SCRIPTS + "/" + RESTART + "\n";
         script += "exec docker-entrypoint.sh cassandra -f\n";

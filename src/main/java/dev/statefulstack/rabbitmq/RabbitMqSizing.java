@@ -95,8 +95,8 @@ record RabbitMqSizing(Settings settings) implements Sizing {
 
     /** Returns the limits that a node with the default watermark gets, without and with TLS. */
     static List<String> defaultConnections(long memory) {
-        long bytes =
-                ofConnections(memory, watermark(Collections.emptyMap(), available(memory)).bytes());
+        long bytes = ofConnections(
+                memory, watermark(Collections.emptyMap(), available(memory)).bytes());
         return List.of(Long.toString(bytes / PLAIN_CONNECTION_BYTES), Long.toString(bytes / TLS_CONNECTION_BYTES));
     }
 

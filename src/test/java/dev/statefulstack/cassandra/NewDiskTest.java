@@ -208,7 +208,8 @@ class NewDiskTest {
         List<String> command = new ArrayList<>();
         List<String> words = container.getCommand();
         for (String word : words.subList(BootstrapGate.COMMAND.size(), words.size())) {
-            command.add(word.replace(CassandraModeler.SCRIPTS, programs.toString()));
+            command.add(word.replace(CassandraModeler.SCRIPTS, programs.toString())
+                    .replace(CassandraImage.DATA, folder.resolve("disk").toString()));
         }
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         Map<String, String> environment = builder.environment();
