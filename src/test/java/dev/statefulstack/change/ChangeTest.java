@@ -204,7 +204,7 @@ class ChangeTest {
 
     @Test
     void aVersionThatIsEmptyIsFine() {
-        assertThat(between("", CASSANDRA.yaml()).summary()).isEqualTo("7 created");
+        assertThat(between("", CASSANDRA.yaml()).summary()).isEqualTo("8 created");
     }
 
     @Test
