@@ -46,6 +46,118 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
+  name: orders-scripts-1a33e6420a
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: cassandra
+    statefulstack.dev/content: programs
+    team: shop
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/base-name: orders-scripts
+    statefulstack.dev/description: format=1 stack=orders system=cassandra namespace=production
+    statefulstack.dev/environment: production
+data:
+  restart.sh: |
+    # After a write error, Cassandra stops gossip and CQL and keeps running. Restart it once the volume has room: the shutdown
+    # flushes the memtables, so the next start does not need the commit log, which a full volume can tear.
+    errors=/var/log/cassandra/storage-errors.log
+    rm -f "$errors"
+    server=$BASHPID
+    while kill -0 "$server" 2>/dev/null && sleep 10; do
+      grep -Eqs '^Stopping (gossiper|native transport)' "$errors" || continue
+      read -r blocks size < <(stat -f -c '%a %S' /var/lib/cassandra) || continue
+      # Four segments of the commit log.
+      if [ $((blocks * size >> 20)) -ge 128 ]; then
+        echo "The server stopped after a write error, and the volume has room: restarting"
+        # A shutdown that hangs skips its own flush.
+        timeout 120 nodetool flush || true
+        kill "$server"
+        break
+      fi
+    done &
+  start.sh: |
+    # Starts the server. A node with a new disk copies its data from the others, also if it had another disk before.
+    # The caller sets members (the datacenter's headless Service), new (the marker of a new disk) and system (the system keyspace).
+    [ -e "$system" ] || touch "$new"
+
+    is_up() {
+      timeout 3 bash -c ": >/dev/tcp/$1/9042" 2>/dev/null
+    }
+
+    pods() {
+      getent ahosts "$members" | sed -n 's/ .*STREAM.*//p'
+    }
+
+    # Finds the address that this pod had with its lost disk: that of the only node that is down. It is sure if no other pod is missing,
+    # the rack has a node for this pod, and nobody has removed one. Else the node could be that of another pod, which will be back.
+    find_former() {
+      local center='' state address rest nodes=0 rack=0 down=()
+      while read -r state address rest; do
+        case $state$center in
+          Datacenter:*) center=$address ;;
+          [UD]N"$CASSANDRA_DC")
+            nodes=$((nodes + 1))
+            [ "${rest##* }" != "$CASSANDRA_RACK" ] || rack=$((rack + 1))
+            [ "$state" = UN ] || down+=("$address in ${rest##* }")
+            ;;
+        esac
+      done < <(nodetool status 2>&1)
+      if [ "${#down[@]}" -gt 0 ]; then
+        echo "This disk is new, and nodes are down: ${down[*]}"
+      elif [ "$nodes" -gt 0 ]; then
+        former=none
+      fi
+      if [ "${#down[@]}" = 1 ] && [ "${down[0]##* }" = "$CASSANDRA_RACK" ] && [ "$nodes" = "$(pods | wc -l)" ] &&
+        [ "$rack" -gt "${POD_NAME##*-}" ] && ! nodetool gossipinfo | grep -Eq 'STATUS.*:(removed|LEFT),'; then
+        former=${down[0]%% *}
+        echo "Starts again, to take the place of $former"
+        echo "$former" >"$new"
+        kill "$server"
+      fi
+    }
+
+    if [ -e "$new" ]; then
+      former=$(cat "$new")
+      # For one start only: if it fails, the next one looks again.
+      : >"$new"
+      server=$BASHPID
+      # The gate's peer has data, and may still be starting.
+      peer=${BOOTSTRAP_GATE_PEER-}
+      for other in ${CASSANDRA_SEEDS//,/ } $(pods); do
+        if [[ $other != "$POD_NAME".* && $other != "$POD_IP" ]] && is_up "$other"; then
+          peer=$other
+          break
+        fi
+      done
+      if [ -n "$peer" ]; then
+        # A node that is one of its own seeds copies nothing.
+        printf -v CASSANDRA_SEEDS %s "$peer"
+        if [ -n "$former" ]; then
+          export JVM_EXTRA_OPTS
+          printf -v JVM_EXTRA_OPTS %s "${JVM_EXTRA_OPTS-} -Dcassandra.replace_address_first_boot=$former"
+        fi
+      fi
+      {
+        until is_up "$POD_IP"; do
+          sleep 5
+          [ -n "$former" ] || find_former
+        done
+        rm "$new"
+      } &
+    else
+      # Only a seed starts while all other nodes are down, and the seeds may have lost their disks.
+      printf -v CASSANDRA_SEEDS %s "$CASSANDRA_SEEDS,$POD_IP"
+    fi
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
   name: orders-gate
   namespace: production
   labels:
@@ -553,95 +665,11 @@ spec:
             export JVM_EXTRA_OPTS
             printf -v JVM_EXTRA_OPTS %s "-Djava.net.preferIPv4Stack=false ${JVM_EXTRA_OPTS-}"
           fi
-          # Starts the server. A node with a new disk copies its data from the others, also if it had another disk before.
+          members=orders-headless.production.svc.cluster.local
           new=/var/lib/cassandra/new-disk
-          [ -e /var/lib/cassandra/data/system ] || touch "$new"
-
-          is_up() {
-            timeout 3 bash -c ": >/dev/tcp/$1/9042" 2>/dev/null
-          }
-
-          pods() {
-            getent ahosts orders-headless.production.svc.cluster.local | sed -n 's/ .*STREAM.*//p'
-          }
-
-          # Finds the address that this pod had with its lost disk: that of the only node that is down. It is sure if no other pod is missing,
-          # the rack has a node for this pod, and nobody has removed one. Else the node could be that of another pod, which will be back.
-          find_former() {
-            local center='' state address rest nodes=0 rack=0 down=()
-            while read -r state address rest; do
-              case $state$center in
-                Datacenter:*) center=$address ;;
-                [UD]N"$CASSANDRA_DC")
-                  nodes=$((nodes + 1))
-                  [ "${rest##* }" != "$CASSANDRA_RACK" ] || rack=$((rack + 1))
-                  [ "$state" = UN ] || down+=("$address in ${rest##* }")
-                  ;;
-              esac
-            done < <(nodetool status 2>&1)
-            if [ "${#down[@]}" -gt 0 ]; then
-              echo "This disk is new, and nodes are down: ${down[*]}"
-            elif [ "$nodes" -gt 0 ]; then
-              former=none
-            fi
-            if [ "${#down[@]}" = 1 ] && [ "${down[0]##* }" = "$CASSANDRA_RACK" ] && [ "$nodes" = "$(pods | wc -l)" ] &&
-              [ "$rack" -gt "${POD_NAME##*-}" ] && ! nodetool gossipinfo | grep -Eq 'STATUS.*:(removed|LEFT),'; then
-              former=${down[0]%% *}
-              echo "Starts again, to take the place of $former"
-              echo "$former" >"$new"
-              kill "$server"
-            fi
-          }
-
-          if [ -e "$new" ]; then
-            former=$(cat "$new")
-            # For one start only: if it fails, the next one looks again.
-            : >"$new"
-            server=$BASHPID
-            # The gate's peer has data, and may still be starting.
-            peer=${BOOTSTRAP_GATE_PEER-}
-            for other in ${CASSANDRA_SEEDS//,/ } $(pods); do
-              if [[ $other != "$POD_NAME".* && $other != "$POD_IP" ]] && is_up "$other"; then
-                peer=$other
-                break
-              fi
-            done
-            if [ -n "$peer" ]; then
-              # A node that is one of its own seeds copies nothing.
-              printf -v CASSANDRA_SEEDS %s "$peer"
-              if [ -n "$former" ]; then
-                export JVM_EXTRA_OPTS
-                printf -v JVM_EXTRA_OPTS %s "${JVM_EXTRA_OPTS-} -Dcassandra.replace_address_first_boot=$former"
-              fi
-            fi
-            {
-              until is_up "$POD_IP"; do
-                sleep 5
-                [ -n "$former" ] || find_former
-              done
-              rm "$new"
-            } &
-          else
-            # Only a seed starts while all other nodes are down, and the seeds may have lost their disks.
-            printf -v CASSANDRA_SEEDS %s "$CASSANDRA_SEEDS,$POD_IP"
-          fi
-          # After a write error, Cassandra stops gossip and CQL and keeps running. Restart it once the volume has room: the shutdown
-          # flushes the memtables, so the next start does not need the commit log, which a full volume can tear.
-          errors=/var/log/cassandra/storage-errors.log
-          rm -f "$errors"
-          server=$BASHPID
-          while kill -0 "$server" 2>/dev/null && sleep 10; do
-            grep -Eqs '^Stopping (gossiper|native transport)' "$errors" || continue
-            read -r blocks size < <(stat -f -c '%a %S' /var/lib/cassandra) || continue
-            # Four segments of the commit log.
-            if [ $((blocks * size >> 20)) -ge 128 ]; then
-              echo "The server stopped after a write error, and the volume has room: restarting"
-              # A shutdown that hangs skips its own flush.
-              timeout 120 nodetool flush || true
-              kill "$server"
-              break
-            fi
-          done &
+          system=/var/lib/cassandra/data/system
+          . /etc/statefulstack/cassandra/start.sh
+          . /etc/statefulstack/cassandra/restart.sh
           exec docker-entrypoint.sh cassandra -f
         ports:
         - name: cql
@@ -704,6 +732,9 @@ spec:
           readOnly: true
           mountPath: /etc/cassandra/logback.xml
           subPath: logback.xml
+        - name: scripts
+          readOnly: true
+          mountPath: /etc/statefulstack/cassandra
         - name: bootstrap-gate
           readOnly: true
           mountPath: /etc/statefulstack/gate
@@ -786,6 +817,9 @@ spec:
       - name: logging
         configMap:
           name: orders-logging-3b05bd409a
+      - name: scripts
+        configMap:
+          name: orders-scripts-1a33e6420a
       - name: bootstrap-gate
         configMap:
           name: orders-gate
