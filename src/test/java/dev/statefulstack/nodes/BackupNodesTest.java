@@ -201,9 +201,10 @@ class BackupNodesTest {
                 .backup(STORE);
         try (BackupRun run = new BackupRun("valkey")) {
             run.scenario.start(cache.yaml());
-            run.in(
-                    "cache-0",
-                    "valkey-cli eval \"for i = 1, 5500 do redis.call('hset', 'large', i, string.rep(i % 10, 98000)) end\" 0");
+            // In 55 scripts, because the server holds several copies of what one script writes.
+            String script =
+                    "for i = 1, 100 do redis.call('hset', 'large', redis.call('incr', 'n'), string.rep(i % 10, 98000)) end";
+            run.in("cache-0", "valkey-cli -r 55 -i 0.2 eval \"" + script + "\" 0");
             assertThat(Long.parseLong(run.in("cache-0", "valkey-cli memory usage large samples 0")))
                     .isGreaterThan(512L << 20);
             run.scenario.stage("a backup and its test", run::backUp);
