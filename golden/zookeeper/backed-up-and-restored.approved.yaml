@@ -1446,10 +1446,10 @@ spec:
           value: -Dsun.net.inetaddr.ttl=1 -Dzookeeper.fastleader.maxNotificationInterval=1000 -Dzookeeper.txnLogSizeLimitInKb=32768 -Dzookeeper.preAllocSize=16384 -Dzookeeper.netty.server.earlyDropSecureConnectionHandshakes=true -XX:-UseBASE64Intrinsics
         resources:
           limits:
-            memory: 256Mi
+            memory: 768Mi
           requests:
             cpu: 10m
-            memory: 256Mi
+            memory: 768Mi
         volumeMounts:
         - name: data
           mountPath: /data

@@ -33,7 +33,8 @@ final class ZooKeeperBackup {
                 BackupMethod.clientOf(servers, new ZooKeeperConfig(settings).variablesOfRestoreTest(), tmp, List.of()),
                 files,
                 List.of(servers),
-                "256Mi",
+                // Like Cassandra's agent. With 256Mi, restic could not upload 500 MB.
+                "768Mi",
                 null,
                 EnumSet.of(
                         BackupMethod.Need.RESTORE_BEFORE_START,
