@@ -437,3 +437,13 @@ spec:
       alert: EtcdQuotaNearlyUsed
       expr: etcd_mvcc_db_total_size_in_bytes{namespace="production",service=~"etcd-headless"} / etcd_server_quota_backend_bytes{namespace="production",service=~"etcd-headless"} > 0.8
       for: 10m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: etcd
+      annotations:
+        description: "At the limit, it is OOM-killed. Write smaller values, or raise .memory(...). To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/etcd: {{ $labels.pod }} uses more than 90% of its memory."
+      alert: EtcdMemoryNearlyUsed
+      expr: max by (pod) (container_memory_rss{namespace="production",pod=~"etcd-[0-9]+"}) > 0.9 * 1073741824
+      for: 2m

@@ -1607,6 +1607,16 @@ spec:
         severity: warning
         stack: postgresql
       annotations:
+        description: "At the limit, it is OOM-killed. Lower work_mem or the number of connections, or raise .memory(...). To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/postgresql: {{ $labels.pod }} uses more than 90% of the memory that shared_buffers leaves."
+      alert: PostgreSQLMemoryNearlyUsed
+      expr: max by (pod) (container_memory_rss{namespace="production",pod=~"postgresql-[0-9]+"}) > 0.9 * 1610612736
+      for: 2m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: postgresql
+      annotations:
         description: "Clients may be unable to connect too. If the password of postgres was rotated, delete this pod. Check that no .hba(...) line rejects postgres. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/postgresql: The exporter {{ $labels.pod }} cannot log in."
       alert: PostgreSQLLoginFails

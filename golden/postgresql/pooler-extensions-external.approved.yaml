@@ -3118,6 +3118,16 @@ spec:
         severity: warning
         stack: shop
       annotations:
+        description: "At the limit, it is OOM-killed. Lower work_mem or the number of connections, or raise .memory(...). To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/shop: {{ $labels.pod }} uses more than 90% of the memory that shared_buffers leaves."
+      alert: PostgreSQLMemoryNearlyUsed
+      expr: max by (pod) (container_memory_rss{namespace="production",pod=~"shop-[0-9]+"}) > 0.9 * 1610612736
+      for: 2m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: shop
+      annotations:
         description: "Clients may be unable to connect too. Check that the stack's Job has created the user monitoring. If its password was rotated, run the CronJob, and delete this pod. To diagnose: statefulstack doctor -n production --ask-servers"
         summary: "production/shop: The exporter {{ $labels.pod }} cannot log in."
       alert: PostgreSQLLoginFails

@@ -2368,3 +2368,13 @@ spec:
       alert: ValkeyConnectionsRefused
       expr: increase(redis_rejected_connections_total{namespace="production",service=~"cache-metrics-headless|cache-tls-probe"}[5m]) > 0
       for: 2m
+    - labels:
+        namespace: production
+        severity: warning
+        stack: cache
+      annotations:
+        description: "At maxclients, new clients cannot find the primary. Look for a client that leaks connections, or raise the memory with .helperResources(\"sentinel\", ...). To diagnose: statefulstack doctor -n production --ask-servers"
+        summary: "production/cache: The connections of {{ $labels.pod }} use more than half of its memory."
+      alert: ValkeySentinelConnectionsNearlyUsed
+      expr: max by (pod) (container_memory_rss{namespace="production",pod=~"cache-sentinel-[0-9]+"}) > 0.5 * 134217728
+      for: 5m

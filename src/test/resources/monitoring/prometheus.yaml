@@ -1,5 +1,5 @@
 global: {scrape_interval: 8s, evaluation_interval: 2s}
-rule_files: [rules.yaml, quick.yaml]
+rule_files: [rules.yaml, quick.yaml, low.yaml]
 scrape_config_files: [scrape.yaml]
 scrape_configs:
 - job_name: kube-state-metrics
@@ -9,5 +9,7 @@ scrape_configs:
   scheme: https
   tls_config: {insecure_skip_verify: true}
   # The nodes of src/nodes/node.sh.
-  static_configs: [{targets: ["10.200.0.1:10250", "10.200.0.2:10250", "10.200.0.3:10250"]}]
-  metric_relabel_configs: [{source_labels: [__name__], regex: kubelet_volume_stats_.*, action: keep}]
+  static_configs:
+  - {targets: &nodes ["10.200.0.1:10250", "10.200.0.2:10250", "10.200.0.3:10250"]}
+  - {targets: *nodes, labels: {__metrics_path__: /metrics/cadvisor, metrics_path: /metrics/cadvisor}}
+  metric_relabel_configs: [{source_labels: [__name__], regex: kubelet_volume_stats_.*|container_memory_rss, action: keep}]

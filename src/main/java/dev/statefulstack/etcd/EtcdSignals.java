@@ -1,9 +1,12 @@
 package dev.statefulstack.etcd;
 
 import dev.statefulstack.monitoring.Alert;
+import dev.statefulstack.monitoring.CapacityAlerts;
 import dev.statefulstack.monitoring.Panel;
 import dev.statefulstack.monitoring.Panel.Unit;
 import dev.statefulstack.monitoring.Signals;
+import dev.statefulstack.stack.MemoryUse;
+import dev.statefulstack.stack.Settings;
 import java.util.List;
 
 /** Alerts and panels for the server's own metrics. Source: etcd documentation, Metrics. */
@@ -64,7 +67,17 @@ final class EtcdSignals {
                     Panel.rate("etcd_network_client_grpc_sent_bytes_total{$own}")),
             Panel.ofPods("Memory", Unit.BYTES, "process_resident_memory_bytes{$own}"));
 
-    static final Signals ALL = new Signals("Etcd", ALERTS, PANELS);
-
     private EtcdSignals() {}
+
+    /** etcd's own metric of its memory includes the mapped database, which the kernel can reclaim. */
+    static Signals of(Settings settings) {
+        return new Signals("Etcd", ALERTS, PANELS)
+                .with(List.of(Alert.warning(
+                        "MemoryNearlyUsed",
+                        2,
+                        CapacityAlerts.memoryAbove(
+                                settings.target().namespace(), settings.name(), 0.9, MemoryUse.limit(settings)),
+                        "{{ $labels.pod }} uses more than 90% of its memory.",
+                        "At the limit, it is OOM-killed. Write smaller values, or raise .memory(...).")));
+    }
 }

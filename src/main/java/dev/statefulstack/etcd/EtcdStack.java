@@ -314,6 +314,6 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
 
     @Override
     protected Signals signals(Settings settings) {
-        return EtcdSignals.ALL;
+        return EtcdSignals.of(settings);
     }
 }

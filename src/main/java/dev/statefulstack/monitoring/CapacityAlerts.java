@@ -22,6 +22,17 @@ public final class CapacityAlerts {
                 "With a full heap, it rejects requests or exits. Raise .memory(...), and any fixed heap size.");
     }
 
+    /**
+     * Returns a query for the pods of a StatefulSet whose processes use more than a share of these bytes.
+     *
+     * <p>The kubelet's metric has neither the page cache nor shared memory (google/cadvisor container/libcontainer/handler.go). The largest
+     * series is that of the whole pod, which also exists where cAdvisor knows no container names.
+     */
+    public static String memoryAbove(String namespace, String statefulSet, double share, long bytes) {
+        return "max by (pod) (container_memory_rss{namespace=\"" + namespace + "\",pod=~\"" + statefulSet
+                + "-[0-9]+\"}) > " + share + " * " + bytes;
+    }
+
     /** Returns the alert for a server that does not export its limit; none if that is 0. */
     public static List<Alert> connections(String metric, String setting, long limit) {
         return limit == 0

@@ -6,11 +6,13 @@ import dev.statefulstack.internal.model.stack.SecurePaths;
 import dev.statefulstack.internal.model.stack.Security;
 import dev.statefulstack.internal.model.stack.Storage;
 import dev.statefulstack.monitoring.Alert;
+import dev.statefulstack.monitoring.CapacityAlerts;
 import dev.statefulstack.monitoring.Panel;
 import dev.statefulstack.monitoring.Panel.Unit;
 import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Port;
+import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.List;
@@ -141,6 +143,7 @@ final class PostgreSqlSignals {
                         settings.dns().service(PostgreSqlModeler.readService(settings.name())))
                 : null;
         List<Alert> alerts = new ArrayList<>(ALERTS);
+        alerts.add(memoryNearlyUsed(settings));
         alerts.add(loginFails(mode.managesRoles()));
         if (settings.backup() != null) {
             alerts.addAll(ArchiveHealth.ALERTS);
@@ -155,6 +158,17 @@ final class PostgreSqlSignals {
             panels.addAll(POOLER_PANELS);
         }
         return new Signals("PostgreSQL", alerts, panels, exporters, List.of(PostgreSqlModeler.API), BEFORE_TLS, tls);
+    }
+
+    private static Alert memoryNearlyUsed(Settings settings) {
+        long ofSessions = MemoryUse.limit(settings)
+                - new PostgreSqlSizing(settings).resident().bytes();
+        return Alert.warning(
+                "MemoryNearlyUsed",
+                2,
+                CapacityAlerts.memoryAbove(settings.target().namespace(), settings.name(), 0.9, ofSessions),
+                "{{ $labels.pod }} uses more than 90% of the memory that shared_buffers leaves.",
+                "At the limit, it is OOM-killed. Lower work_mem or the number of connections, or raise .memory(...).");
     }
 
     private static Alert loginFails(boolean hasOwnRole) {

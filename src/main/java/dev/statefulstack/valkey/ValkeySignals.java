@@ -1,9 +1,11 @@
 package dev.statefulstack.valkey;
 
 import dev.statefulstack.monitoring.Alert;
+import dev.statefulstack.monitoring.CapacityAlerts;
 import dev.statefulstack.monitoring.Panel;
 import dev.statefulstack.monitoring.Panel.Unit;
 import dev.statefulstack.monitoring.Signals;
+import dev.statefulstack.stack.Settings;
 import java.util.List;
 
 /** Alerts and panels for the exporters, each of which has its server's ordinal. Source: oliver006/redis_exporter v1.86.0. */
@@ -65,7 +67,22 @@ final class ValkeySignals {
 
     private ValkeySignals() {}
 
-    static Signals of(String system) {
-        return new Signals(system.equals("redis") ? "Redis" : "Valkey", ALERTS, PANELS);
+    static Signals of(String system, Settings settings) {
+        Signals signals = new Signals(system.equals("redis") ? "Redis" : "Valkey", ALERTS, PANELS);
+        return settings.replicas() == 1 ? signals : signals.with(List.of(sentinelConnections(settings)));
+    }
+
+    /** No exporter reads the Sentinels, but only connections fill their memory. Measured with TLS: half of it is 80% of maxclients. */
+    private static Alert sentinelConnections(Settings settings) {
+        return Alert.warning(
+                "SentinelConnectionsNearlyUsed",
+                5,
+                CapacityAlerts.memoryAbove(
+                        settings.target().namespace(),
+                        settings.name() + "-" + ValkeySizing.SENTINEL,
+                        0.5,
+                        new ValkeySizing(settings).sentinelBytes()),
+                "The connections of {{ $labels.pod }} use more than half of its memory.",
+                "At maxclients, new clients cannot find the primary. Look for a client that leaks connections, or raise the memory with .helperResources(\"sentinel\", ...).");
     }
 }

@@ -76,8 +76,12 @@ record ValkeySizing(Settings settings) implements Sizing {
         return settings.helperResources(SENTINEL).map(Resources::memory).orElse("128Mi");
     }
 
+    long sentinelBytes() {
+        return Objects.requireNonNull(Quantities.parseBytes(sentinelMemory()));
+    }
+
     long sentinelClients() {
-        long memory = Objects.requireNonNull(Quantities.parseBytes(sentinelMemory()));
+        long memory = sentinelBytes();
         return Math.max(memory / 4, memory - 24 * MIB) / connectionBytes();
     }
 

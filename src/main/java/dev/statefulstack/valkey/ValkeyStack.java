@@ -551,6 +551,6 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
 
     @Override
     protected Signals signals(Settings settings) {
-        return ValkeySignals.of(system.name());
+        return ValkeySignals.of(system.name(), settings);
     }
 }

@@ -54,11 +54,11 @@ class MonitoringTest {
 
     @ParameterizedTest
     @MethodSource("systems")
-    void itHasFiveToElevenAlertsAndTenPanelsOfItsOwn(StackBase<?> system) {
+    void itHasFiveToTwelveAlertsAndTenPanelsOfItsOwn(StackBase<?> system) {
         AnyStack stack = system.monitoring(PROMETHEUS);
 
         assertThat(alerts(stack))
-                .hasSizeBetween(5, 11)
+                .hasSizeBetween(5, 12)
                 .allSatisfy(alert -> assertThat(
                                 alert.get("annotations", "description").text())
                         .contains("statefulstack doctor -n production"));

@@ -131,7 +131,8 @@ class ConnectionLimitNodesTest {
     }
 
     private static void assertAlertsHaveTheirMetrics(Scenario scenario) {
-        scenario.type(LoadedNodesTest.SCRAPE);
+        scenario.type(
+                LoadedNodesTest.SCRAPE + "kubectl get --raw /api/v1/nodes/node-0/proxy/metrics/cadvisor >>metrics.txt");
         List<String> needed = scenario.type(
                         "sed -n '/alert: .*NearlyUsed/,/for:/p' manifests.yaml | grep -oE '[a-z_]+[{]' | tr -d {")
                 .lines()
