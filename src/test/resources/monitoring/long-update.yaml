@@ -1,5 +1,5 @@
 # For promtool: one pod is always missing, and a new one comes every ten minutes. After two hours no more comes.
-rule_files: [rules.yaml]
+rule_files: [tested.yaml]
 tests:
 - interval: 1m
   input_series:

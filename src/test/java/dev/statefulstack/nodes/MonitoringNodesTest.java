@@ -22,9 +22,11 @@ class MonitoringNodesTest {
     void etcd() throws IOException {
         try (MonitoringRun run = new MonitoringRun("etcd")) {
             run.start(StatefulStack.etcd("etcd").quota("16Mi"));
-            run.promtoolTest("long-update.yaml");
+            run.promtoolTest("long-update.yaml", StatefulStack.etcd("etcd"));
+            run.promtoolTest("wal-archive.yaml", StatefulStack.postgresql("db").backup(BackupRun.STORE));
             run.anUpdateIsSilent("etcd");
             run.everyQueryHasData();
+            run.everyUseIsMeasured();
 
             run.firesWhile(() -> run.scenario.run("""
                     all=$(echo etcd-{0,1,2}.etcd-headless:2379 | tr ' ' ,)
@@ -95,6 +97,7 @@ class MonitoringNodesTest {
             run.scenario.secrets("--create", stack.yaml(), "db-tls");
             run.start(stack);
             run.everyQueryHasData();
+            run.everyUseIsMeasured();
             String cli = "valkey-cli --tls --cacert /etc/valkey/tls/ca.crt";
 
             run.in("db-2", cli + " config set masterauth wrong maxmemory 100kb");
@@ -125,6 +128,7 @@ class MonitoringNodesTest {
             client.insist("write", "db:9092", "orders", "60");
             client.insist("consume", "db:9092", "orders", "slow", "1");
             run.everyQueryHasData();
+            run.everyUseIsMeasured();
             run.fires("ConsumerGroupStuck");
             client.insist("truncate", "db:9092", "orders", "5");
             run.fires("ConsumerOffsetsExpired");
@@ -158,6 +162,7 @@ class MonitoringNodesTest {
                     "CREATE KEYSPACE IF NOT EXISTS shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2}");
             client.insist("query", "db", "dc1", "ALL", "CREATE TABLE IF NOT EXISTS shop.orders (id int PRIMARY KEY)");
             run.everyQueryHasData();
+            run.everyUseIsMeasured();
             run.anUpdateIsSilent("db");
 
             run.stop("db-1");
@@ -188,6 +193,7 @@ class MonitoringNodesTest {
             Client client = ElasticsearchNodesTest.client(run.scenario, "db", 30);
             client.insist("PUT", "https://db:9200/orders/_doc/1", "{}");
             run.everyQueryHasData();
+            run.everyUseIsMeasured();
             run.anUpdateIsSilent("db");
 
             client.insist("PUT", "https://db:9200/many", "{\"settings\": {\"number_of_replicas\": 5}}");
@@ -211,6 +217,7 @@ class MonitoringNodesTest {
         try (MonitoringRun run = new MonitoringRun("zookeeper")) {
             run.start(StatefulStack.zookeeper("db"));
             run.everyQueryHasData();
+            run.everyUseIsMeasured();
             run.anUpdateIsSilent("db");
 
             run.stop("db-0");
@@ -231,6 +238,7 @@ class MonitoringNodesTest {
             run.start(StatefulStack.rabbitmq("db"));
             run.scenario.client("amqp").insist("declare", "amqp://admin:first@db", "orders");
             run.everyQueryHasData();
+            run.everyUseIsMeasured();
             run.anUpdateIsSilent("db");
 
             run.in("db-2", "rabbitmqctl set_vm_memory_high_watermark absolute 1MB");
@@ -257,6 +265,7 @@ class MonitoringNodesTest {
             run.scenario.secrets("--create", stack.yaml(), "db-tls");
             run.start(stack);
             run.everyQueryHasData();
+            run.everyUseIsMeasured();
             run.anUpdateIsSilent("db");
 
             boolean firstLeads =

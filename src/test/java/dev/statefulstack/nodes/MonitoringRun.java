@@ -17,8 +17,9 @@ import java.util.regex.Pattern;
 /**
  * A stack that a real Prometheus watches, with the texts that users paste.
  *
- * <p>Prometheus has each rule twice: as it is, and as a quick one that does not wait and looks back for seconds only. The first may never
- * fire while all is well. The second shows in a minute what the first would in an hour.
+ * <p>Prometheus has each rule as it is, and as a quick one that does not wait and looks back for seconds only. The first may never fire
+ * while all is well. The second shows in a minute what the first would in an hour. A third copy has no threshold for a resource's use, so
+ * that no test must fill a heap.
  */
 final class MonitoringRun implements AutoCloseable {
     private static final String IN_POD = "kubectl -n monitoring exec prometheus -c prometheus -- ";
@@ -46,13 +47,8 @@ final class MonitoringRun implements AutoCloseable {
 
     /** Starts both, and waits until even the quick rules are silent. */
     void start(StackBase<?> stack) {
-        String yaml = stack.namespace("production")
-                .monitoring(Prometheus.withoutOperator())
-                .yaml();
-        Map<String, String> files = new TreeMap<>();
-        Manifests.read(yaml)
-                .all("ConfigMap")
-                .forEach(map -> files.putAll(map.get("data").textEntries()));
+        String yaml = monitored(stack);
+        Map<String, String> files = filesIn(yaml);
         String rules = files.get("rules.yaml");
         Field dashboard = PrometheusApi.json(files.get("production." + stack.name() + ".json"));
         title = dashboard.get("title").text().replaceFirst(" .*", "");
@@ -77,13 +73,13 @@ final class MonitoringRun implements AutoCloseable {
         scenario.type(
                 Pages.block("monitoring", "get configmap").replace("kafka-prometheus", stack.name() + "-prometheus")
                         + "mv kafka-scrape.yaml scrape.yaml; mv kafka-rules.yaml rules.yaml");
-        scenario.file(
-                "quick.yaml",
-                rules.replace("alert: " + title, "alert: Quick")
-                        .replaceAll("for: \\d+m", "for: 0s")
-                        .replaceAll("\\[\\d+m]", "[40s]")
-                        .replaceAll("\\[\\d+h]", "[3m]")
-                        .replace("< 15 * 60", "< 0"));
+        String quick = rules.replace("alert: " + title, "alert: Quick")
+                .replaceAll("for: \\d+m", "for: 0s")
+                .replaceAll("\\[\\d+m]", "[40s]")
+                .replaceAll("\\[\\d+h]", "[3m]")
+                .replace("< 15 * 60", "< 0");
+        scenario.file("quick.yaml", quick);
+        scenario.file("low.yaml", quick.replace("alert: Quick", "alert: Low").replaceAll("> 0\\.\\d+", ">= 0"));
         scenario.type("cp " + PrometheusApi.resource("prometheus.yaml") + " .");
         prometheus = PrometheusApi.start(scenario);
         scenario.type("kubectl -n production rollout status statefulsets,deployments");
@@ -98,7 +94,23 @@ final class MonitoringRun implements AutoCloseable {
         isSilent();
     }
 
-    void promtoolTest(String file) {
+    private static String monitored(StackBase<?> stack) {
+        return stack.namespace("production")
+                .monitoring(Prometheus.withoutOperator())
+                .yaml();
+    }
+
+    private static Map<String, String> filesIn(String yaml) {
+        Map<String, String> files = new TreeMap<>();
+        Manifests.read(yaml)
+                .all("ConfigMap")
+                .forEach(map -> files.putAll(map.get("data").textEntries()));
+        return files;
+    }
+
+    /** Tests a stack's rules with the series in a file. The stack need not run. */
+    void promtoolTest(String file, StackBase<?> stack) {
+        scenario.file("tested.yaml", filesIn(monitored(stack)).get("rules.yaml"));
         scenario.type("cp " + PrometheusApi.resource(file) + " .\n" + IN_POD + "promtool test rules " + file);
     }
 
@@ -108,6 +120,16 @@ final class MonitoringRun implements AutoCloseable {
             queries.removeIf(query -> !prometheus.query(query).isEmpty());
             assertThat(queries).isEmpty();
         });
+    }
+
+    /** Each alert for a resource that is nearly used fires without its threshold. */
+    void everyUseIsMeasured() {
+        List<String> alerts =
+                unseen.stream().filter(alert -> alert.endsWith("NearlyUsed")).toList();
+        scenario.eventually(
+                "these fire without a threshold: " + alerts,
+                () -> assertThat(firing("Low")).containsAll(alerts));
+        unseen.removeAll(alerts);
     }
 
     /** No rule as users get it fires while all pods are replaced. */
@@ -152,7 +174,7 @@ final class MonitoringRun implements AutoCloseable {
     void firesWhile(Runnable cause, String... alerts) {
         scenario.eventually("these fire: " + List.of(alerts), () -> {
             cause.run();
-            assertThat(firing()).contains(alerts);
+            assertThat(firing("Quick")).contains(alerts);
         });
         assertThat(prometheus.get("alerts")).doesNotContain("<error", "<no value>");
         unseen.removeAll(List.of(alerts));
@@ -160,7 +182,7 @@ final class MonitoringRun implements AutoCloseable {
     }
 
     void isSilent() {
-        scenario.eventually("no alert fires", () -> assertThat(firing()).isEmpty());
+        scenario.eventually("no alert fires", () -> assertThat(firing("Quick")).isEmpty());
         assertThat(prometheus.get("rules")).doesNotContain("\"health\":\"err\"");
     }
 
@@ -169,9 +191,11 @@ final class MonitoringRun implements AutoCloseable {
         assertThat(unseen).isSubsetOf(OF_ALL);
     }
 
-    private List<String> firing() {
-        return prometheus.query("ALERTS{alertname=~\"Quick.*\",persistentvolumeclaim=~\"|" + ownDisk + "\"}").stream()
-                .map(alert -> alert.get("metric", "alertname").text().substring("Quick".length()))
+    private List<String> firing(String copy) {
+        return prometheus
+                .query("ALERTS{alertname=~\"" + copy + ".*\",persistentvolumeclaim=~\"|" + ownDisk + "\"}")
+                .stream()
+                .map(alert -> alert.get("metric", "alertname").text().substring(copy.length()))
                 .toList();
     }
 
