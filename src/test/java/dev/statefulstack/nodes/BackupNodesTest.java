@@ -463,7 +463,7 @@ class BackupNodesTest {
 
             run.loseNamespace();
             directory.start(search.restoredFrom(run.printedCall())
-                    .edit(ConfigMap.class, "search-backup", BackupNodesTest::testOnePart));
+                    .edit(ConfigMap.class, "search-backup", BackupRun::testOnePart));
             run.restoredAllUpTo(time);
             assertThat(run.in("search-1", read)).isEqualTo(data).contains("\"number\":11");
             run.succeeds("--test");
@@ -475,11 +475,6 @@ class BackupNodesTest {
                     .containsPattern("last tested in the backup of \\S+: orders");
             run.failsItsTest(directory::damage, "shards cannot be restored");
         }
-    }
-
-    /** Leaves a restore test the time for one part, as in a very large stack. */
-    private static void testOnePart(ConfigMap scripts) {
-        scripts.getData().merge("settings.sh", "test_seconds=0\n", String::concat);
     }
 
     /** An index that no node may hold stands for one whose restore takes hours. */

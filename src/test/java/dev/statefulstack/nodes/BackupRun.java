@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.kube.ControlPlane.Result;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.BackupSource;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -72,6 +73,11 @@ final class BackupRun implements AutoCloseable {
                 .endpoint("https://s3.storage.svc.cluster.local:8333")
                 .ca("s3-ca", "ca.crt")
                 .keep(2);
+    }
+
+    /** Leaves a restore test the time for one part, as in a very large stack. */
+    static void testOnePart(ConfigMap scripts) {
+        scripts.getData().merge("settings.sh", "test_seconds=0\n", String::concat);
     }
 
     /** Runs a program in the server's container. */

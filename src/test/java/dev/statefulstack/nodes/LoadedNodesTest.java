@@ -1,5 +1,8 @@
 package dev.statefulstack.nodes;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.io.IOException;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
@@ -61,19 +64,45 @@ class LoadedNodesTest {
 
     @Test
     void cassandra() throws IOException {
-        onFullServers(LoadProfile.CASSANDRA, run -> disruptMembers(run, LoadProfile.CASSANDRA));
+        onFullServers(LoadProfile.CASSANDRA, run -> {
+            rollByApply(run);
+            rollByKubectl(run);
+            replaceLeader(run, LoadProfile.CASSANDRA);
+            checkStatusAndData(run);
+        });
     }
 
-    /** Cassandra's stages together take longer than a segment may. */
+    /** Cassandra's stages together take longer than a segment may. Each restore test takes one node, as in a very large stack. */
     @Test
-    void cassandraBackups() throws IOException {
-        onFullServers(LoadProfile.CASSANDRA, LoadedNodesTest::backUpAndTest);
+    void cassandraFailuresAndBackups() throws IOException {
+        var stack = LoadProfile.CASSANDRA.stack().apply(false);
+        var profile = LoadProfile.CASSANDRA.on(stack.edit(ConfigMap.class, "db-backup", BackupRun::testOnePart));
+        onFullServers(profile, run -> {
+            loseLeader(run, profile);
+            checkStatusAndData(run);
+            backUpAndTest(run);
+            run.stage("further samples", () -> assertSampleRotates(run));
+        });
+    }
+
+    private static void assertSampleRotates(LoadedRun run) {
+        run.statefulstack("backups --test manifests.yaml");
+        run.statefulstack("backups --now --test manifests.yaml");
+        assertThat(run.backups.succeeds(""))
+                .containsPattern("passed \\S+ for 2 of 3 nodes")
+                .containsPattern("passed \\S+ for 1 of 3 nodes")
+                .containsPattern("last tested in the backup of \\S+: \\S+0, \\S+1\n")
+                .containsPattern("last tested in the backup of \\S+: \\S+2\n");
     }
 
     /** @param ofSystem the stages that only this system has */
     private static void check(LoadProfile profile, Consumer<LoadedRun> ofSystem) throws IOException {
         onFullServers(profile, run -> {
-            disruptMembers(run, profile);
+            rollByApply(run);
+            rollByKubectl(run);
+            loseLeader(run, profile);
+            replaceLeader(run, profile);
+            checkStatusAndData(run);
             if (profile.hasBackups()) {
                 backUpAndTest(run);
             }
@@ -99,10 +128,8 @@ class LoadedNodesTest {
         });
     }
 
-    private static void disruptMembers(LoadedRun run, LoadProfile profile) {
+    private static void loseLeader(LoadedRun run, LoadProfile profile) {
         Scenario scenario = run.scenario;
-        rollByApply(run);
-        rollByKubectl(run);
         run.stage("drain", () -> drain(scenario, run.leader()));
         run.stage(
                 "killed leader",
@@ -113,6 +140,9 @@ class LoadedNodesTest {
                     }
                 },
                 () -> scenario.killContainer(run.leader(), serverContainer(scenario)));
+    }
+
+    private static void replaceLeader(LoadedRun run, LoadProfile profile) {
         run.stage(
                 "replace",
                 () -> {
@@ -120,11 +150,10 @@ class LoadedNodesTest {
                     if (profile.equals(LoadProfile.CASSANDRA)) {
                         // The new node learns the dead one's address in its first start, and replaces it in the
                         // second.
-                        scenario.restarting(run.leader() + "/cassandra");
+                        run.scenario.restarting(run.leader() + "/cassandra");
                     }
                 },
                 () -> run.statefulstack("replace " + run.leader() + " --delete-data --yes -n production"));
-        checkStatusAndData(run);
     }
 
     static void checkStatusAndData(LoadedRun run) {
