@@ -189,6 +189,11 @@ record LoadProfile(
         return on(stack.apply(false).memory(memory));
     }
 
+    LoadProfile withMegabytes(int megabytes) {
+        Data more = new Data(megabytes, data.valueBytes(), data.objects(), data.objectsName());
+        return new LoadProfile(system, protocol, stack, more, connections, writer);
+    }
+
     /** The defaults of these two acknowledge a write before a replica has it. */
     boolean replicatesAsynchronously() {
         return system.matches("valkey|postgresql");

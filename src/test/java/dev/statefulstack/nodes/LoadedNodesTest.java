@@ -128,7 +128,7 @@ class LoadedNodesTest {
         });
     }
 
-    private static void loseLeader(LoadedRun run, LoadProfile profile) {
+    static void loseLeader(LoadedRun run, LoadProfile profile) {
         Scenario scenario = run.scenario;
         run.stage("drain", () -> drain(scenario, run.leader()));
         run.stage(
@@ -142,7 +142,7 @@ class LoadedNodesTest {
                 () -> scenario.killContainer(run.leader(), serverContainer(scenario)));
     }
 
-    private static void replaceLeader(LoadedRun run, LoadProfile profile) {
+    static void replaceLeader(LoadedRun run, LoadProfile profile) {
         run.stage(
                 "replace",
                 () -> {
