@@ -205,6 +205,12 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
                     "'" + history.value() + "' is not a valid duration",
                     "use a duration such as \"30m\" or \"24h\""));
         }
+        if (settings.hasSizes()) {
+            checkQuota(settings, report);
+        }
+    }
+
+    private static void checkQuota(Settings settings, Report report) {
         Setting<String> setting = settings.options().setting(QUOTA_SIZE);
         if (EtcdSizing.isFarAboveMemory(quota(settings), settings) && !settings.isDevelopment()) {
             report.add(settings.finding(

@@ -223,6 +223,13 @@ public final class Settings {
         return release() == null ? ofImage : BitnamiRelease.USER;
     }
 
+    /** Returns whether {@link #resources} and {@link #storageSize} have values. During the checks, the user may have passed null. */
+    public boolean hasSizes() {
+        return options.find(CommonOptions.CPU) != null
+                && options.find(CommonOptions.MEMORY) != null
+                && options.find(CommonOptions.STORAGE) != null;
+    }
+
     public Resources resources() {
         CommonOptions.Cpu cpu = options.get(CommonOptions.CPU);
         String memory = options.get(CommonOptions.MEMORY);

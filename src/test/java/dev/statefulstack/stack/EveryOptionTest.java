@@ -163,6 +163,25 @@ class EveryOptionTest {
         assertThat(((AnyStack) ofNull).findings()).extracting(Finding::id).contains("null-argument");
     }
 
+    /** Each system's own checks read the common options too, so each system gets all of its options. */
+    static Stream<Case> ofEachServerWithStrings() {
+        return servers().stream()
+                .flatMap(server -> PublicOptions.byType().entrySet().stream()
+                        .filter(type -> type.getKey().isInstance(server))
+                        .flatMap(type -> type.getValue().stream())
+                        .filter(option -> option.getParameterCount() > 0
+                                && Stream.of(option.getParameterTypes()).allMatch(String.class::equals))
+                        .map(option -> new Case(server, option)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("ofEachServerWithStrings")
+    void aNullStringIsReported(Case each) throws ReflectiveOperationException {
+        Object ofNull = each.option().invoke(each.stack(), new Object[each.option().getParameterCount()]);
+
+        assertThat(((AnyStack) ofNull).findings()).extracting(Finding::id).contains("null-argument");
+    }
+
     static Stream<Case> withItems() {
         return cases().filter(each -> !each.is(SINGLE_VALUE + "|without.*") && hasItems(each.option()));
     }
