@@ -130,10 +130,11 @@ class LoadedNodesTest {
 
     static void loseLeader(LoadedRun run, LoadProfile profile) {
         Scenario scenario = run.scenario;
-        run.stage("drain", () -> drain(scenario, run.leader()));
+        run.stage("drain", run::reviseOnce, () -> drain(scenario, run.leader()));
         run.stage(
                 "killed leader",
                 () -> {
+                    run.reviseOnce();
                     scenario.within(Budget.FAILURE).restarting(run.leader() + "/" + serverContainer(scenario));
                     if (profile.replicatesAsynchronously()) {
                         scenario.mayLoseWrites();

@@ -78,7 +78,7 @@ final class LoadedRun implements AutoCloseable {
         scenario.file("manifests.yaml", yaml());
     }
 
-    /** {@code replace} needs {@code .bootstrapped()}, which comes with the first revision. */
+    /** The first revision adds {@code .bootstrapped()}. {@code replace} needs it, and without it, a starting etcd blocks all writes. */
     void reviseOnce() {
         if (revision == 0 && profile.hasBootstrapSettings()) {
             revise();
