@@ -177,7 +177,8 @@ class EveryOptionTest {
     @ParameterizedTest
     @MethodSource("ofEachServerWithStrings")
     void aNullStringIsReported(Case each) throws ReflectiveOperationException {
-        Object ofNull = each.option().invoke(each.stack(), new Object[each.option().getParameterCount()]);
+        Object ofNull =
+                each.option().invoke(each.stack(), new Object[each.option().getParameterCount()]);
 
         assertThat(((AnyStack) ofNull).findings()).extracting(Finding::id).contains("null-argument");
     }
