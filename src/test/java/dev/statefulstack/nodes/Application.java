@@ -19,7 +19,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The Deployment {@code orders}. It uses the values that its pod had at its start, so only a restart gives it new ones. */
+/** A Deployment, by default {@code orders}. It uses the values that its pod had at its start, so only a restart gives it new ones. */
 final class Application {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -29,6 +29,7 @@ final class Application {
     private final Host run;
     private final Protocol protocol;
     private final String prefix;
+    private final String deployment;
     private final List<Client> clients = new ArrayList<>();
     private String pod = "";
     private Map<String, String> values = Map.of();
@@ -40,6 +41,11 @@ final class Application {
     }
 
     Application(Host run, Protocol protocol, String server) {
+        this(run, protocol, server, "orders");
+    }
+
+    Application(Host run, Protocol protocol, String server, String deployment) {
+        this.deployment = deployment;
         prefix = server.toUpperCase(Locale.ROOT) + "_";
         this.run = run;
         this.protocol = protocol;
@@ -124,9 +130,9 @@ final class Application {
 
     private Protocol.Session session() {
         if (session == null) {
-            String newest = run.kubectl(
-                            "get pods -l app.kubernetes.io/instance=orders --field-selector=status.phase=Running"
-                                    + " --sort-by=.metadata.creationTimestamp -o name | tail -n 1")
+            String newest = run.kubectl("get pods -l app.kubernetes.io/instance=" + deployment
+                            + " --field-selector=status.phase=Running"
+                            + " --sort-by=.metadata.creationTimestamp -o name | tail -n 1")
                     .strip();
             if (!newest.equals(pod)) {
                 values = valuesOf(newest);
