@@ -38,8 +38,9 @@ final class KnownValues {
     void add(String text, List<Span> secrets) {
         for (Span span : secrets) {
             String value = text.substring(span.start(), span.end());
-            // In a script, password=password and read(passwords) pass variables.
-            if (isIdentifier(value) && SecretNames.of(value) != SecretNames.Level.PUBLIC) {
+            // In a script, login(password=password) and read(passwords) pass variables.
+            String name = value.endsWith(")") ? value.substring(0, value.length() - 1) : value;
+            if (isIdentifier(name) && SecretNames.of(name) != SecretNames.Level.PUBLIC) {
                 continue;
             }
             addWhole(value);

@@ -28,6 +28,8 @@ final class TreeScanner {
     /** A call, an index, or a format of printf. */
     private static final Pattern CODE = Pattern.compile("^[A-Za-z_.]++[(\\[]|%[sd]\\b");
 
+    private static final Pattern SCRIPT_KEY = Pattern.compile("command|args|.*\\.(sh|py|java)");
+
     private static final int SHORTEST_GENERATED = 7;
 
     final IdentityHashMap<ScalarNode, List<Span>> spans = new IdentityHashMap<>();
@@ -38,7 +40,7 @@ final class TreeScanner {
     private final Map<String, List<Span>> byText = new HashMap<>();
 
     private boolean isGenerated;
-    private boolean isInScript;
+    private String lastKey = "";
 
     void scan(Node node) {
         if (node instanceof MapNode map) {
@@ -63,7 +65,7 @@ final class TreeScanner {
         for (MapNode.Entry entry : map.entries()) {
             String key = entry.key().text();
             Node value = entry.value();
-            isInScript = key.equals("command") || key.equals("args") || key.endsWith(".sh") || key.endsWith(".py");
+            lastKey = key;
             known.addIdentifier(key);
             if (isSecret && !SecretManifests.PUBLIC_FIELDS.contains(key)) {
                 data(value, key, key.equals("data"));
@@ -180,12 +182,11 @@ final class TreeScanner {
         if (!secrets.isEmpty()) {
             mark(scalar, secrets);
             String text = scalar.text();
-            boolean isOurScript = isGenerated && isInScript && text.indexOf('\n') >= 0;
             known.add(
                     text,
-                    isOurScript
+                    isGenerated
                             ? secrets.stream()
-                                    .filter(span -> isAssigned(text, span))
+                                    .filter(span -> !isOurCode(text, span))
                                     .toList()
                             : secrets);
             if (!scalar.spelling().equals(scalar.text())) {
@@ -198,8 +199,16 @@ final class TreeScanner {
      * The generated scripts handle passwords, and hold none. Their code, such as a format or a type, must not be masked in the commands
      * of a plan. But a user's script may be among them.
      */
-    private static boolean isAssigned(String script, Span span) {
-        String value = script.substring(span.start(), span.end());
+    private boolean isOurCode(String text, Span span) {
+        String value = text.substring(span.start(), span.end());
+        if (lastKey.endsWith("/last-applied-configuration")) {
+            // It repeats the scripts, with JSON's escapes. The object's own fields have the user's values too.
+            return !looksGenerated(value) || value.indexOf('\\') >= 0;
+        }
+        return SCRIPT_KEY.matcher(lastKey).matches() && text.indexOf('\n') >= 0 && !isAssigned(text, span, value);
+    }
+
+    private static boolean isAssigned(String script, Span span, String value) {
         boolean isType = script.startsWith(": ", span.start() - 2) && script.contains("\ndef ");
         return !isType
                 && SecretNames.isLiteral(value)

@@ -6,11 +6,19 @@ import dev.statefulstack.Samples;
 import dev.statefulstack.internal.text.yaml.YamlDocument;
 import dev.statefulstack.internal.text.yaml.YamlReader;
 import dev.statefulstack.tree.Position;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 class RedactorTest {
     @ParameterizedTest
@@ -244,5 +252,61 @@ class RedactorTest {
                 """);
 
         assertThat(redactor.message("printf '%s\\n' hunter 7f%Qx(91")).isEqualTo("printf '%s\\n' *** ***");
+    }
+
+    /** A live object repeats its scripts in kubectl's annotation, where {@code salt: bytes} looks like a secret. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "kafka/secure",
+                "connect/every-option",
+                "postgresql/secure",
+                "rabbitmq/every-option",
+                "valkey/secure",
+                "cassandra/secure",
+                "elasticsearch/secure",
+                "zookeeper/secure",
+                "etcd/secure"
+            })
+    void noWordOfTheGeneratedScriptsIsMasked(String golden) throws IOException {
+        String yaml = Files.readString(Path.of("golden", golden + ".approved.yaml"));
+        String words = Pattern.compile("[$/]?\\w+\\)?")
+                .matcher(yaml)
+                .results()
+                .map(MatchResult::group)
+                .distinct()
+                .collect(Collectors.joining(", "));
+
+        assertThat(of(yaml).message(words)).doesNotContain("***");
+        assertThat(of(applied(yaml)).message(words)).doesNotContain("***");
+    }
+
+    @Test
+    void aUsersPasswordInALiveObjectIsKnown() {
+        String live = applied("""
+                apiVersion: v1
+                kind: ConfigMap
+                metadata:
+                  labels: {app.kubernetes.io/managed-by: statefulstack}
+                data: {password: hunter, token: Qx7f91zz}
+                """);
+        String edited = live.replace("\"Qx7f91zz\"}", "\"edited\"}");
+
+        assertThat(edited).containsOnlyOnce("Qx7f91zz");
+        assertThat(of(edited).message("hunter Qx7f91zz edited")).isEqualTo("*** *** ***");
+    }
+
+    /** Returns the objects with the annotation of {@code kubectl apply}. */
+    private static String applied(String yaml) {
+        StringBuilder live = new StringBuilder();
+        for (ObjectNode object : new YAMLMapper()
+                .readerFor(ObjectNode.class)
+                .<ObjectNode>readValues(yaml)
+                .readAll()) {
+            String json = object + "\n";
+            object.withObject("/metadata/annotations").put("kubectl.kubernetes.io/last-applied-configuration", json);
+            live.append("---\n").append(object).append('\n');
+        }
+        return live.toString();
     }
 }
