@@ -59,9 +59,10 @@ final class OperationStages {
         String generations = generations(run);
         List<String> old = pods(run);
         if (isKilled) {
-            run.scenario.type(Applies.killed(run.commandLine("restart db"), "pod 2/"));
+            run.scenario.type(Applies.killed(run.commandLine("restart db"), "2 old pods: replacing"));
         }
-        assertThat(run.logged(run.commandLine("restart db")).contains("pod 1/")).isEqualTo(!isKilled);
+        assertThat(run.logged(run.commandLine("restart db")).contains("3 old pods"))
+                .isEqualTo(!isKilled);
         assertThat(pods(run)).hasSameSizeAs(old).doesNotContainAnyElementsOf(old);
         assertThat(generations(run)).isEqualTo(generations);
     }
