@@ -23,6 +23,9 @@ final class Consequences {
     private static final String TLS =
             "tls|ssl|cert|keystore|truststore|verification|providers|encryption|https|listener|protocol|" + WIRING;
 
+    /** Alerts have the members and the limits in their expressions, which no option sets. */
+    private static final String ALERTS = "^alerts\\.expr |";
+
     /** What a pod may do is always shown. */
     private static final Pattern PRIVILEGE =
             Pattern.compile("securityContext|host(Path|Network|PID|IPC)|[sS]erviceAccount");
@@ -78,7 +81,7 @@ final class Consequences {
     /** By the subject of a cause, what to find in the subject, values or place of its consequences. */
     private static String brought(String cause) {
         return switch (cause) {
-            case "members" -> "-headless|^file (hosts|\\S+\\.sh) |stopped-replicas|^suspend|cluster_size";
+            case "members" -> ALERTS + "-headless|^file (hosts|\\S+\\.sh) |stopped-replicas|^suspend|cluster_size";
             case "security" -> "sasl|auth|passw|secur|user|login|jaas|port|admin|monitoring|closesAll|" + TLS;
             case "TLS" -> TLS;
             case "backups" -> "backup|restore|archive|recovery|snapshot|s3|keystore|^file |^the script";
@@ -147,7 +150,7 @@ final class Consequences {
             return mentions(brought(subject));
         }
         if (cause.kind() == Kind.SIZE) {
-            return mentions("^backup test_seconds|ephemeral")
+            return mentions(ALERTS + "^backup test_seconds|ephemeral")
                     .or(item -> (content.isSized(item.subject())
                                     || item.subject().matches("-Xm[xsn]|.*emptyDir\\.sizeLimit"))
                             && isProportional(item, cause));
@@ -161,8 +164,8 @@ final class Consequences {
         }
         if (subject.matches("(Deployment|StatefulSet) .*")) {
             String role = name.substring(name.lastIndexOf('-') + 1);
-            return mentions("^file \\S+\\.sh |^(Service|PodDisruptionBudget|NetworkPolicy) " + Pattern.quote(name)
-                    + "|^" + Pattern.quote(role) + "\\b");
+            return mentions(ALERTS + "^file \\S+\\.sh |^(Service|PodDisruptionBudget|NetworkPolicy) "
+                    + Pattern.quote(name) + "|^" + Pattern.quote(role) + "\\b");
         }
         // A new topic's settings are the user's. A connector has dozens that are not.
         boolean isWhole = cause.after() == null

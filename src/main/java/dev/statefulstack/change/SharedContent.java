@@ -1,5 +1,7 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.check.Counts;
+import dev.statefulstack.internal.model.manifest.BackupSettingsFile;
 import dev.statefulstack.internal.model.stack.BackupPaths;
 import dev.statefulstack.internal.model.stack.DesiredState;
 import java.util.List;
@@ -10,15 +12,18 @@ import java.util.regex.Pattern;
 final class SharedContent {
     private static final Pattern VARIABLE = Pattern.compile("(\\w+)='(.*)'");
 
-    /** They repeat facts that the stack's other objects show. */
-    private static final List<String> REPEATED = List.of("system", "members", "version", "dump", "has_source");
+    /** They repeat the retention, or facts that the stack's other objects show. */
+    private static final List<String> REPEATED =
+            List.of("keep", "keep_days", "system", "members", "version", "dump", "has_source");
 
     private SharedContent() {}
 
     static void read(StackContent content) {
         content.lines(DesiredState.LOGINS).forEach(login -> content.declares("login " + login, ""));
         String owner = BackupPaths.BACKUP;
-        for (String line : content.lines(BackupPaths.SETTINGS)) {
+        List<String> lines = content.lines(BackupPaths.SETTINGS);
+        readRetention(new BackupSettingsFile(String.join("\n", lines)), content);
+        for (String line : lines) {
             if (line.startsWith("wanted_") || line.startsWith("source_settings")) {
                 owner = BackupPaths.RESTORE;
             }
@@ -28,6 +33,16 @@ final class SharedContent {
                 String name = variable.group(1).equals("secret") ? "secret_name" : variable.group(1);
                 content.sets(owner, name, variable.group(2));
             }
+        }
+    }
+
+    /** With only {@code keepDays}, the file's count is 1, which the user has not set. */
+    private static void readRetention(BackupSettingsFile file, StackContent content) {
+        if (file.keepDays() > 0) {
+            String count = file.keep() > 1 ? file.keep() + " backups and " : "";
+            content.sets(BackupPaths.BACKUP, "keep", count + Counts.of(file.keepDays(), "day"));
+        } else if (file.keep() > 0) {
+            content.sets(BackupPaths.BACKUP, "keep", Integer.toString(file.keep()));
         }
     }
 }

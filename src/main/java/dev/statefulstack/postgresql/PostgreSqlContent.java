@@ -48,6 +48,8 @@ final class PostgreSqlContent {
                 "",
                 "",
                 stack.with("shared", null)
+                        // It repeats the first ordinal.
+                        .with("founder", null)
                         .with("patroni", null)
                         .with("databases", null)
                         .with("passwords", null));
