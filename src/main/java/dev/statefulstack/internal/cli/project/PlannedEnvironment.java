@@ -47,7 +47,8 @@ final class PlannedEnvironment {
             sources.forEach((context, source) -> all.add("'" + context + "' in " + source));
             throw Problem.wrong("one environment names several kubectl contexts: " + all
                     + "\n  why: an environment is applied to one cluster"
-                    + "\n  fix: use one context, or put the stacks in separate environments");
+                    + "\n  fix: use one context, or put the stacks in separate environments. A script is one"
+                    + " environment: pass --scripts DIRECTORY, with a subdirectory for each");
         }
         return sources.isEmpty()
                 ? NamedContext.NONE
