@@ -48,6 +48,18 @@ class ChangePropertyTest {
         return Arbitraries.of(MANIFESTS);
     }
 
+    /** Few files have one, so an assumption could reject a whole small sample. */
+    @Provide
+    Arbitrary<Path> withServices() throws IOException {
+        List<Path> found = new ArrayList<>();
+        for (Path path : MANIFESTS) {
+            if (Files.readString(path).lines().anyMatch("kind: Service"::equals)) {
+                found.add(path);
+            }
+        }
+        return Arbitraries.of(found);
+    }
+
     @Provide
     Arbitrary<String> labels() {
         return DnsLabels.ofMaxLength(30);
@@ -257,20 +269,17 @@ class ChangePropertyTest {
 
     @Property(tries = 200, seed = "6579333543111080562")
     @SuppressWarnings("unchecked")
-    void aServiceIsHeadlessForLife(@ForAll("paths") Path path) throws IOException {
+    void aServiceIsHeadlessForLife(@ForAll("withServices") Path path) throws IOException {
         String text = Files.readString(path);
         List<Object> documents = load(text);
-        boolean changed = false;
         for (Object document : documents) {
             Map<String, Object> root = (Map<String, Object>) document;
             if ("Service".equals(root.get("kind"))) {
                 Map<String, Object> spec = (Map<String, Object>) root.get("spec");
                 spec.put("clusterIP", "None".equals(spec.get("clusterIP")) ? "10.96.0.77" : "None");
                 spec.put("type", "ClusterIP");
-                changed = true;
             }
         }
-        Assume.that(changed);
         Change change = between(text, dump(documents, DumperOptions.FlowStyle.BLOCK));
         assertThat(change.has(List.of(Effect.REJECTED))).as(change.text()).isTrue();
     }
