@@ -38,11 +38,12 @@ final class SharedContent {
 
     /** With only {@code keepDays}, the file's count is 1, which the user has not set. */
     private static void readRetention(BackupSettingsFile file, StackContent content) {
+        String backups = Counts.of(file.keep(), "backup");
         if (file.keepDays() > 0) {
-            String count = file.keep() > 1 ? file.keep() + " backups and " : "";
-            content.sets(BackupPaths.BACKUP, "keep", count + Counts.of(file.keepDays(), "day"));
+            String days = Counts.of(file.keepDays(), "day");
+            content.sets(BackupPaths.BACKUP, "keep", file.keep() > 1 ? backups + " and " + days : days);
         } else if (file.keep() > 0) {
-            content.sets(BackupPaths.BACKUP, "keep", Integer.toString(file.keep()));
+            content.sets(BackupPaths.BACKUP, "keep", backups);
         }
     }
 }
