@@ -108,7 +108,16 @@ record Protocol(String image, String refusal, BiFunction<Map<String, String>, St
                                 client.ask("write", address, "/orders", "open");
                             }
                         },
-                        number -> client.ask("put", address, "/orders/" + number),
+                        number -> {
+                            try {
+                                client.ask("put", address, "/orders/" + number);
+                            } catch (AssertionError e) {
+                                // As in the other systems, a repeated write succeeds. It must not look like a refusal.
+                                if (!e.getMessage().contains("NodeExistsException")) {
+                                    throw e;
+                                }
+                            }
+                        },
                         () -> client.ask("children", address, "/orders"));
             });
 
