@@ -153,9 +153,11 @@ final class MovingStages {
         DataMoves moves = new DataMoves(run);
         run.declare(REPLICATED.moreBrokers(1), Environment::secure);
         run.shell(
-                "bash -c 'kafka-topics.sh --create --if-not-exists --topic ballast --partitions 8 && head -c 30M /dev/urandom | base64 -w 9000 | kafka-console-producer.sh --topic ballast'");
+                "bash -c 'kafka-topics.sh --create --if-not-exists --topic ballast --partitions 8 && head -c 150M /dev/urandom | base64 -w 9000 | kafka-console-producer.sh --topic ballast'");
+        // The batch must outlast the killed run's lock. That takes ballast, because a much lower rate delays writes:
+        // a follower without a known lag is throttled even in the ISR (shouldFollowerThrottle in Kafka's source).
         run.scenario.type(Applies.killed(
-                NamespaceAdmin.MAIN + "apply --yes --prune --throttle 100Ki manifests.yaml", "MiB remaining"));
+                NamespaceAdmin.MAIN + "apply --yes --prune --throttle 2Mi manifests.yaml", "MiB remaining"));
         moves.apply("");
         assertThat(run.shell("kafka-topics.sh --describe"))
                 .contains("Leader: 100")
