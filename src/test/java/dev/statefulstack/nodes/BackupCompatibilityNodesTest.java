@@ -65,7 +65,8 @@ class BackupCompatibilityNodesTest {
 
     /** The Job's TTL would delete it after ten minutes. */
     private static void aKilledListLeavesNothing(BackupRun run) {
-        String copies = "kubectl -n production get configmaps -o name | grep -E 'etcd-backup-[0-9a-z]{8}$'";
+        String copies =
+                "kubectl -n production get configmaps -o name | grep -E 'etcd-backup-[0-9a-z]{8}$' | grep -v programs";
         String name = run.scenario
                 .type(NamespaceAdmin.JAVA + "dev.statefulstack.Main backups manifests.yaml >/dev/null 2>&1 &\nuntil "
                         + copies + "; do kill -0 $!; done\nkill -KILL $!")

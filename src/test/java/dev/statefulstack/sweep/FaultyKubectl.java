@@ -28,7 +28,7 @@ final class FaultyKubectl implements Kube {
     }
 
     private static final Pattern VARYING =
-            Pattern.compile("(?s)-p \\[.*|[0-9-]{10}T[0-9:.]+Z|(?<=-backup-|-test-)[0-9a-z]{8}\\b");
+            Pattern.compile("(?s)-p \\[.*|[0-9-]{10}T[0-9:.]+Z|(?<=-backup-|-test-)" + Witness.JOB_TIME + "\\b");
 
     final List<Call> calls = new ArrayList<>();
 

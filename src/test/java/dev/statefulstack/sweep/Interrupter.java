@@ -11,7 +11,8 @@ public final class Interrupter {
             "^(health |role$|cat |df )|statefulstack-exit-code|member list|du -sk|netstats$|_cat/|--describe|api-versions"
                     + "|detached poll|nodetool status|cluster_status|SHOW server_version|end of obstacles|compactionstats|pg_stat_progress"
                     + "|endpoint health");
-    private static final Pattern RANDOM = Pattern.compile("(?<=-backup|-test)-[0-9a-z]{8}\\b|-[0-9a-f]{8,}\\b");
+    private static final Pattern RANDOM =
+            Pattern.compile("(?<=-backup|-test)-" + Witness.JOB_TIME + "\\b|-[0-9a-f]{8,}\\b");
     private static final int LONGEST = 90;
 
     /** What happens to one call. */

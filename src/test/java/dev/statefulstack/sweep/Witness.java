@@ -18,9 +18,13 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Watches what commands do to a simulated cluster, and describes its state so that two runs can be compared. */
 final class Witness {
+    /** The time that a command appends to a Job's name. The ConfigMap NAME-backup-programs has a suffix of the same length. */
+    static final String JOB_TIME = "(?!programs)[0-9a-z]{8}";
+
     /** What commands keep for themselves: the lock, the journal, and Jobs with their own names. */
-    private static final Pattern OWN = Pattern.compile(
-            ".*/statefulstack-(operation|apply|restart|replace|rebalance|suspended).*|.*-backup-[0-9a-z]{8}|job/.*-(rotation|pg-(check|upgrade|start)|test-[0-9a-z]{8})");
+    private static final Pattern OWN =
+            Pattern.compile(".*/statefulstack-(operation|apply|restart|replace|rebalance|suspended).*|.*-backup-"
+                    + JOB_TIME + "|job/.*-(rotation|pg-(check|upgrade|start)|test-" + JOB_TIME + ")");
 
     /** The keys of the objects that commands have deleted, apart from their own. */
     final Set<String> deleted = new TreeSet<>();
