@@ -52,13 +52,14 @@ final class ValkeyCapacities {
 
     /** Asks the kernel and the files, because a server or Sentinel at {@code maxclients} refuses the CLI too. */
     static UsageCheck connections(Workload set, String option) {
-        String limit = "grep -sh '^maxclients ' /etc/valkey/*.* /etc/redis/*.* | tail -n 1; ";
+        // A server has the limit in its configuration file, and a Sentinel in settings.sh.
+        String limit = "grep -shE '^maxclients( |=.)[0-9]' /etc/valkey/*.* /etc/redis/*.* | tail -n 1; ";
         return new UsageCheck(
                 ContainerUsage.question(set, "valkey|redis|sentinel", limit),
                 answer -> List.of(new Usage(
                         Usage.Resource.CONNECTIONS,
                         ContainerUsage.connections(answer, 0).used(),
-                        UsageCheck.sum(answer, "^maxclients "),
+                        UsageCheck.sum(answer, "^maxclients(?: |=')"),
                         option)));
     }
 
