@@ -177,7 +177,7 @@ class KafkaProgramTest {
     private String run(LocalKafka kafka, String client, KafkaStack stack, int exitCode) throws Exception {
         for (Object resource : stack.resources()) {
             if (resource instanceof ConfigMap map && map.getMetadata().getName().matches("kafka-(reconcile|lag).*")) {
-                String folder = map.getData().containsKey("declared") ? "desired-state/" : "lag/";
+                String folder = map.getMetadata().getName().startsWith("kafka-reconcile") ? "desired-state/" : "lag/";
                 for (Map.Entry<String, String> file : map.getData().entrySet()) {
                     write(folder + file.getKey(), file.getValue());
                 }
