@@ -3,6 +3,7 @@ package dev.statefulstack.change;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.Wait;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.BackupLocation;
 import dev.statefulstack.internal.model.manifest.BackupSettingsFile;
@@ -125,6 +126,7 @@ final class BackupChange {
         Spot spot = scripts.spot("data", BackupPaths.SETTINGS);
         if (!from.place().equals(to.place())) {
             List<Action> commands = agentsHave(now, cronJob);
+            commands.addAll(firstBackupEnds(cronJob));
             commands.addAll(Actions.runOnce(cronJob, "-new-location"));
             verdicts.add(
                     Effect.AT_RISK,
@@ -188,6 +190,20 @@ final class BackupChange {
             }
         }
         return waits;
+    }
+
+    /**
+     * The Job of the first backup runs again when its pod changes, as with another Secret. Both Jobs would then create the catalog.
+     * {@code restic init} takes no lock, and two at once can leave a repository that no longer opens.
+     */
+    private List<Action> firstBackupEnds(Document cronJob) {
+        return Workload.in(versions.after().ofStack(cronJob.stackId())).stream()
+                .filter(job -> BackupJobs.purpose(job).equals(BackupPaths.FIRST_BACKUP))
+                .map(Workload::document)
+                .filter(job -> job.kind().equals("Job"))
+                .filter(job -> !Nodes.text(job.root(), "spec", "suspend").equals("true"))
+                .map(job -> new Action(new Wait.JobComplete(job.name(), true), job))
+                .toList();
     }
 
     private void backUpFirst(Document cronJob) {

@@ -1,10 +1,12 @@
 package dev.statefulstack.change;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Changes;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.plan.Backup;
@@ -154,6 +156,25 @@ class WrongTargetTest {
         assertThat(change.appliedBy(new Applier(Applier.Tool.FLUX, true)).procedure())
                 .containsSubsequence("Merge the change", "Take the first backup")
                 .doesNotContain("Pause");
+    }
+
+    @Test
+    void onlyOneJobCreatesTheCatalogOfANewLocation() {
+        String moved = DB.backup(Backup.toGcs("gs://backups/eu1", "gcs-key")).yaml();
+        String first = Snapshot.ofText("moved.yaml", moved).documents().stream()
+                .map(Document::name)
+                .filter(name -> name.startsWith("db-first-backup-"))
+                .findFirst()
+                .orElseThrow();
+
+        Change change = files(DB.backup(STORE).yaml(), moved);
+
+        assertThat(change.steps().stream()
+                        .flatMap(step -> step.commands().stream())
+                        .collect(joining("\n")))
+                .containsSubsequence(
+                        "wait --for=condition=Complete --timeout=23h job/" + first,
+                        "create job db-backup-new-location");
     }
 
     @Test
