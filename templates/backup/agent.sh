@@ -25,16 +25,27 @@ check_memory() {
 
 sign() { printf '%s %s' "$(cat "$agent_key_file")" "$1" | sha256sum | cut -c1-64; }
 
+# The kubelet updates each pod's settings at its own time. An agent with the old ones would write to the old location, and the Job
+# would list that backup in the new one. So the ID of a request ends with this digest of the Job's location.
+location_digest() (store_settings && echo "$endpoint $root$bucket/$path" | sha256sum | cut -c1-12)
+
 # ask HOST NAME [ARGUMENT]: prints the output of agent_NAME. It polls, because proxies close idle connections.
 ask() {
-  local request answer failures=0
-  request=$(cat /proc/sys/kernel/random/uuid).$2.${3-}
+  local request answer failures=0 refusals=0
+  request=$(cat /proc/sys/kernel/random/uuid)
+  [ "${used-}" != store ] || request=$request--$(location_digest)
+  request=$request.$2.${3-}
   while :; do
     if answer=$(timeout 20 wget -q -Y off -O - "http://$1:$agent_port/cgi-bin/agent?$(sign "$request").$request" 2>&1); then
       failures=0
       case $answer in
         done*) echo "$answer" | sed 1d && return ;;
         running*) note_progress "$1" "${answer#running}" ;;
+        elsewhere)
+          refusals=$((refusals + 1))
+          [ "$refusals" != 1 ] || say "waiting for ${1%%.*} to get this Job's location"
+          [ "$refusals" -lt 600 ] || fail "${1%%.*} does not back up to $location: apply all manifests, and back up again"
+          ;;
         *) fail "${1%%.*}: $(echo "$answer" | tail -n 1 | sed 's/^error: //')" ;;
       esac
     else
@@ -76,6 +87,10 @@ command_request() {
   fi
   result=$tmp/requests/${request%%.*}
   if [ ! -e "$result.out" ]; then
+    case ${request%%.*} in
+      *--"$(location_digest)") ;;
+      *--*) echo elsewhere && return ;;
+    esac
     request=${request#*.}
     : >"$result.out"
     # shellcheck disable=SC2016

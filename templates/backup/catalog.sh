@@ -10,7 +10,7 @@ format=1
 #   $no_bucket_error and $denied_error, which match restic's messages, and $no_bucket_fix
 use() {
   "$1_settings"
-  location=$root$bucket/$path
+  used=$1 location=$root$bucket/$path
   . "$here/$kind.sh"
   [ -n "$key_file" ] || check_identity
   connect_restic

@@ -163,8 +163,8 @@ final class BackupChange {
     }
 
     /**
-     * Waits until the kubelet has updated the file in each agent. Until then, an agent would write the data to the old location,
-     * and the Job would list that backup in the new one.
+     * Waits until the kubelet has updated the file in each agent. In manifests from before 0.3.0, an agent does not check which
+     * location a request is for, and would write the data to the old location.
      */
     private List<Action> agentsHave(BackupSettingsFile settings, Document cronJob) {
         String script = "until $0 sha256sum " + BackupPaths.SCRIPTS + "/" + BackupPaths.SETTINGS + " | $0 grep -q ^"

@@ -246,10 +246,14 @@ class BackupNodesTest {
                 .backup(STORE);
         String read = "zkCli.sh ls -R /orders 2>&1 | grep ^/orders";
         try (BackupRun run = new BackupRun("zookeeper")) {
-            run.scenario.start(zooKeeper.yaml());
+            run.scenario.start(zooKeeper.backup(BackupRun.store("former")).yaml());
             run.in("zookeeper-0", "bash -c 'printf \"create /orders/%s\\n\" {1..50} | zkCli.sh'");
             String data = run.in("zookeeper-0", read);
-            String time = run.backUp();
+            // The Job starts before the kubelet has given the agents the new location.
+            run.scenario.file("manifests.yaml", zooKeeper.yaml());
+            run.scenario.type("kubectl apply -f manifests.yaml");
+            run.takeAs("zookeeper-backup", "moved");
+            String time = BackupRun.newest(run.succeeds("--test"));
             run.in("zookeeper-0", "zkCli.sh create /orders/later");
 
             run.loseNamespace();

@@ -228,4 +228,36 @@ class BackupScriptsTest {
             assertThat(said).isEmpty();
         }
     }
+
+    /** The agent has other settings for its first three answers. Without a store, the request is that of a restore or an older Job. */
+    @ParameterizedTest
+    @CsvSource({
+        "use store, '', 1",
+        "use store, path=former, 4",
+        "use store, endpoint=https://former, 4",
+        "use store, key_file=former-key, 1",
+        "use store, false, 4",
+        "':', path=former, 1"
+    })
+    void anAgentWorksOnlyForAJobWithItsOwnLocation(String job, String difference, int requests)
+            throws IOException, InterruptedException {
+        String said = run(postgreSql(AMAZON), "", """
+                echo passphrase >passphrase; mkdir requests
+                agent_key_file=passphrase busybox=env
+                store_settings() { kind=s3 endpoint=https://s3 root=s3:// bucket=backups path=eu1 key_file=key; eval "${difference-}"; }
+                connect_restic() { repositories='' passphrase_file='' ca_file=''; }; : >s3.sh
+                sleep() { wait; }
+                setsid() { wc -l <asked >"$result.out"; echo 0 >"$result.status"; }
+                timeout() {
+                  echo >>asked
+                  [ "$(wc -l <asked)" -gt 3 ] || difference='%s'
+                  local url="$*"
+                  QUERY_STRING=${url#*[?]} command_request | sed 1,2d
+                }
+                %s
+                ask db-0.db backup
+                """.formatted(difference, job));
+
+        assertThat(said).isEqualTo(requests == 1 ? "1" : "waiting for db-0 to get this Job's location\n" + requests);
+    }
 }
