@@ -136,16 +136,17 @@ final class ClusterState {
                 new StuckPods(new Pair(each.before(), each.after()), object.document(), pods).check(verdicts);
             }
             Document edited = object.over(null);
-            Set<String> changing = new HashSet<>();
+            Map<String, Difference> changing = new HashMap<>();
             for (Difference difference : differences(each.before(), each.after())) {
                 if (!ReplicasHandover.covers(new Pair(each.before(), each.after()), difference)) {
-                    changing.add(difference.path(0));
+                    changing.put(difference.path(0), difference);
                 }
             }
             StringJoiner lines = new StringJoiner("\n");
             boolean isScaled = false;
             for (Difference difference : differences(new Document(object.applied(), ""), edited)) {
-                if (changing.contains(difference.path(0))) {
+                Difference change = changing.get(difference.path(0));
+                if (change != null && !change.keepsItemsOf(difference)) {
                     isScaled |= difference.startsWith("spec", "replicas");
                     lines.add(difference.path(0) + ": " + difference.values() + "; the manifests overwrite it");
                 }

@@ -75,6 +75,32 @@ class ClusterStateTest {
                 .doesNotContain("spec.replicas");
     }
 
+    /** The applied arguments are {@code [--a, x, --b, v]}. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --a, z, --b, v      | --a, z, --b, w      | false
+            --a, z, --b, v      | --a, z              | false
+            --a, x, --b, v, --c | --a, w, --b, v, --c | false
+            --a, x              | --a, w              | false
+            --a, z, --b, v      | --a, x, --b, w      | true
+            --a, z, --b, v      | --a, w, --b, z      | true
+            --a, z, --b, z      | --a, z, --b, v      | true
+            --a, x, --b, v, --c | --a, x, --b, v      | true
+            --a, x              | --a, x, --b, v      | true
+            """)
+    void anEditedArgumentIsReportedOnlyIfTheManifestsChangeIt(String edited, String declared, boolean isReported) {
+        String image = "image: \"db:1\"";
+        String stored = applied(MANIFEST.replace("  name: db\n", "  name: db\n  uid: 1b\n  generation: 4\n"))
+                .replace("\"image\":", "\"args\": [\"--a\", \"x\", \"--b\", \"v\"], \"image\":")
+                .replace(image, image + ", args: [" + edited + "]");
+
+        String plan = plan(stored, MANIFEST.replace(image, image + ", args: [" + declared + "]"))
+                .text();
+
+        assertThat(plan).contains("args");
+        assertThat(plan.contains("the manifests overwrite it")).as(plan).isEqualTo(isReported);
+    }
+
     /** kubectl adds an empty map of annotations to its record, and the API server stores no empty metadata and no null. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

@@ -1,12 +1,18 @@
 package dev.statefulstack.internal.analysis.diff;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.text.redact.Redactor;
+import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.Node;
 import dev.statefulstack.tree.Position;
+import dev.statefulstack.tree.ScalarNode;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +58,28 @@ public record Difference(
             text.append(step);
         }
         return text.toString();
+    }
+
+    /**
+     * Whether this change of a list of scalars leaves each item as an earlier change of that list has set it. Such a list, like
+     * {@code args}, differs as a whole. Items are compared by position, because a value belongs to the flag before it.
+     */
+    public boolean keepsItemsOf(Difference earlier) {
+        if (!(earlier.before instanceof ListNode first
+                && earlier.after instanceof ListNode second
+                && after instanceof ListNode third
+                && Stream.of(first, second, third)
+                        .flatMap(list -> list.items().stream())
+                        .allMatch(ScalarNode.class::isInstance))) {
+            return false;
+        }
+        return IntStream.range(0, Math.max(first.items().size(), second.items().size()))
+                .filter(index -> !item(first, index).equals(item(second, index)))
+                .allMatch(index -> item(second, index).equals(item(third, index)));
+    }
+
+    private static Optional<String> item(ListNode list, int index) {
+        return index < list.items().size() ? Optional.of(Nodes.text(list.items().get(index))) : Optional.empty();
     }
 
     /** {@code 10Gi -> 20Gi}. */
