@@ -178,10 +178,9 @@ class EtcdNodesTest {
                     client.ask("POST", KEYS + "put", large);
                 }
             });
-            // Without .bootstrapped(), the recovery needs the commands of doctor. They have the same effect as it.
+            // Without .bootstrapped(), the recovery needs the commands of doctor, which also asks for these manifests.
             scenario.file("manifests.yaml", founded);
             failures.twoDisksLost();
-            scenario.apply(founded);
             failures.twoDisksLost();
             failures.twoDisksLostEmptyPairFirst();
             failures.badChangeAndRevert(

@@ -21,6 +21,9 @@ final class Failures {
      */
     private static final String ONE_HAS_JOINED = "Before that, add .bootstrapped() and apply, with --repair";
 
+    /** The advice among etcd's commands. They patch one flag, and {@code .bootstrapped()} also changes the corruption checks. */
+    private static final String DECLARE_IT = "# Also add .bootstrapped() to the stack";
+
     /** RabbitMQ and Elasticsearch block writes before one fails. A memory-mapped file that cannot grow faults. */
     private static final Pattern OUT_OF_SPACE =
             Pattern.compile("(?i)no space left|disk resource limit alarm|flood.stage|unsafe memory access");
@@ -162,6 +165,12 @@ final class Failures {
                 });
         scenario.say(commands.isEmpty() ? "it healed by itself" : "recovery by the commands of doctor");
         scenario.type(commands);
+        if (commands.contains(DECLARE_IT)) {
+            assertThat(scenario.ask("plan --live manifests.yaml").out())
+                    .contains("restarts 3 pods")
+                    .doesNotContain("edited-in-cluster");
+            scenario.type("statefulstack apply --yes manifests.yaml");
+        }
     }
 
     /**
