@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The severe stages of a {@link Scenario}, the same for every system with three members: full volumes, two lost disks, a bad change. */
 final class Failures {
@@ -23,6 +24,9 @@ final class Failures {
 
     /** The advice among etcd's commands. They patch one flag, and {@code .bootstrapped()} also changes the corruption checks. */
     private static final String DECLARE_IT = "# Also add .bootstrapped() to the stack";
+
+    /** A lost node in the ring of a Cassandra survivor that has restarted. The empty nodes do not learn of it, and join. */
+    private static final Pattern WITHOUT_GOSSIP = Pattern.compile("DN (\\S+) \\? ");
 
     /** RabbitMQ and Elasticsearch block writes before one fails. A memory-mapped file that cannot grow faults. */
     private static final Pattern OUT_OF_SPACE =
@@ -159,6 +163,10 @@ final class Failures {
                         // A leader that was elected after the loss accepts the other member without a replacement.
                         return "statefulstack apply --yes --repair manifests.yaml";
                     }
+                    if (doctor.out().contains("3 of 3 pods are ready")
+                            && WITHOUT_GOSSIP.matcher(doctor.out()).find()) {
+                        return removalOfLostNodes(doctor.out());
+                    }
                     assertThat(doctor.exitCode()).as(doctor.out()).isZero();
                     assertThat(scenario.acknowledged()).isGreaterThan(before);
                     return "";
@@ -171,6 +179,19 @@ final class Failures {
                     .doesNotContain("edited-in-cluster");
             scenario.type("statefulstack apply --yes manifests.yaml");
         }
+    }
+
+    /** Once no member is empty, {@code doctor} advises in words, and the manual has the commands. */
+    private static String removalOfLostNodes(String diagnosis) {
+        assertThat(diagnosis).contains("nodetool assassinate", "nodetool repair -full");
+        String remove = Pages.block("lost-disks", "nodetool assassinate");
+        return WITHOUT_GOSSIP
+                        .matcher(diagnosis)
+                        .results()
+                        .map(node -> remove.replace("ADDRESS", node.group(1)))
+                        .distinct()
+                        .collect(Collectors.joining())
+                + Pages.block("lost-disks", "nodetool repair");
     }
 
     /**
