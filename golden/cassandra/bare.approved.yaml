@@ -43,7 +43,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cassandra-scripts-1a33e6420a
+  name: cassandra-scripts-52723b42ab
   namespace: production
   labels:
     app.kubernetes.io/instance: cassandra
@@ -62,10 +62,21 @@ data:
     # After a write error, Cassandra stops gossip and CQL and keeps running. Restart it once the volume has room: the shutdown
     # flushes the memtables, so the next start does not need the commit log, which a full volume can tear.
     errors=/var/log/cassandra/storage-errors.log
+    torn=/var/lib/cassandra/write-error
     rm -f "$errors"
+    # The torn segment can outlast the shutdown, and would fail every start. Any other start still refuses a damaged commit log.
+    # Source: apache/cassandra db/commitlog/CommitLogReplayer.java.
+    if [ -e "$torn" ]; then
+      echo "The server stopped after a write error: skipping torn commit log entries. Repair this node once it is ready"
+      export JVM_EXTRA_OPTS
+      printf -v JVM_EXTRA_OPTS %s "-Dcassandra.commitlog.ignorereplayerrors=true ${JVM_EXTRA_OPTS-}"
+    fi
     server=$BASHPID
     while kill -0 "$server" 2>/dev/null && sleep 10; do
+      if [ -e "$torn" ] && is_up "$POD_IP"; then rm -f "$torn" || true; fi
       grep -Eqs '^Stopping (gossiper|native transport)' "$errors" || continue
+      # An empty file usually fits on a full volume, and the pod may be replaced before there is room.
+      touch "$torn" || true
       read -r blocks size < <(stat -f -c '%a %S' /var/lib/cassandra) || continue
       # Four segments of the commit log.
       if [ $((blocks * size >> 20)) -ge 128 ]; then
@@ -805,7 +816,7 @@ spec:
           name: cassandra-logging-3b05bd409a
       - name: scripts
         configMap:
-          name: cassandra-scripts-1a33e6420a
+          name: cassandra-scripts-52723b42ab
       - name: bootstrap-gate
         configMap:
           name: cassandra-gate

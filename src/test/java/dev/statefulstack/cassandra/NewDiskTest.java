@@ -148,6 +148,15 @@ class NewDiskTest {
         assertThat(folder.resolve("disk/new-disk")).doesNotExist();
     }
 
+    @Test
+    void onlyTheStartAfterAWriteErrorSkipsTornCommitLogEntries() throws IOException {
+        Files.createDirectories(folder.resolve("disk/data/system"));
+        Files.createFile(folder.resolve("disk/write-error"));
+        Scene scene = new Scene("cassandra-0", List.of(), List.of("10.0.0.9"), ring(), "");
+        assertThat(start(scene)).contains("options -Dcassandra.commitlog.ignorereplayerrors=true -XX:");
+        assertThat(start(scene)).contains("options -XX:").doesNotContain("ignorereplayerrors");
+    }
+
     private static String ring(String... nodes) {
         StringBuilder ring = new StringBuilder("Datacenter: dc1\n===============\nStatus=Up/Down\n");
         for (String node : nodes) {
@@ -188,6 +197,7 @@ class NewDiskTest {
                   /bin/sleep 0.05
                 done
                 echo "$POD_IP" >>"$FOLDER/up"
+                for _ in {1..200}; do [ ! -e "$FOLDER/disk/write-error" ] || /bin/sleep 0.05; done
                 """);
 
         CassandraStack stack =

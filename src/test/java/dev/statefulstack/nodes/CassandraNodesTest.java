@@ -195,6 +195,7 @@ class CassandraNodesTest {
             Failures failures = new Failures(scenario, "cassandra");
             failures.useDisksThatCanFill("1Gi");
             Client client = start(scenario, small.yaml(), true);
+            tearCommitLog(scenario);
             query(client, "ALL", "CREATE TABLE IF NOT EXISTS shop.ballast (id uuid PRIMARY KEY, filler text)");
             String row = "INSERT INTO shop.ballast (id, filler) VALUES (uuid(), '" + "x".repeat(500_000) + "')";
             failures.allVolumesFull(
@@ -210,6 +211,28 @@ class CassandraNodesTest {
             hasItsOwnCopy(scenario, "cassandra-0");
             failures.badChangeAndRevert(small.jvmOption("-XX:+NoSuchOption").yaml(), small.yaml());
         }
+    }
+
+    /** A full volume leaves a torn segment only now and then. So this damages a copy of one, and logs a write error. */
+    private static void tearCommitLog(Scenario scenario) {
+        scenario.expecting(".*")
+                .within(Budget.FAILURE)
+                .restarting("cassandra-1/cassandra")
+                .stage("a write error tears the commit log", () -> {
+                    scenario.type("""
+                            kubectl -n production exec -i cassandra-1 -c cassandra -- bash -e <<'END'
+                            cd /var/lib/cassandra/commitlog
+                            segments=(*.log)
+                            { head -c 60 "$segments"; printf torn; tail -c +65 "$segments"; } >CommitLog-7-1.log
+                            echo 'Stopping gossiper' >>/var/log/cassandra/storage-errors.log
+                            END
+                            """);
+                    scenario.eventually("the node has skipped the entry, and will not skip another", () -> {
+                        assertThat(scenario.kubectl("logs cassandra-1 -c cassandra"))
+                                .contains("Ignoring commit log replay error\n", "Mutation checksum failure");
+                        scenario.kubectl("exec cassandra-1 -c cassandra -- test ! -e /var/lib/cassandra/write-error");
+                    });
+                });
     }
 
     /** Tries again, because a pod stays ready for some time after its server has stopped. */
