@@ -43,7 +43,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cassandra-scripts-52723b42ab
+  name: cassandra-scripts-7fc7022340
   namespace: production
   labels:
     app.kubernetes.io/instance: cassandra
@@ -103,7 +103,13 @@ data:
     # Finds the address that this pod had with its lost disk: that of the only node that is down. It is sure if no other pod is missing,
     # the rack has a node for this pod, and nobody has removed one. Else the node could be that of another pod, which will be back.
     find_former() {
-      local center='' state address rest nodes=0 rack=0 down=()
+      local ring center='' state address rest nodes=0 rack=0 down=()
+      ring=$(nodetool status 2>&1) || true
+      if [[ $ring == *SecurityException* && $held ]]; then
+        echo "Starts again, to join without nodetool, which needs a password"
+        restart_with none
+        return
+      fi
       while read -r state address rest; do
         case $state$center in
           Datacenter:*) center=$address ;;
@@ -111,9 +117,11 @@ data:
             nodes=$((nodes + 1))
             [ "${rest##* }" != "$CASSANDRA_RACK" ] || rack=$((rack + 1))
             [ "$state" = UN ] || down+=("$address in ${rest##* }")
+            # It has joined, and stopped before the marker was gone.
+            [ "$state $address" != "UN $POD_IP" ] || { former=none && return; }
             ;;
         esac
-      done < <(nodetool status 2>&1)
+      done <<<"$ring"
       if [ "${#down[@]}" -gt 0 ]; then
         echo "This disk is new, and nodes are down: ${down[*]}"
       elif [ "$nodes" -gt 0 ]; then
@@ -121,15 +129,36 @@ data:
       fi
       if [ "${#down[@]}" = 1 ] && [ "${down[0]##* }" = "$CASSANDRA_RACK" ] && [ "$nodes" = "$(pods | wc -l)" ] &&
         [ "$rack" -gt "${POD_NAME##*-}" ] && ! nodetool gossipinfo | grep -Eq 'STATUS.*:(removed|LEFT),'; then
-        former=${down[0]%% *}
-        echo "Starts again, to take the place of $former"
-        echo "$former" >"$new"
-        kill "$server"
+        echo "Starts again, to take the place of ${down[0]%% *}"
+        restart_with "${down[0]%% *}"
       fi
     }
 
+    restart_with() {
+      former=$1 held=''
+      echo "$former" >"$new"
+      kill "$server"
+    }
+
+    # A node that begins to join and then stops blocks QUORUM writes while another is down, because they need its reply too. So it stays
+    # outside the ring until it knows whether it is new. Options that change the join rule this out, and so does CASSANDRA-18935.
+    can_hold() {
+      [[ ! ${JVM_EXTRA_OPTS-} =~ replace_address|join_ring|auto_bootstrap=false|rangemovement=false && ${CASSANDRA_VERSION-} != 4.1.[0-3] ]]
+    }
+
+    # The server does not exit when this join fails. Source: apache/cassandra service/StorageService.java, joinRing.
+    join_ring() {
+      if ! nodetool join; then
+        kill "$server"
+        exit
+      fi
+      # After a streaming error, this fails until "nodetool bootstrap resume" has succeeded.
+      until nodetool enablebinary; do sleep 30; done
+      held=''
+    }
+
     if [ -e "$new" ]; then
-      former=$(cat "$new")
+      former=$(cat "$new") held=''
       # For one start only: if it fails, the next one looks again.
       : >"$new"
       server=$BASHPID
@@ -144,8 +173,11 @@ data:
       if [ -n "$peer" ]; then
         # A node that is one of its own seeds copies nothing.
         printf -v CASSANDRA_SEEDS %s "$peer"
-        if [ -n "$former" ]; then
-          export JVM_EXTRA_OPTS
+        export JVM_EXTRA_OPTS
+        if [ -z "$former" ] && can_hold; then
+          held=yes
+          printf -v JVM_EXTRA_OPTS %s "${JVM_EXTRA_OPTS-} -Dcassandra.join_ring=false -Dcassandra.start_native_transport=false"
+        elif [ "${former:-none}" != none ]; then
           printf -v JVM_EXTRA_OPTS %s "${JVM_EXTRA_OPTS-} -Dcassandra.replace_address_first_boot=$former"
         fi
       fi
@@ -153,6 +185,7 @@ data:
         until is_up "$POD_IP"; do
           sleep 5
           [ -n "$former" ] || find_former
+          [[ $former != none || ! $held ]] || join_ring
         done
         rm "$new"
       } &
@@ -807,7 +840,7 @@ spec:
           name: cassandra-logging-3b05bd409a
       - name: scripts
         configMap:
-          name: cassandra-scripts-52723b42ab
+          name: cassandra-scripts-7fc7022340
       - name: bootstrap-gate
         configMap:
           name: cassandra-gate

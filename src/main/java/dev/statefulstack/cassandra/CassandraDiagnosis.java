@@ -13,7 +13,10 @@ import java.util.Objects;
 
 /** Cassandra's log messages and health check for {@code doctor}, and the commands that rebuild a ring from the survivors. */
 final class CassandraDiagnosis {
-    private static final String JOINED = "Starting listening for CQL clients|Startup complete";
+    /** A new node logs "Startup complete" before it joins. */
+    private static final String JOINED = "Starting listening for CQL clients";
+
+    private static final String NEW_DISK = "This disk is new";
 
     private CassandraDiagnosis() {}
 
@@ -21,23 +24,27 @@ final class CassandraDiagnosis {
     static LogMessage[] logMessages() {
         return new LogMessage[] {
             LogMessage.of(
-                            "This disk is new, and nodes are down",
+                            NEW_DISK + ", and nodes are down",
                             Fact.empty(),
                             Fact.cause("it cannot stream its data while other nodes are down")
                                     .why("start the pods of those nodes. A node that lost its disk stays in the ring"
                                             + " until nodetool removenode removes it"))
-                    .until(JOINED + "|Starts again, to take the place"),
+                    .until(JOINED + "|Starts again, to take the place|Joining ring by operator request"),
             LogMessage.of("bootstrap gate: starting the server: join|JOINING: waiting for ring", Fact.empty())
                     .until(JOINED)
         };
     }
 
     static HealthCheck health(Workload set) {
+        // A new node that waits outside the ring prints the same status as a node with data.
+        String marked =
+                "nodetool status && if [ -e " + CassandraModeler.NEW_DISK + " ]; then echo " + NEW_DISK + "; fi";
         return HealthCheck.of(
                         Nodes.text(node(set).container(), "name"),
-                        List.of("nodetool", "status"),
+                        set.document().isGenerated() ? List.of("sh", "-c", marked) : List.of("nodetool", "status"),
                         "Status=Up/Down",
                         answer -> ring(answer, node(set)))
+                .typedAs("nodetool", "status")
                 .slow()
                 // With LOCAL_JMX=no, nodetool needs a JMX password.
                 .unless("SecurityException");
@@ -63,7 +70,7 @@ final class CassandraDiagnosis {
         problem = problem.why(
                 "a node whose pod is down rejoins when the pod starts, also with another IP address, so first start every pod"
                         + " that has its volume. Only a node that lost its disk stays in the ring until nodetool removenode removes it, or nodetool assassinate if its load is ?. Then run nodetool repair -full");
-        boolean isJoining = bad.stream().anyMatch(line -> line.startsWith("UJ"));
+        boolean isJoining = status.contains(NEW_DISK) || bad.stream().anyMatch(line -> line.startsWith("UJ"));
         return isJoining ? List.of(problem) : List.of(problem, Fact.hasData());
     }
 

@@ -51,6 +51,9 @@ final class CassandraModeler {
     private static final String START = "start.sh";
     private static final String RESTART = "restart.sh";
 
+    /** The start script keeps this file until the node has joined the ring. */
+    static final String NEW_DISK = CassandraImage.DATA + "/new-disk";
+
     /** The image's default, set explicitly because it cannot change later. */
     static final int NUM_TOKENS = 16;
 
@@ -216,7 +219,7 @@ final class CassandraModeler {
         if (!"false".equals(config(settings).get("auto_bootstrap"))) {
             String members = settings.dns().service(Identity.headless(center.objectName()));
             // plan would report a moved data directory if the command no longer named these paths.
-            script += "members=" + members + "\nnew=" + CassandraImage.DATA + "/new-disk\nsystem=" + CassandraImage.DATA
+            script += "members=" + members + "\nnew=" + NEW_DISK + "\nsystem=" + CassandraImage.DATA
                     + "/data/system\n. " + SCRIPTS + "/" + START + "\n";
         }
         script += ". " + SCRIPTS + "/" + RESTART + "\n";

@@ -14,11 +14,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the start script makes of a disk, with stand-ins for the programs that it calls. CassandraNodesTest has real servers. */
 @Tag("exhaustive")
@@ -27,6 +30,9 @@ class NewDiskTest {
     private static final String SECOND = "cassandra-1.cassandra-headless.production.svc.cluster.local";
     private static final String TAKES_PLACE = "Starts again, to take the place of ";
 
+    private static final String HELD = " -Dcassandra.join_ring=false -Dcassandra.start_native_transport=false\n";
+    private static final String JOINS = "nodetool join\n";
+
     private static final String THREE_AND_ONE_DOWN =
             ring("DN 10.0.0.1 rack1", "UN 10.0.0.2 rack1", "UN 10.0.0.3 rack1");
 
@@ -34,6 +40,7 @@ class NewDiskTest {
     Path folder;
 
     private String gatePeer = "";
+    private final Map<String, String> variables = new HashMap<>();
 
     /** What a pod meets. */
     private record Scene(String pod, List<String> up, List<String> addresses, String ring, String gossip) {}
@@ -42,7 +49,7 @@ class NewDiskTest {
     void theFirstPodOfANewClusterIsASeed() throws IOException {
         assertThat(start(new Scene("cassandra-0", List.of(), List.of("10.0.0.9"), ring(), "")))
                 .contains("seeds " + FIRST + "," + SECOND + "\n")
-                .doesNotContain(TAKES_PLACE);
+                .doesNotContain(TAKES_PLACE, HELD, JOINS);
     }
 
     @Test
@@ -54,10 +61,53 @@ class NewDiskTest {
 
     @Test
     void theSecondPodCopiesFromTheFirst() throws IOException {
-        assertThat(start(new Scene(
-                        "cassandra-1", List.of(FIRST), List.of("10.0.0.1", "10.0.0.9"), ring("UN 10.0.0.1 rack1"), "")))
-                .contains("seeds " + FIRST + "\n")
+        assertThat(start(second(ring("UN 10.0.0.1 rack1"))))
+                .contains("seeds " + FIRST + "\n", HELD, JOINS + "nodetool enablebinary\n")
                 .doesNotContain(TAKES_PLACE);
+        assertThat(folder.resolve("disk/new-disk")).doesNotExist();
+    }
+
+    @Test
+    void aFailedJoinStopsTheServerAndKeepsTheDiskNew() throws IOException {
+        variables.put("FAILS", "join");
+        assertThat(start(second(ring("UN 10.0.0.1 rack1"))))
+                .contains(JOINS, "stopped\n")
+                .doesNotContain("enablebinary");
+        assertThat(folder.resolve("disk/new-disk")).isEmptyFile();
+    }
+
+    @Test
+    void aNodeThatIsInTheRingWaitsForNoOther() throws IOException {
+        assertThat(start(second(ring("DN 10.0.0.1 rack1", "UN 10.0.0.9 rack1"))))
+                .contains(JOINS)
+                .doesNotContain(TAKES_PLACE);
+    }
+
+    @Test
+    void aServerJoinsByItselfIfNodetoolNeedsAPassword() throws IOException {
+        Scene scene = second("error: java.lang.SecurityException: Authentication failed! Credentials required");
+        assertThat(start(scene)).contains(HELD, "stopped\n").doesNotContain(JOINS);
+
+        Files.writeString(folder.resolve("disk/new-disk"), "none\n");
+        assertThat(start(scene)).doesNotContain(HELD, JOINS, "replace_address", "stopped\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CASSANDRA_VERSION, 4.1.3",
+        "JVM_EXTRA_OPTS, -Dcassandra.replace_address_first_boot=10.0.0.5",
+        "JVM_EXTRA_OPTS, -Dcassandra.consistent.rangemovement=false",
+        "JVM_EXTRA_OPTS, -Dcassandra.auto_bootstrap=false"
+    })
+    void someServersCannotWaitOutsideTheRing(String variable, String value) throws IOException {
+        variables.put(variable, value);
+        assertThat(start(second(ring("UN 10.0.0.1 rack1"))))
+                .contains("seeds " + FIRST + "\n")
+                .doesNotContain(HELD, JOINS);
+    }
+
+    private static Scene second(String ring) {
+        return new Scene("cassandra-1", List.of(FIRST), List.of("10.0.0.1", "10.0.0.9"), ring, "");
     }
 
     @Test
@@ -71,14 +121,16 @@ class NewDiskTest {
     void aPodThatLostItsDiskTakesItsFormerPlace() throws IOException {
         Scene scene = new Scene(
                 "cassandra-0", List.of(SECOND), List.of("10.0.0.2", "10.0.0.3", "10.0.0.9"), THREE_AND_ONE_DOWN, "");
-        assertThat(start(scene)).contains("seeds " + SECOND + "\n").contains(TAKES_PLACE + "10.0.0.1\n");
+        assertThat(start(scene))
+                .contains("seeds " + SECOND + "\n", HELD, TAKES_PLACE + "10.0.0.1\n")
+                .doesNotContain(JOINS);
 
         // As the container finds it at its next start.
         Files.writeString(folder.resolve("disk/new-disk"), "10.0.0.1\n");
         assertThat(start(scene))
                 .contains("seeds " + SECOND + "\n")
                 .contains("-Dcassandra.replace_address_first_boot=10.0.0.1\n")
-                .doesNotContain(TAKES_PLACE);
+                .doesNotContain(TAKES_PLACE, HELD, JOINS);
     }
 
     /** It has never been in the ring, and the node that is down will be back. */
@@ -91,7 +143,7 @@ class NewDiskTest {
                         THREE_AND_ONE_DOWN,
                         "")))
                 .contains("nodes are down: 10.0.0.1 in rack1\n")
-                .doesNotContain(TAKES_PLACE);
+                .doesNotContain(TAKES_PLACE, JOINS);
     }
 
     @Test
@@ -129,8 +181,8 @@ class NewDiskTest {
         for (Scene scene : scenes) {
             assertThat(start(scene))
                     .as(scene.toString())
-                    .contains("nodes are down")
-                    .doesNotContain(TAKES_PLACE);
+                    .contains(HELD, "nodes are down")
+                    .doesNotContain(TAKES_PLACE, JOINS);
         }
     }
 
@@ -184,13 +236,16 @@ class NewDiskTest {
             addresses.append("%s STREAM cassandra-headless%n%s DGRAM %n".formatted(address, address));
         }
         Files.writeString(folder.resolve("addresses"), addresses);
-        program(programs, "nodetool", "cat \"$FOLDER/$1\"");
+        program(
+                programs,
+                "nodetool",
+                "cat \"$FOLDER/$1\" 2>/dev/null || { echo \"nodetool $1\"; [ \"$1\" != \"$FAILS\" ]; }");
         program(programs, "getent", "cat \"$FOLDER/addresses\"");
         program(programs, "sleep", "[ \"$1\" != 5 ] || echo >>\"$FOLDER/slept\"; exec /bin/sleep 0.1");
         program(programs, "timeout", "host=${4#*/dev/tcp/}; grep -qxF \"${host%/9042}\" \"$FOLDER/up\"");
         // Up after the script has looked, which it does between two pauses of five seconds.
         program(programs, "docker-entrypoint.sh", """
-                trap 'echo "$POD_IP" >>"$FOLDER/up"; exit' TERM
+                trap 'echo stopped; echo "$POD_IP" >>"$FOLDER/up"; exit' TERM
                 echo "seeds $CASSANDRA_SEEDS"
                 echo "options $JVM_EXTRA_OPTS"
                 while [ -e "$FOLDER/disk/new-disk" ] && [ "$(cat "$FOLDER/slept" 2>/dev/null | wc -l)" -lt 2 ]; do
@@ -226,6 +281,7 @@ class NewDiskTest {
         container.getEnv().stream()
                 .filter(variable -> variable.getValue() != null)
                 .forEach(variable -> environment.put(variable.getName(), variable.getValue()));
+        environment.putAll(variables);
         environment.put("POD_NAME", scene.pod);
         environment.put("BOOTSTRAP_GATE_PEER", gatePeer);
         environment.put("POD_IP", podIp);

@@ -109,8 +109,7 @@ class CassandraNodesTest {
     }
 
     private static void updateAndLoseDisk(Scenario scenario, CassandraStack stack) {
-        // Cassandra's default, which the tests' image shortens: a node with a new disk looks for its former one in
-        // this time.
+        // Cassandra's default, which the tests' image shortens.
         scenario.update(
                 "an update", stack.jvmOption("-Dcassandra.ring_delay_ms=30000").yaml());
         // The new node restarts once, to replace the dead one.
@@ -167,22 +166,20 @@ class CassandraNodesTest {
             scenario.update("three again", three.yaml());
             scenario.typeStepsBetween("3.11.17", "4.1.11");
             scenario.expecting("it cannot stream its data while other nodes are down");
-            scenario.expecting("the container cassandra keeps exiting")
-                    .within(Budget.FAILURE)
-                    .restarting("cassandra-2/cassandra")
-                    .stage("the disk of cassandra-2 is lost", () -> {
-                        List<String> commands =
-                                Pages.block("cassandra", "removenode").lines().toList();
-                        scenario.deleteDisk("cassandra-2");
-                        String id = scenario.type("until " + commands.get(0)
-                                        + " | grep ^DN >down; do sleep 3; done; awk '{ print $(NF - 1) }' down")
-                                .strip();
-                        // Its first try fails.
-                        scenario.type("kubectl -n production wait pod/cassandra-2 --for=create --timeout=10m");
-                        scenario.type(
-                                "kubectl -n production wait pod/cassandra-2 --timeout=10m --for=jsonpath='{.status.containerStatuses[0].lastState.terminated.exitCode}'");
-                        scenario.type(commands.get(1).replace("HOST-ID", id));
-                    });
+            scenario.within(Budget.FAILURE).stage("the disk of cassandra-2 is lost", () -> {
+                List<String> commands =
+                        Pages.block("cassandra", "removenode").lines().toList();
+                scenario.deleteDisk("cassandra-2");
+                String id = scenario.type("until " + commands.get(0)
+                                + " | grep ^DN >down; do sleep 3; done; awk '{ print $(NF - 1) }' down")
+                        .strip();
+                scenario.eventually(
+                        "the new node waits outside the ring",
+                        () -> assertThat(scenario.kubectl("logs cassandra-2 -c cassandra"))
+                                .containsPattern("(?s)(This disk is new, and nodes are down.*){3}")
+                                .doesNotContain("JOINING"));
+                scenario.type(commands.get(1).replace("HOST-ID", id));
+            });
             hasItsOwnCopy(scenario, "cassandra-2");
         }
     }

@@ -238,7 +238,7 @@ final class Servers {
             return has("--execute") ? "Reassignment is completed." : "replica set is 3 rather than 0";
         }
 
-        return command.equals("nodetool status") ? "UN" : HealthyAnswers.to(command);
+        return command.matches("(sh -c )?nodetool status( && if .*)?") ? "UN" : HealthyAnswers.to(command);
     }
 
     private boolean has(String words) {

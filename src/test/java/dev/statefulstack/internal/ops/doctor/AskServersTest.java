@@ -220,17 +220,18 @@ class AskServersTest {
                 UN  10.1.0.1  124.56 KiB  16      100.0%            5f0b5a3c-0d7e-4a43-8ad9-0a1f0a0d7f11  rack1
                 UN  10.1.0.2  119.85 KiB  16      100.0%            91d0c9a2-58a5-4d0c-9d9b-6c9b6e0c2f5d  rack1
                 """;
-        assertThat(ask(cassandra, "nodetool status", pod -> ring)).doesNotContain("cause:");
-        assertThat(ask(cassandra, "nodetool status", pod -> ring.replace("UN  10.1.0.2", "DN  10.1.0.2")))
+        String status = "nodetool status && if [ -e /var/lib/cassandra/new-disk ]; then echo This disk is new; fi";
+        assertThat(ask(cassandra, status, pod -> ring)).doesNotContain("cause:");
+        assertThat(ask(cassandra, status, pod -> ring.replace("UN  10.1.0.2", "DN  10.1.0.2")))
                 .contains("nodetool: not up and normal (UN): DN 10.1.0.2 ");
         // Each one is its own seed.
-        assertThat(ask(cassandra, "nodetool status", pod -> ring.replaceAll("UN  10.1.0.[12].*\n", "")))
+        assertThat(ask(cassandra, status, pod -> ring.replaceAll("UN  10.1.0.[12].*\n", "")))
                 .contains("nodetool: its ring has 1 of 3 nodes");
         // Other racks and datacenters do not make up for a node that has dropped out.
         for (String other : List.of(
                 "UN  10.1.0.9  1 KiB  16  1%  a  rack2\n",
                 "Datacenter: dc2\nUN  10.1.0.9  1 KiB  16  1%  a  rack1\n")) {
-            assertThat(ask(cassandra, "nodetool status", pod -> ring.replaceAll("UN  10.1.0.2.*\n", other)))
+            assertThat(ask(cassandra, status, pod -> ring.replaceAll("UN  10.1.0.2.*\n", other)))
                     .contains("its ring has 2 of 3 nodes in the rack rack1");
         }
     }

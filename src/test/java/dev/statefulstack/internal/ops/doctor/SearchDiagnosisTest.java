@@ -97,9 +97,23 @@ class SearchDiagnosisTest {
         assertThat(twoEmptyNodes(waiting(2))).doesNotContain("$remove");
     }
 
+    @Test
+    void aCassandraNodeThatWaitsOutsideTheRingHasNoData() {
+        String ring = "Status=Up/Down\nDN  10.0.0.1 a\nDN  10.0.0.2 b\nUN  10.1.0.2 c\n";
+        assertThat(state("image: 'cassandra:5.0.9'", waiting(0), waiting(1), ready(2))
+                        .log("db-0", "This disk is new, and nodes are down: 10.0.0.1 in rack1 10.0.0.2 in rack1\n")
+                        .log("db-1", "bootstrap gate: this volume is empty; waiting for db-0\n")
+                        .answer("db-0", "nodetool", ring + "This disk is new\n")
+                        .answer("db-2", "nodetool", ring)
+                        .diagnosis())
+                .contains("db-2 has the data", "exec db-2 -c db -- nodetool \"$remove\" \"$node\"");
+    }
+
     private static String twoEmptyNodes(String survivor) {
         return state("image: 'cassandra:5.0.9'", crashing(0), waiting(1), survivor)
-                .log("db-0", "This disk is new, and nodes are down: 10.0.0.1 in rack1 10.0.0.2 in rack1\n")
+                .log(
+                        "db-0",
+                        "This disk is new, and nodes are down: 10.0.0.1 in rack1 10.0.0.2 in rack1\nStartup complete\n")
                 .log("db-1", "bootstrap gate: this volume is empty; waiting for db-0\n")
                 .answer("db-2", "nodetool", "Status=Up/Down\nDN  10.0.0.1 a\nDN  10.0.0.2 b\nUN  10.1.0.2 c\n")
                 .diagnosis();
