@@ -159,8 +159,9 @@ class CassandraNodesTest {
     @Tag("extended")
     void itGrowsShrinksAndNeedsAPersonForALostDisk() throws IOException {
         try (Scenario scenario = new Scenario("cassandra")) {
-            // So that two fit on a node.
-            CassandraStack three = THREE.memory("2Gi").initialReplicas(3);
+            // Two must fit on a node. With Cassandra's default wait for gossip, a join begins before the startup ends.
+            CassandraStack three =
+                    THREE.memory("2Gi").initialReplicas(3).jvmOption("-Dcassandra.skip_wait_for_gossip_to_settle=-1");
             start(scenario, three.yaml());
             scenario.update("a fourth node", three.replicas(4).yaml());
             scenario.update("three again", three.yaml());
