@@ -240,6 +240,28 @@ class RolloutTest {
         assertThat(cluster.store.all("pod")).allMatch(Controllers::isReady);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRackDoesNotWaitForTheDecommissionedNodesOfOthers(boolean areDown) {
+        CassandraStack ring = StatefulStack.cassandra("ring")
+                .namespace("shop")
+                .initialReplicas(3)
+                .racks("a", "b", "c");
+        Procedure shrink = Procedure.apply(
+                "", ring.replicas(6).yaml(), ring.replicas(3).cpu("3").yaml());
+        cluster = shrink.start();
+
+        Kube kube = once("eviction", () -> {
+            if (areDown) {
+                cluster.servers.down.addAll(List.of("ring-dc1-b-1", "ring-dc1-c-1"));
+            }
+        });
+
+        assertThat(run(shrink, kube, true)).contains("replacing ring-dc1-a-0", "replacing ring-dc1-c-0");
+        assertThat(cluster.store.all("pod")).hasSize(3).allMatch(Controllers::isReady);
+        assertThat(cluster.servers.down).hasSize(areDown ? 2 : 0);
+    }
+
     @Test
     void withoutThePermissionKubernetesRolls() {
         cluster.admission.denied.add("create pods/eviction");

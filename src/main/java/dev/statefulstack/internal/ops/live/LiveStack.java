@@ -108,7 +108,7 @@ public record LiveStack(
         }
     }
 
-    LiveStack withMembers(List<Member> present) {
+    public LiveStack withMembers(List<Member> present) {
         return new LiveStack(namespace, name, system, administration, sets, others, present);
     }
 
