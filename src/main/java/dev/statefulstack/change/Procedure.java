@@ -113,6 +113,7 @@ final class Procedure {
         List<Step> steps = new ArrayList<>(listed(first));
         steps.addAll(listed(before));
         steps.addAll(listed(removals));
+        steps.addAll(scaleDown(inTurn.values()));
         steps.addAll(listed(justBefore));
         servers.addAll(inTurn.keySet());
         Unit last = new Unit();
@@ -127,6 +128,17 @@ final class Procedure {
                         step -> step.actions().get(0).operation() instanceof Operation.MoveVolumes))
                 .forEach(steps::add);
         return steps;
+    }
+
+    /** Members that have left are not ready. In the StatefulSets that wait for their turn, they would block the rollout of the first. */
+    private List<Step> scaleDown(Collection<Workload> inTurn) {
+        List<Action> commands = inTurn.stream()
+                .flatMap(set -> remedies.getOrDefault(set.document(), List.of()).stream())
+                .flatMap(remedy -> remedy.scaleDown().stream())
+                .toList();
+        return commands.isEmpty()
+                ? List.of()
+                : List.of(new Step("scale-down", "Stop the removed members before the others restart.", commands));
     }
 
     /** Applies one object. Its labels keep the rest of its file out of the printed command. */

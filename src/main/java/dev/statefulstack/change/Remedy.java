@@ -64,7 +64,7 @@ public final class Remedy {
     private boolean deletesObject;
     private boolean keepsRisk;
     private boolean isFirst;
-    private boolean leavesUnready;
+    private @Nullable StatefulSetPair leftUnready;
     private String downtime = "";
     private ShellLine shell = ShellLine.PLAIN;
 
@@ -95,7 +95,7 @@ public final class Remedy {
 
     /** Declares that the removed members are no longer ready once they have left, before the manifests delete their pods. */
     public Remedy leavingUnready(StatefulSetPair set) {
-        leavesUnready = true;
+        leftUnready = set;
         boolean awaitsAll = set.before().isInPhase()
                 && set.after().document().secureState()
                         == set.before().document().secureState().next();
@@ -138,7 +138,19 @@ public final class Remedy {
 
     /** See {@link #leavingUnready}. */
     boolean leavesUnready() {
-        return leavesUnready;
+        return leftUnready != null;
+    }
+
+    /** Returns the commands that delete the pods of the members that have left, without applying the new pod template. */
+    List<Action> scaleDown() {
+        if (leftUnready == null) {
+            return List.of();
+        }
+        Workload old = leftUnready.before();
+        Action scale = Actions.scale(old, leftUnready.after().replicas()).requiring(preconditions());
+        return List.of(
+                old.losesVolumesWhenScaled() ? scale.deletingData() : scale.disrupting(),
+                Actions.gone(old, leftUnready.removedPods()));
     }
 
     boolean isFirst() {

@@ -138,6 +138,10 @@ class FaultSweepTest {
                                 RING.replicas(5).yaml(),
                                 RING.replicas(3).yaml()),
                         apply(
+                                "Cassandra racks shrink and restart",
+                                RING.racks("a", "b", "c").replicas(6).yaml(),
+                                RING.racks("a", "b", "c").replicas(3).cpu("3").yaml()),
+                        apply(
                                 "Kafka shrinks",
                                 KAFKA.moreBrokers(2).yaml(),
                                 KAFKA.moreBrokers(1).yaml()),

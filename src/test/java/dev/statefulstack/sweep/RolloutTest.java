@@ -240,9 +240,8 @@ class RolloutTest {
         assertThat(cluster.store.all("pod")).allMatch(Controllers::isReady);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aRackDoesNotWaitForTheDecommissionedNodesOfOthers(boolean areDown) {
+    @Test
+    void theDecommissionedNodesOfAllRacksStopBeforeOneRolls() {
         CassandraStack ring = StatefulStack.cassandra("ring")
                 .namespace("shop")
                 .initialReplicas(3)
@@ -250,16 +249,13 @@ class RolloutTest {
         Procedure shrink = Procedure.apply(
                 "", ring.replicas(6).yaml(), ring.replicas(3).cpu("3").yaml());
         cluster = shrink.start();
+        AtomicInteger pods = new AtomicInteger();
 
-        Kube kube = once("eviction", () -> {
-            if (areDown) {
-                cluster.servers.down.addAll(List.of("ring-dc1-b-1", "ring-dc1-c-1"));
-            }
-        });
+        Kube kube = once("/eviction", () -> pods.set(cluster.store.all("pod").size()));
 
         assertThat(run(shrink, kube, true)).contains("replacing ring-dc1-a-0", "replacing ring-dc1-c-0");
+        assertThat(pods).hasValue(3);
         assertThat(cluster.store.all("pod")).hasSize(3).allMatch(Controllers::isReady);
-        assertThat(cluster.servers.down).hasSize(areDown ? 2 : 0);
     }
 
     @Test

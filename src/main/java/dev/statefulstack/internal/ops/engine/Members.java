@@ -31,9 +31,7 @@ public record Members(Workload set, List<String> names, List<Document> pods) {
         return stack.sets().stream()
                 .map(set -> new Members(
                         set,
-                        set.pods().stream()
-                                .filter(pod -> stack.member(pod).isPresent())
-                                .toList(),
+                        set.pods(),
                         stack.members().stream()
                                 .filter(member -> member.set().equals(set))
                                 .flatMap(member -> Stream.ofNullable(member.pod()))

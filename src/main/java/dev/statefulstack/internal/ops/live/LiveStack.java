@@ -108,7 +108,7 @@ public record LiveStack(
         }
     }
 
-    public LiveStack withMembers(List<Member> present) {
+    LiveStack withMembers(List<Member> present) {
         return new LiveStack(namespace, name, system, administration, sets, others, present);
     }
 

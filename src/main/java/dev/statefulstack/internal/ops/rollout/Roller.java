@@ -28,7 +28,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
-import java.util.function.Predicate;
 
 /**
  * Replaces the old pods of one stack. Each round reads the cluster, and takes the first of these steps that applies:
@@ -126,23 +125,8 @@ public final class Roller {
                 + " without health checks between them, because " + reason;
     }
 
-    /** Reads the stack without the unready members that leave. A ready one may still lead. */
-    private LiveStack read() {
-        return without(stack.now(), member -> leaves(member) && !member.isReady());
-    }
-
-    /** Whether the pod only remains until its StatefulSet shrinks in a later step. A command may have removed its server already. */
-    private boolean leaves(Member member) {
-        return !old.covers(member) && stack.found().member(member.name()).isEmpty();
-    }
-
-    private static LiveStack without(LiveStack stack, Predicate<Member> isLeftOut) {
-        return stack.withMembers(
-                stack.members().stream().filter(isLeftOut.negate()).toList());
-    }
-
     private Poll round() {
-        LiveStack now = read();
+        LiveStack now = stack.now();
         if (!now.sets().stream().allMatch(set -> new WorkloadStatus(set.document()).isObserved())) {
             return Poll.pending(now.name() + ": waiting for the StatefulSet controller");
         }
@@ -181,7 +165,7 @@ public final class Roller {
         if (!trouble.isEmpty() && start.compareTo(nextQuestion) < 0) {
             return trouble;
         }
-        ServerHealth.Report report = session.servers.ask(Members.of(without(now, this::leaves)), scope);
+        ServerHealth.Report report = session.servers.ask(Members.of(now), scope);
         if (report.isForbidden()) {
             throw HealthGate.unanswered(Members.of(now), report);
         }
@@ -272,7 +256,9 @@ public final class Roller {
 
     /** The servers' answers may have taken a minute, and hold only for the pods that gave them. */
     private String replaceIfUnchanged(LiveStack asked, Member member) {
-        return states(read()).equals(states(asked)) ? replace(member) : "a pod has changed during the health checks";
+        return states(stack.now()).equals(states(asked))
+                ? replace(member)
+                : "a pod has changed during the health checks";
     }
 
     private static List<List<Object>> states(LiveStack stack) {
