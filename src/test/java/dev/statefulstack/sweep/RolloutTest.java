@@ -31,6 +31,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** How {@code apply} and rotations replace pods. At first, the member with the ordinal 1 leads. */
 class RolloutTest {
     private static final PostgreSqlStack DB = StatefulStack.postgresql("db").namespace("shop");
+    private static final CassandraStack RACKS =
+            StatefulStack.cassandra("ring").namespace("shop").initialReplicas(3).racks("a", "b", "c");
     private static final Procedure UPDATE =
             Procedure.apply("", DB.yaml(), DB.cpu("3").yaml());
     private static final Procedure BAD =
@@ -230,24 +232,16 @@ class RolloutTest {
 
     @Test
     void racksThatAreAllDownAreFixedInTurn() {
-        CassandraStack ring = StatefulStack.cassandra("ring")
-                .namespace("shop")
-                .initialReplicas(3)
-                .racks("a", "b", "c");
-        run(Procedure.apply("", "", ring.env(Declaration.BAD_VARIABLE, "yes").yaml()), cluster, false);
-        run(Procedure.apply("", "", ring.yaml()), cluster, true);
+        run(Procedure.apply("", "", RACKS.env(Declaration.BAD_VARIABLE, "yes").yaml()), cluster, false);
+        run(Procedure.apply("", "", RACKS.yaml()), cluster, true);
 
         assertThat(cluster.store.all("pod")).allMatch(Controllers::isReady);
     }
 
     @Test
     void theDecommissionedNodesOfAllRacksStopBeforeOneRolls() {
-        CassandraStack ring = StatefulStack.cassandra("ring")
-                .namespace("shop")
-                .initialReplicas(3)
-                .racks("a", "b", "c");
         Procedure shrink = Procedure.apply(
-                "", ring.replicas(6).yaml(), ring.replicas(3).cpu("3").yaml());
+                "", RACKS.replicas(6).yaml(), RACKS.replicas(3).cpu("3").yaml());
         cluster = shrink.start();
         AtomicInteger pods = new AtomicInteger();
 
