@@ -68,22 +68,27 @@ record Protocol(String image, String refusal, BiFunction<Map<String, String>, St
                 () -> client.ask("all", address, "orders"));
     });
 
-    static final Protocol CASSANDRA =
-            new Protocol(CLIENT, "password are incorrect|not permitted to log in|Unauthorized", (env, pod) -> {
-                Client client = pod.start(List.of("client", "cassandra"));
-                List<String> login = new ArrayList<>(
-                        List.of("login", env.getOrDefault("USERNAME", ""), env.getOrDefault("PASSWORD", "")));
-                if (env.containsKey("CA")) {
-                    login.add(base64(env.get("CA")));
-                }
-                client.ask(login.toArray(String[]::new));
-                UnaryOperator<String> query =
-                        cql -> client.ask("query-in-session", env.get("HOST"), "dc1", "QUORUM", cql);
-                return new Session(
-                        () -> query.apply("CREATE TABLE IF NOT EXISTS orders.numbers (id int PRIMARY KEY)"),
-                        number -> query.apply("INSERT INTO orders.numbers (id) VALUES (" + number + ")"),
-                        () -> query.apply("SELECT id FROM orders.numbers"));
-            });
+    /**
+     * A stalled node also reports a timeout as {@code Unauthorized}, if it was reading the login's permissions. That is downtime.
+     * Source: apache/cassandra auth/CassandraRoleManager.java, canLogin.
+     */
+    private static final String CASSANDRA_REFUSAL =
+            "password are incorrect|not permitted to log in|Unauthorized(?!.*Operation timed out)";
+
+    static final Protocol CASSANDRA = new Protocol(CLIENT, CASSANDRA_REFUSAL, (env, pod) -> {
+        Client client = pod.start(List.of("client", "cassandra"));
+        List<String> login =
+                new ArrayList<>(List.of("login", env.getOrDefault("USERNAME", ""), env.getOrDefault("PASSWORD", "")));
+        if (env.containsKey("CA")) {
+            login.add(base64(env.get("CA")));
+        }
+        client.ask(login.toArray(String[]::new));
+        UnaryOperator<String> query = cql -> client.ask("query-in-session", env.get("HOST"), "dc1", "QUORUM", cql);
+        return new Session(
+                () -> query.apply("CREATE TABLE IF NOT EXISTS orders.numbers (id int PRIMARY KEY)"),
+                number -> query.apply("INSERT INTO orders.numbers (id) VALUES (" + number + ")"),
+                () -> query.apply("SELECT id FROM orders.numbers"));
+    });
 
     /** The clients' image has another version of Netty than ZooKeeper needs for TLS. */
     static final Protocol ZOOKEEPER =
