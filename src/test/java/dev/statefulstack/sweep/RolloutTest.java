@@ -94,6 +94,22 @@ class RolloutTest {
     }
 
     @Test
+    void oneMissedAnswerDoesNotCostThePrimaryOfARecreatedStatefulSet() {
+        AtomicBoolean hasMissed = new AtomicBoolean();
+        Kube kube = intercepting(line -> line.contains("db-1 -c server -- health")
+                        && !cluster.witness.stopped.isEmpty()
+                        && !hasMissed.getAndSet(true)
+                ? SimulatedCluster.error("error: connection reset")
+                : null);
+
+        run(Procedure.apply("", "", DB.storage("200Gi").cpu("3").yaml()), kube, true);
+
+        assertThat(hasMissed).isTrue();
+        assertThat(cluster.witness.stopped).containsExactly("db-2", "db-0", "db-1");
+        assertThat(cluster.servers.leaders.moves).containsExactly("by command");
+    }
+
+    @Test
     void aBadTemplateReachesOnePodUntilItIsReverted() {
         assertThat(run(BAD, cluster, false)).contains("the container db of db-2 was OOM-killed", "rollback: revert");
         assertThat(status()).contains("the rollout of statefulset/db is held before db-0");

@@ -61,6 +61,12 @@ public final class Roller {
     /** How long servers that lack memory or space get to recover, before the next of them gets more. */
     private static final Duration RELIEF = Duration.ofMinutes(1);
 
+    /**
+     * How long a ready pod must be the only suspect, before it is replaced for that. One missed answer is no evidence, and after a
+     * StatefulSet was created again, all its old pods look like those of an abandoned rollout.
+     */
+    private static final Duration BLAME = Duration.ofSeconds(30);
+
     private final Session session;
     private final Evictions evictions;
     private final RunningStack stack;
@@ -183,6 +189,7 @@ public final class Roller {
             return replaceFollower(now, left);
         }
         return culprit(left, report)
+                .filter(member -> unready.hasLasted(left.size() + " blamed " + member.uid(), BLAME))
                 .map(member -> replaceIfUnchanged(now, member))
                 .orElse(trouble);
     }
