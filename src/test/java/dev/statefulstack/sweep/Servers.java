@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,8 +47,8 @@ final class Servers {
 
     private static final String END_OF_PROGRAM = "statefulstack-exit-code";
     private static final Pattern LEAVES = Pattern.compile("decommission|stop_app");
-    private static final Pattern DISRUPTS =
-            Pattern.compile("member (add|remove)|switchover|move-leader|voting_config_exclusions\\?node_names");
+    private static final Pattern EXCLUDES = Pattern.compile("voting_config_exclusions\\?node_names=([\\w-]+)");
+    private static final Pattern DISRUPTS = Pattern.compile("member (add|remove)|switchover|move-leader");
 
     /** Pods that are not ready. */
     final Set<String> down = new TreeSet<>();
@@ -162,6 +163,10 @@ final class Servers {
 
     /** Returns the member that a command takes out of its cluster; empty if it disrupts the cluster otherwise, and null if not at all. */
     static String disrupted(String pod, String command) {
+        Matcher excluded = EXCLUDES.matcher(command);
+        if (excluded.find()) {
+            return excluded.group(1);
+        }
         return LEAVES.matcher(command).find() ? pod : DISRUPTS.matcher(command).find() ? "" : null;
     }
 
