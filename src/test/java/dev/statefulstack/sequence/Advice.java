@@ -49,7 +49,10 @@ record Advice(Script.Version version, Command command) {
         } else if (FORMER.matcher(text).find()) {
             return of(Script.Version.FORMER, apply);
         }
-        return text.contains("un the same command") ? of(Script.Version.CURRENT, same) : Optional.empty();
+        // No repetition gives data a second copy, so the user turns to the other stacks.
+        return text.contains("un the same command") && !text.contains("has data that no other member has")
+                ? of(Script.Version.CURRENT, same)
+                : Optional.empty();
     }
 
     private static Command typed(Matcher command) {

@@ -241,7 +241,7 @@ final class Execution {
                     "stopped at step " + number + ": ", advice, () -> progress.save(Position.before(index)));
         }
         pauseIfNeeded(index, step);
-        StoppedException.within("stopped at step " + number + ": ", advice, () -> {
+        StoppedException.within("stopped at step " + number + ": ", () -> rollouts.rollbackFirst() + advice, () -> {
             passGates(index);
             List<Position> all = schedule.positions().stream()
                     .filter(each -> each.step() == index)

@@ -231,15 +231,33 @@ final class Rollouts {
     }
 
     private String rollback(List<Document> sets) {
-        boolean isCommitted = proposal.owners().of(sets).stream()
-                .anyMatch(stack -> session.records
-                        .of(stack)
-                        .get(OperationRecord.Section.APPLY, OperationRecord.ABANDONABLE)
-                        .equals("false"));
         return "\n  The rollout has stopped, and statefulstack status shows which pods it holds back."
-                + (isCommitted
+                + (isCommitted(sets)
                         ? ""
                         : "\n  rollback: revert the change in your script or manifests, and run the same command");
+    }
+
+    /** Returns the way out of a failed rollout, whose pod can block the steps before the manifests that repair it. Empty for none. */
+    String rollbackFirst() {
+        List<Document> live = proposal.survey().objects().documents();
+        return live.stream()
+                .filter(set -> set.kind().equals("StatefulSet") && unapplied.contains(set.toString()))
+                .map(Workload::new)
+                .flatMap(set -> live.stream()
+                        .filter(pod ->
+                                pod.kind().equals("Pod") && pod.namespace().equals(set.namespace()))
+                        .filter(pod -> set.pods().contains(pod.name()))
+                        .map(pod -> new LiveStack.Member(set, pod.name(), pod)))
+                .filter(member -> member.failsInRollout()
+                        && !isCommitted(List.of(member.set().document())))
+                .findFirst()
+                .map(member -> "\n  rollback: " + member.name() + " fails with the template of an unfinished rollout."
+                        + " If it blocks this step, apply the former manifests first")
+                .orElse("");
+    }
+
+    private boolean isCommitted(List<Document> sets) {
+        return proposal.owners().of(sets).stream().map(session.records::of).anyMatch(OperationRecord::isCommitted);
     }
 
     private Optional<Document> former(Document manifest) {

@@ -3,6 +3,7 @@ package dev.statefulstack.internal.ops.cluster;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** A command ends before its last step. The message says why, and what to do. */
@@ -53,12 +54,17 @@ public final class StoppedException extends RuntimeException {
      * the procedure, because the cluster may have changed already.
      */
     public static void within(String first, String last, Runnable work) {
+        within(first, () -> last, work);
+    }
+
+    /** The same with advice that depends on how far the work has come. */
+    public static void within(String first, Supplier<String> last, Runnable work) {
         try {
             work.run();
         } catch (StoppedException e) {
-            throw new StoppedException(first + e.getMessage() + last, e.isPause, e.namespaces);
+            throw new StoppedException(first + e.getMessage() + last.get(), e.isPause, e.namespaces);
         } catch (UnusableInputException e) {
-            throw failed(first + e.getMessage() + last);
+            throw failed(first + e.getMessage() + last.get());
         }
     }
 

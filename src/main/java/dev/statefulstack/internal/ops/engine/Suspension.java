@@ -301,10 +301,7 @@ public final class Suspension {
 
     private boolean isPastPointOfNoReturn() {
         OperationRecords found = OperationRecords.read(kube, target.namespaces());
-        return target.owners().of(target.documents()).stream()
-                .anyMatch(stack -> found.of(stack)
-                        .get(OperationRecord.Section.APPLY, OperationRecord.ABANDONABLE)
-                        .equals("false"));
+        return target.owners().of(target.documents()).stream().map(found::of).anyMatch(OperationRecord::isCommitted);
     }
 
     private void remind(ProgressLog log) {

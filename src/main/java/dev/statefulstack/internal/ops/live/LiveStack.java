@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.ops.live;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.change.RolloutHold;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -73,6 +74,16 @@ public record LiveStack(
         /** Whether the pod is from a rollout that was reverted or superseded before it had finished. */
         public boolean isOfAbandonedRollout() {
             return isOutdated() && !hasRevision("currentRevision");
+        }
+
+        /** Whether the pod has the template of an unfinished rollout, and its server does not start with it. */
+        public boolean failsInRollout() {
+            return exists()
+                    && !isReady()
+                    && (!isRunning() || restarts() > 0)
+                    && !hasRevision("currentRevision")
+                    // Before Kubernetes 1.37, currentRevision never advances under the user's own OnDelete.
+                    && (!set.isOnDelete() || RolloutHold.isOn(set.document()));
         }
 
         private boolean hasRevision(String field) {

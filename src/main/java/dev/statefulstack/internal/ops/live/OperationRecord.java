@@ -148,6 +148,11 @@ public record OperationRecord(StackName stack, Map<String, String> data, List<St
         return problem() + "\n  fix: " + fix() + "\n";
     }
 
+    /** Whether an unfinished {@code apply} is past its point of no return. */
+    public boolean isCommitted() {
+        return get(Section.APPLY, ABANDONABLE).equals("false");
+    }
+
     /** Returns the advice that ends the operation. */
     public String fix() {
         Section section = operation().orElseThrow();

@@ -221,10 +221,22 @@ record RebuildChecks(Session session, RunningStack stack, String pod) {
             String advice = hasLostData
                     ? ""
                     : new MemberVolumes(session, member(stack.found()).set(), pod).adviceIfPending(retained);
+            if (advice.isEmpty()) {
+                advice = adviceOnRollout();
+            }
             throw advice.isEmpty() || !problem(pod, Guard.Scope.MEMBERS).isEmpty()
                     ? stuck
                     : StoppedException.failedIn(stuck.namespaces(), stuck.getMessage() + advice);
         }
+    }
+
+    /** A new pod gets the newest template, even in a held rollout. Without {@code --repair}, {@code apply} would wait for that pod first. */
+    private String adviceOnRollout() {
+        return member(stack.now()).failsInRollout()
+                        && !session.records.of(stack.name()).isCommitted()
+                ? "\n  fix: its pod has the template of an unfinished rollout. If that is the cause, apply the former manifests with "
+                        + "statefulstack apply --repair"
+                : "";
     }
 
     private void awaitReady() {

@@ -87,17 +87,21 @@ public final class Replace {
                     session, List.of(Actions.of(member.set(), new Operation.ReplaceMember(member.set(), pod))), found);
             StoppedException.within(
                     "stopped: ",
-                    "\nRun the same command to continue. If its new volume is broken too, add --repair."
-                            + adviceOnApply(session.records.of(stack.name())),
+                    () -> advice(session.records.of(stack.name()), pod),
                     () -> new Replacement(session, stack, pod).run(onlyFinishes));
             session.log.heading("replaced " + pod);
         });
     }
 
+    private static String advice(OperationRecord record, String pod) {
+        return "\nRun the same command to continue."
+                + (record.replacedPod().equals(pod) ? " If its new volume is broken too, add --repair." : "")
+                + adviceOnApply(record);
+    }
+
     /** A scale-down may have taken a member out of its cluster, and no replacement passes its health checks until that pod is gone. */
     private static String adviceOnApply(OperationRecord record) {
-        return record.get(OperationRecord.Section.APPLY, OperationRecord.ABANDONABLE)
-                        .equals("false")
+        return record.isCommitted()
                 ? "\nIf the unfinished apply keeps another member down, first " + record.fix() + "."
                 : "";
     }
