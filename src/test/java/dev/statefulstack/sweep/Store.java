@@ -87,7 +87,7 @@ final class Store {
         objects.put(key(now), now);
     }
 
-    /** Returns the object that {@code kubectl apply} stores. It keeps the annotations that it has not written. */
+    /** Returns the object that {@code kubectl apply} stores. It keeps the restart's annotation, and a replica count that it has not written. */
     static ObjectNode applied(ObjectNode old, ObjectNode manifest) {
         ObjectNode now = manifest.deepCopy();
         now.withObject("/metadata/annotations").put(LAST_APPLIED, manifest.toString());
@@ -99,7 +99,18 @@ final class Store {
         if (!stamp.isEmpty()) {
             now.withObject("/spec/template/metadata/annotations").put(RESTARTED_AT, stamp);
         }
+        if (old != null
+                && old.path("spec").has("replicas")
+                && !now.path("spec").has("replicas")
+                && !lastApplied(old).path("spec").has("replicas")) {
+            now.withObject("/spec").set("replicas", old.at("/spec/replicas"));
+        }
         return now;
+    }
+
+    private static JsonNode lastApplied(ObjectNode object) {
+        return JSON.readTree(
+                object.at("/metadata/annotations").path(LAST_APPLIED).asString("{}"));
     }
 
     static boolean changesImmutableField(ObjectNode old, ObjectNode now) {
@@ -108,10 +119,7 @@ final class Store {
             case "Job" -> List.of("template");
             default -> List.of();
         };
-        JsonNode applied = (old == null || fields.isEmpty())
-                ? now
-                : JSON.readTree(
-                        old.at("/metadata/annotations").path(LAST_APPLIED).asString("{}"));
+        JsonNode applied = (old == null || fields.isEmpty()) ? now : lastApplied(old);
         return fields.stream()
                 .anyMatch(field -> !applied.path("spec")
                         .path(field)
