@@ -34,6 +34,9 @@ record Advice(Script.Version version, Command command) {
                 .replaceFirst("(?s)(fix: .*?)fix: .*", "$1")
                 .replaceAll("\\s+", " ");
         Command apply = same.verb().equals("apply") ? same : Command.parse("apply");
+        Script.Version former = text.contains("the template of an unfinished rollout")
+                ? Script.Version.FORMER_ROLLED_BACK
+                : Script.Version.FORMER;
         Matcher flags = FLAGS.matcher(text);
         Matcher command = COMMAND.matcher(text.substring(Math.max(0, text.indexOf("fix: "))));
         if (flags.find()) {
@@ -45,9 +48,9 @@ record Advice(Script.Version version, Command command) {
         } else if (BEGUN.matcher(text).find()) {
             return of(Script.Version.BEGUN, command.find() ? typed(command) : apply);
         } else if (command.find()) {
-            return of(FORMER.matcher(text).find() ? Script.Version.FORMER : Script.Version.CURRENT, typed(command));
+            return of(FORMER.matcher(text).find() ? former : Script.Version.CURRENT, typed(command));
         } else if (FORMER.matcher(text).find()) {
-            return of(Script.Version.FORMER, apply);
+            return of(former, apply);
         }
         // No repetition gives data a second copy, so the user turns to the other stacks.
         return text.contains("un the same command") && !text.contains("has data that no other member has")

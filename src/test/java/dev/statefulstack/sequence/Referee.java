@@ -144,6 +144,11 @@ final class Referee {
                 .map(each -> new Refusal.Request(command, each, state(each.name())))
                 .toList();
         boolean hasPaused = result.exitCode() == Result.PAUSED && message.contains("paused before");
+        // The step before a pause may have added a member, which is still starting.
+        if (hasPaused
+                && requests.stream().anyMatch(each -> !each.stack().problems().isEmpty())) {
+            suffer(new Event.Incident(Event.Incident.Kind.TIME_PASSES, ""));
+        }
         for (Refusal.Request request : requests) {
             expectNone(Invariant.FINISHES, message, request.stack().problems());
             expectNone(

@@ -16,7 +16,9 @@ final class Script {
         /** Each stack as the latest {@code apply} that worked on it declared it. */
         BEGUN,
         /** Each stack as it was last applied in full, or before its unfinished revert. */
-        FORMER
+        FORMER,
+        /** The former script without its bad templates. */
+        FORMER_ROLLED_BACK
     }
 
     private final Map<String, Declaration> current = new LinkedHashMap<>();
@@ -58,9 +60,10 @@ final class Script {
     void restore(Version version) {
         if (version == Version.BEGUN) {
             current.putAll(begun);
-        } else if (version == Version.FORMER) {
+        } else if (version == Version.FORMER || version == Version.FORMER_ROLLED_BACK) {
             current.putAll(former);
-        } else if (version == Version.ROLLED_BACK) {
+        }
+        if (version == Version.ROLLED_BACK || version == Version.FORMER_ROLLED_BACK) {
             current.replaceAll((name, stack) -> stack.with(Subject.TEMPLATE.name(), "good"));
         }
     }

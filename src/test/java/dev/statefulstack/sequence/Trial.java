@@ -142,7 +142,9 @@ public final class Trial {
             if (state(stack).differences(stack).isEmpty()
                     && state(stack).leftovers().isEmpty()) {
                 script.finished(stack);
-            } else if (!state(stack).fingerprint().equals(before.get(stack))) {
+            } else if (!state(stack).fingerprint().equals(before.get(stack))
+                    // That run has only cleaned up after the earlier one.
+                    && !result.message().contains("or finish the earlier apply")) {
                 script.began(stack);
             }
         }
