@@ -248,11 +248,15 @@ final class Rollouts {
                                 pod.kind().equals("Pod") && pod.namespace().equals(set.namespace()))
                         .filter(pod -> set.pods().contains(pod.name()))
                         .map(pod -> new LiveStack.Member(set, pod.name(), pod)))
-                .filter(member -> member.failsInRollout()
-                        && !isCommitted(List.of(member.set().document())))
+                .flatMap(member ->
+                        member
+                                .rolloutFailure()
+                                .filter(failure ->
+                                        !isCommitted(List.of(member.set().document())))
+                                .stream())
                 .findFirst()
-                .map(member -> "\n  rollback: " + member.name() + " fails with the template of an unfinished rollout."
-                        + " If it blocks this step, apply the former manifests first")
+                .map(failure ->
+                        "\n  rollback: " + failure + " If it blocks this step, apply the former manifests first")
                 .orElse("");
     }
 

@@ -76,8 +76,14 @@ public record LiveStack(
             return isOutdated() && !hasRevision("currentRevision");
         }
 
-        /** Whether the pod has the template of an unfinished rollout, and its server does not start with it. */
-        public boolean failsInRollout() {
+        /** Returns a sentence if the pod has the template of an unfinished rollout, and its server does not start with it. */
+        public Optional<String> rolloutFailure() {
+            return failsInRollout()
+                    ? Optional.of(name + " fails with the template of an unfinished rollout.")
+                    : Optional.empty();
+        }
+
+        private boolean failsInRollout() {
             return exists()
                     && !isReady()
                     && (!isRunning() || restarts() > 0)

@@ -129,7 +129,8 @@ record RebuildChecks(Session session, RunningStack stack, String pod) {
                         List.of(stack.found().namespace()),
                         pod + " cannot be rebuilt from a system that is not known to be healthy: " + problem
                                 + "\n  fix: make the other members healthy first"
-                                + (isWhole ? ". If only " + pod + " is at fault, add --repair" : ""));
+                                + (isWhole ? ". If only " + pod + " is at fault, add --repair" : "")
+                                + rollback(other -> !other.equals(pod), "first"));
             }
             timer.sleep(Waiter.POLL);
         }
@@ -222,7 +223,9 @@ record RebuildChecks(Session session, RunningStack stack, String pod) {
                     ? ""
                     : new MemberVolumes(session, member(stack.found()).set(), pod).adviceIfPending(retained);
             if (advice.isEmpty()) {
-                advice = adviceOnRollout();
+                // A new pod gets the newest template, even in a held rollout. Without --repair, apply would wait for
+                // that pod first.
+                advice = rollback(pod::equals, "with statefulstack apply --repair");
             }
             throw advice.isEmpty() || !problem(pod, Guard.Scope.MEMBERS).isEmpty()
                     ? stuck
@@ -230,13 +233,15 @@ record RebuildChecks(Session session, RunningStack stack, String pod) {
         }
     }
 
-    /** A new pod gets the newest template, even in a held rollout. Without {@code --repair}, {@code apply} would wait for that pod first. */
-    private String adviceOnRollout() {
-        return member(stack.now()).failsInRollout()
-                        && !session.records.of(stack.name()).isCommitted()
-                ? "\n  fix: its pod has the template of an unfinished rollout. If that is the cause, apply the former manifests with "
-                        + "statefulstack apply --repair"
-                : "";
+    /** Returns the way back if one of these members fails in a rollout that can be abandoned; otherwise an empty string. */
+    private String rollback(Predicate<String> members, String how) {
+        return stack.now().members().stream()
+                .filter(member -> members.test(member.name()))
+                .flatMap(member -> member.rolloutFailure().stream())
+                .findFirst()
+                .filter(failure -> !session.records.of(stack.name()).isCommitted())
+                .map(failure -> "\n  rollback: " + failure + " If that is the cause, apply the former manifests " + how)
+                .orElse("");
     }
 
     private void awaitReady() {
