@@ -11,11 +11,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Plays the user in one sequence. After its last event, the user follows the printed advice until the stacks are healthy. */
 public final class Trial {
     private static final int MOST_COMMANDS = 3;
+    private static final Pattern RISK = Pattern.compile("as the plan says, or add --accept-risk ([\\w-]+)");
     private static final Incident TIME_PASSES = new Incident(Incident.Kind.TIME_PASSES, "");
 
     private final Sequence sequence;
@@ -157,12 +160,22 @@ public final class Trial {
                 replacement()
                         .filter(needed -> needed.command().target().equals(command.target()))
                         .isPresent());
+        Matcher risk = RISK.matcher(result.message());
+        if (risk.find() && hasAccepted(risk.group(1))) {
+            advice = Optional.of(new Advice(Script.Version.CURRENT, command.with("--accept-risk " + risk.group(1))));
+        }
         if (lastMessage.contains("must not be applied")) {
             // The reason may mention apply, but no user repeats what was just refused.
             advice = advice.filter(
                     next -> next.version() != Script.Version.CURRENT || !command.includes(next.command()));
         }
         return result;
+    }
+
+    private boolean hasAccepted(String risk) {
+        return played.stream()
+                .anyMatch(
+                        event -> event instanceof Event.Run run && run.command().values("--accept-risk").contains(risk));
     }
 
     private void follow(Advice next) {
