@@ -93,6 +93,13 @@ record InterruptedSequence(SequenceStack stack, List<Operation> operations) {
 
     static final InterruptedSequence ETCD = of(
             "etcd",
+            new Operation("a rejected expansion, and a lost pod", Budget.PLANNED, """
+                        edit etcd size=90Gi
+                        edit etcd memory=4Gi
+                        apply --delete-data --end-rollback ! REJECTED_AT 1 apply statefulset
+                        incident POD_IS_EVICTED etcd-1
+                        apply --delete-data --end-rollback
+                        """),
             new Operation("a killed rotation, then restart", Budget.PLANNED, """
                         secrets --rotate etcd-ca ! KILLED_BEFORE 3
                         incident TIME_PASSES

@@ -133,7 +133,13 @@ final class NodesInstallation implements Installation {
 
     @Override
     public void suffer(Event.Incident incident) {
-        assertThat(incident.kind()).as("the only incident on real nodes").isEqualTo(Event.Incident.Kind.TIME_PASSES);
+        if (incident.kind() == Event.Incident.Kind.POD_IS_EVICTED) {
+            scenario.kubectl("delete pod " + incident.target());
+        } else {
+            assertThat(incident.kind())
+                    .as("the other incident on real nodes")
+                    .isEqualTo(Event.Incident.Kind.TIME_PASSES);
+        }
         scenario.type("kubectl uncordon -l kubernetes.io/os");
         look();
         if (objects.stream().anyMatch(NodesInstallation::isChanging)) {

@@ -242,10 +242,16 @@ final class Execution {
         }
         pauseIfNeeded(index, step);
         StoppedException.within("stopped at step " + number + ": ", () -> rollouts.rollbackFirst() + advice, () -> {
-            passGates(index);
             List<Position> all = schedule.positions().stream()
                     .filter(each -> each.step() == index)
                     .toList();
+            List<Position> deletions = earlierOrphanings(all);
+            OrphanedPods orphans = new OrphanedPods(schedule, session, runner);
+            deletions.forEach(orphans::bringBackLost);
+            passGates(index);
+            deletions.stream()
+                    .filter(each -> !pending.contains(each) && orphans.mustRepeat(each))
+                    .forEach(each -> perform(step, schedule.action(each)));
             for (Position position : !all.equals(pending) && lacksCapacity(step) ? all : pending) {
                 Action action = schedule.action(position);
                 Guard guard = disruptions.beforePodDeletion(index, action);
@@ -267,6 +273,15 @@ final class Execution {
                 }
             }
         });
+    }
+
+    /** Returns those positions at which an earlier run may have deleted a StatefulSet without its pods. */
+    private List<Position> earlierOrphanings(List<Position> positions) {
+        return positions.stream()
+                .filter(each -> OrphanedPods.areLeftBy(schedule.action(each)))
+                .filter(each ->
+                        !each.isPast(progress.start(schedule.action(each).target())))
+                .toList();
     }
 
     /** A revert of larger volumes is a move. If its check refuses it, the operation that it would abandon is still the way out. */

@@ -48,7 +48,10 @@ record Footprint(Goal goal, Track track, Position position, List<Document> live)
         possible.add(find(goal.baseline(), set).map(Footprint::replicas).orElse(-1));
         for (Position each : track.own()) {
             Optional<Integer> replicas = replicasAfter(track.schedule().action(each), set);
-            if (replicas.isPresent() && position.isPast(each)) {
+            // Until its successor exists, a StatefulSet may return for its orphaned pods.
+            if (replicas.isPresent()
+                    && position.isPast(each)
+                    && !OrphanedPods.areLeftBy(track.schedule().action(each))) {
                 possible.clear();
             }
             if (each.step() <= position.step()) {
@@ -77,7 +80,7 @@ record Footprint(Goal goal, Track track, Position position, List<Document> live)
                                 .anyMatch(field -> field.path().contains("template")));
     }
 
-    private static boolean isAbout(Action action, Document set) {
+    static boolean isAbout(Action action, Document set) {
         return action.operation() instanceof Write write && write.objects().equals(Selection.of(set));
     }
 

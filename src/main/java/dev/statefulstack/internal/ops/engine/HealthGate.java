@@ -146,10 +146,6 @@ public final class HealthGate {
         if (disrupted.stream().allMatch(members -> members.ready() == 0)) {
             return "it disrupts no ready pod";
         }
-        // The rollout that follows waits for that pod.
-        if (!guard.rolling().isEmpty() && unhealthy.stream().anyMatch(this::needsRecreation)) {
-            return "it creates the StatefulSet again, without which a lost pod does not return";
-        }
         Members first = unhealthy.get(0);
         // A rollout begins at the highest ordinal, and reaches the ready pods only if the new template works.
         if (!guard.rolling().isEmpty()
@@ -160,12 +156,6 @@ public final class HealthGate {
             return "it replaces the unready pods first";
         }
         return forEach(guard, unhealthy, Repair::evidence);
-    }
-
-    private boolean needsRecreation(Members members) {
-        Document set = members.set().document();
-        return !members.explainsAll(pod -> !Members.isTerminating(pod))
-                && kube.get(set.namespace(), WorkloadStatus.resource(set)).isEmpty();
     }
 
     /** Returns the evidence for one StatefulSet if there is some for each; otherwise an empty string. */

@@ -1,0 +1,81 @@
+package dev.statefulstack.internal.ops.apply;
+
+import dev.statefulstack.change.AppliedManifest;
+import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.action.Write;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.engine.ActionRunner;
+import dev.statefulstack.internal.ops.engine.Members;
+import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.tree.ScalarNode;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Continues a step that has deleted a StatefulSet without its pods, and stopped before creating the new one. A pod that is lost meanwhile
+ * does not return, so the health gate would wait forever. The former StatefulSet brings it back, and is then deleted again.
+ */
+record OrphanedPods(Schedule schedule, Session session, ActionRunner runner) {
+    /** Whether the action deletes a StatefulSet, and leaves its pods. */
+    static boolean areLeftBy(Action action) {
+        Document set = action.target();
+        return set != null
+                && set.kind().equals("StatefulSet")
+                && action.operation() instanceof Write.Delete delete
+                && delete.flags().contains(Write.Deletion.Flag.ORPHAN);
+    }
+
+    /** Creates the former StatefulSet of a deletion again, if it is absent and lacks a pod. */
+    void bringBackLost(Position deletion) {
+        Workload former = before(deletion);
+        // With another selector, the pods have been relabeled for the new StatefulSet.
+        boolean adoptsPods = Footprint.find(schedule.applied(), former.document())
+                .filter(set -> Nodes.strings(set.root(), "spec", "selector", "matchLabels")
+                        .equals(Nodes.strings(former.document().root(), "spec", "selector", "matchLabels")))
+                .isPresent();
+        if (adoptsPods && former.replicas() > 0 && isAbsent(former.document()) && lacksPod(former)) {
+            session.log.line("a pod is gone, so the former " + former.document() + " returns first");
+            runner.apply(List.of(former.document()));
+        }
+    }
+
+    /** Whether the former StatefulSet is back, so that the deletion must run again. */
+    boolean mustRepeat(Position deletion) {
+        return runner.notApplied(List.of(before(deletion).document())).isEmpty();
+    }
+
+    /** Returns the StatefulSet as it was deleted. An earlier action may have scaled it. */
+    private Workload before(Position deletion) {
+        Document set = AppliedManifest.asManifest(target(deletion));
+        for (Position earlier :
+                schedule.positions().stream().filter(deletion::isPast).toList()) {
+            Action action = schedule.action(earlier);
+            if (action.operation() instanceof Write.Scale scale && Footprint.isAbout(action, set)) {
+                set = new Document(
+                        set.root().withAt(ScalarNode.integer(scale.replicas()), "spec", "replicas"),
+                        "",
+                        set.namespace());
+            }
+        }
+        return new Workload(set);
+    }
+
+    private Document target(Position deletion) {
+        return Objects.requireNonNull(schedule.action(deletion).target());
+    }
+
+    private boolean isAbsent(Document set) {
+        return session.kube.get(set.namespace(), WorkloadStatus.resource(set)).isEmpty();
+    }
+
+    private boolean lacksPod(Workload set) {
+        String[] pods = set.pods().stream().map("pod/"::concat).toArray(String[]::new);
+        return session.kube.get(set.namespace(), pods).stream()
+                        .filter(pod -> !Members.isTerminating(pod))
+                        .count()
+                < pods.length;
+    }
+}
