@@ -67,7 +67,15 @@ final class Rollouts {
         this.proposal = proposal;
         this.session = session;
         this.disruptions = disruptions;
-        this.unapplied = new HashSet<>(Schedule.names(unapplied));
+        // The action at which an earlier run has stopped may have applied its manifests.
+        List<Document> sets = Workload.statefulSetsIn(
+                        proposal.survey().objects().documents())
+                .stream()
+                .map(Workload::document)
+                .toList();
+        this.unapplied = new HashSet<>(Schedule.names(unapplied.stream()
+                .filter(each -> !AppliedManifest.isIn(sets, each))
+                .toList()));
         evictions = new Evictions(session);
         stacks = LiveStacks.in(proposal.manifests(), StackSystems.among(systems));
         for (Document live : proposal.survey().objects().documents()) {
