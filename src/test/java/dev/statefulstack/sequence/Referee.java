@@ -129,12 +129,24 @@ final class Referee {
             expectNone(Invariant.NOTHING_LEFT, command.verb() + " has succeeded", stack.leftovers());
         }
         if (command.verb().equals("apply")) {
-            expectNone(Invariant.SUCCESS_IS_TRUE, "apply has succeeded", stack.differences(declared));
+            expectNone(
+                    Invariant.SUCCESS_IS_TRUE,
+                    "apply has succeeded",
+                    stack.differences(declared).stream()
+                            .filter(each -> !isReportedOldVolume(each))
+                            .toList());
         } else if (command.verb().equals("replace")
                 && !command.has("--finish")
                 && stack.volume(command.target()).equals(condemned.remove(command.target()))) {
             report(Invariant.SUCCESS_IS_TRUE, "replace has succeeded, but " + command.target() + " has the same PVC");
         }
+    }
+
+    /** A new member may find the PVC of a removed one. No plan deletes that, so {@code apply} warns about its class instead. */
+    private boolean isReportedOldVolume(String difference) {
+        String claim = difference.replaceFirst("PersistentVolumeClaim (\\S+) differs from its template", "the PVC $1");
+        return transcript.indexOf(claim + " belongs to no member") >= 0
+                && transcript.lastIndexOf(claim + " has the StorageClass") > transcript.lastIndexOf("\n$ ");
     }
 
     /** Checks a command that has stopped although nothing was wrong with its stacks. */
