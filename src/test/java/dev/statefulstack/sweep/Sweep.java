@@ -112,6 +112,10 @@ final class Sweep {
         Map<String, String> state = cluster.witness.state();
         Set<String> keys = new TreeSet<>(goal.keySet());
         keys.addAll(state.keySet());
+        if (procedure.name().startsWith("rotation")) {
+            // Old pods may be unable to log in, so a rotation continues without a switchover.
+            keys.remove(Witness.SWITCHOVER);
+        }
         return keys.stream()
                 .filter(key -> !Objects.equals(goal.get(key), state.get(key)))
                 .map(key -> "it has succeeded, but " + key + " is " + state.get(key) + " instead of " + goal.get(key))

@@ -18,6 +18,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Watches what commands do to a simulated cluster, and describes its state so that two runs can be compared. */
 final class Witness {
+    static final String SWITCHOVER = "the leader has moved by command";
+
     /** The time that a command appends to a Job's name. The ConfigMap NAME-backup-programs has a suffix of the same length. */
     static final String JOB_TIME = "(?!programs)[0-9a-z]{8}";
 
@@ -168,9 +170,13 @@ final class Witness {
     }
 
     private boolean isAvailable(String pod) {
-        // No health check works between the change of the administrator's password and the restart.
-        return Controllers.isReady(store.objects.get("pod/" + pod))
-                && !(servers.cutOff.contains(pod) && servers.canLogIn(pod));
+        // Only readiness counts between the change of the administrator's password and the last restart.
+        ObjectNode object = store.objects.get("pod/" + pod);
+        return Controllers.isReady(object)
+                && !(servers.cutOff.contains(pod)
+                        && members(object).stream()
+                                .filter(each -> store.objects.containsKey("pod/" + each))
+                                .allMatch(servers::canLogIn));
     }
 
     /** Returns everything that a user has asked for or relies on, without times, versions and random values. */
@@ -179,7 +185,7 @@ final class Witness {
         state.put("commands", servers.done.toString());
         state.put("partitions", servers.brokers.toString());
         // A second switchover or restart moves it again.
-        state.put("the leader has moved by command", String.valueOf(servers.leaders.moves.contains("by command")));
+        state.put(SWITCHOVER, String.valueOf(servers.leaders.moves.contains("by command")));
         state.put(
                 "password",
                 String.valueOf(store.all("pod").stream()
