@@ -174,8 +174,8 @@ public final class Trial {
 
     private boolean hasAccepted(String risk) {
         return played.stream()
-                .anyMatch(
-                        event -> event instanceof Event.Run run && run.command().values("--accept-risk").contains(risk));
+                .anyMatch(event -> event instanceof Event.Run run
+                        && run.command().values("--accept-risk").contains(risk));
     }
 
     private void follow(Advice next) {
