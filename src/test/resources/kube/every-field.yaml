@@ -535,7 +535,8 @@ spec:
   clusterIP: 10.96.0.77
   externalIPs: [192.0.2.7]
   externalTrafficPolicy: Local
-  healthCheckNodePort: 31000
+  # Among the lowest ports, which the server does not choose at random for another field.
+  healthCheckNodePort: 30070
   internalTrafficPolicy: Local
   loadBalancerClass: example.com/fast
   loadBalancerSourceRanges: [198.51.100.0/24]
