@@ -4,7 +4,6 @@ import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.ops.engine.ActionRunner;
@@ -33,8 +32,7 @@ record OrphanedPods(Schedule schedule, Session session, ActionRunner runner) {
         Workload former = before(deletion);
         // With another selector, the pods have been relabeled for the new StatefulSet.
         boolean adoptsPods = Footprint.find(schedule.applied(), former.document())
-                .filter(set -> Nodes.strings(set.root(), "spec", "selector", "matchLabels")
-                        .equals(Nodes.strings(former.document().root(), "spec", "selector", "matchLabels")))
+                .filter(set -> new Workload(set).selector().equals(former.selector()))
                 .isPresent();
         if (adoptsPods && former.replicas() > 0 && isAbsent(former.document()) && lacksPod(former)) {
             session.log.line("a pod is gone, so the former " + former.document() + " returns first");

@@ -245,7 +245,7 @@ final class Rollouts {
                         : "\n  rollback: revert the change in your script or manifests, and run the same command");
     }
 
-    /** Returns the way out of a failed rollout, whose pod can block the steps before the manifests that repair it. Empty for none. */
+    /** Returns the rollback advice for a failed rollout, whose pod can block the steps before the manifests that repair it. Empty for none. */
     String rollbackFirst() {
         List<Document> live = proposal.survey().objects().documents();
         return live.stream()

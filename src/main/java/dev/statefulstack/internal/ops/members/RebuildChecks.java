@@ -233,7 +233,7 @@ record RebuildChecks(Session session, RunningStack stack, String pod) {
         }
     }
 
-    /** Returns the way back if one of these members fails in a rollout that can be abandoned; otherwise an empty string. */
+    /** Returns the rollback advice if one of these members fails in a rollout that can be abandoned; otherwise an empty string. */
     private String rollback(Predicate<String> members, String how) {
         return stack.now().members().stream()
                 .filter(member -> members.test(member.name()))
