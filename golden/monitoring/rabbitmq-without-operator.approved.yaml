@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: queue-config-d4187a030c
+  name: queue-config-49339d91eb
   namespace: production
   labels:
     app.kubernetes.io/instance: queue
@@ -19,6 +19,7 @@ data:
     cluster_formation.peer_discovery_backend = classic_config
     cluster_formation.discovery_retry_limit = unlimited
     cluster_formation.target_cluster_size_hint = 1
+    metadata_store.khepri.default_timeout = 60000
     default_queue_type = quorum
     total_memory_available_override_value = 1638MiB
     connection_max = 5472
@@ -612,9 +613,9 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: d4187a030c8605cc3baf7aefefd30f8fb78c4e0293b559956d2eef75ebc32f3d
+        statefulstack.dev/config-checksum: "49339d91eb96e69b093588a0d07e7adb106e97a66f88938993899d5a5ec5b777"
     spec:
-      terminationGracePeriodSeconds: 180
+      terminationGracePeriodSeconds: 210
       automountServiceAccountToken: false
       enableServiceLinks: false
       initContainers:
@@ -743,7 +744,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: queue-config-d4187a030c
+          name: queue-config-49339d91eb
       - name: secret-files
         emptyDir:
           medium: Memory

@@ -94,7 +94,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-096a576d1b
+  name: rabbitmq-config-8b8bc19ff0
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -112,6 +112,7 @@ data:
     cluster_formation.peer_discovery_backend = classic_config
     cluster_formation.discovery_retry_limit = unlimited
     cluster_formation.target_cluster_size_hint = 3
+    metadata_store.khepri.default_timeout = 60000
     default_queue_type = quorum
     total_memory_available_override_value = 1638MiB
     connection_max = 5472
@@ -524,9 +525,9 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: fefed5af4e2a71aef3c7e0c551508df21a3cfa6a4979953f67b52f0c3ab196bb
+        statefulstack.dev/config-checksum: "97fd7bdd55ffbc2fe1ff24d8bce29186328c87a5f686065d4f59466dc7285fec"
     spec:
-      terminationGracePeriodSeconds: 180
+      terminationGracePeriodSeconds: 210
       automountServiceAccountToken: false
       enableServiceLinks: false
       initContainers:
@@ -677,7 +678,7 @@ spec:
         projected:
           sources:
           - configMap:
-              name: rabbitmq-config-096a576d1b
+              name: rabbitmq-config-8b8bc19ff0
           - configMap:
               name: rabbitmq-config-programs-dcf550381e
       - name: secret-files

@@ -94,7 +94,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: broker-config-5ac08377c1
+  name: broker-config-396a711cfb
   namespace: platform
   labels:
     app.kubernetes.io/instance: broker
@@ -112,6 +112,7 @@ data:
     cluster_formation.peer_discovery_backend = classic_config
     cluster_formation.discovery_retry_limit = unlimited
     cluster_formation.target_cluster_size_hint = 3
+    metadata_store.khepri.default_timeout = 60000
     cluster_partition_handling = pause_minority
     default_queue_type = quorum
     total_memory_available_override_value = 6553MiB
@@ -856,9 +857,9 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: "2b13d62d0d69a4479185bbc82eda940e15a96788bfccbbdb7a62b5df2c035613"
+        statefulstack.dev/config-checksum: "44668c74ba38a427677e47068f66741967f9a5f876698242465f9bd49fcf2a11"
     spec:
-      terminationGracePeriodSeconds: 180
+      terminationGracePeriodSeconds: 210
       automountServiceAccountToken: false
       enableServiceLinks: false
       initContainers:
@@ -1013,7 +1014,7 @@ spec:
         projected:
           sources:
           - configMap:
-              name: broker-config-5ac08377c1
+              name: broker-config-396a711cfb
           - configMap:
               name: broker-config-programs-dcf550381e
       - name: secret-files
@@ -1088,7 +1089,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: broker-reconcile-50e3484a
+  name: broker-reconcile-3cfb9c30
   namespace: platform
   labels:
     app.kubernetes.io/instance: broker
@@ -1186,7 +1187,7 @@ spec:
         projected:
           sources:
           - configMap:
-              name: broker-config-5ac08377c1
+              name: broker-config-396a711cfb
           - configMap:
               name: broker-config-programs-dcf550381e
       - name: desired-state
@@ -1312,7 +1313,7 @@ spec:
             projected:
               sources:
               - configMap:
-                  name: broker-config-5ac08377c1
+                  name: broker-config-396a711cfb
               - configMap:
                   name: broker-config-programs-dcf550381e
           - name: desired-state

@@ -94,7 +94,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-b929f3ed50
+  name: rabbitmq-config-dba6b7e5a2
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -112,6 +112,7 @@ data:
     cluster_formation.peer_discovery_backend = classic_config
     cluster_formation.discovery_retry_limit = 60
     cluster_formation.target_cluster_size_hint = 3
+    metadata_store.khepri.default_timeout = 60000
     cluster_partition_handling = pause_minority
     default_queue_type = quorum
     total_memory_available_override_value = 1638MiB
@@ -489,9 +490,9 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: "095f046b5dba995ac139f69f6b27cb5cec6a0feb5a2f4287d5eabf3d9cab449d"
+        statefulstack.dev/config-checksum: "19c16dd711c9d73b8fd903afc37c37fa2b87a6424b1c32430248adc3be4f4946"
     spec:
-      terminationGracePeriodSeconds: 180
+      terminationGracePeriodSeconds: 210
       automountServiceAccountToken: false
       enableServiceLinks: false
       initContainers:
@@ -639,7 +640,7 @@ spec:
         projected:
           sources:
           - configMap:
-              name: rabbitmq-config-b929f3ed50
+              name: rabbitmq-config-dba6b7e5a2
           - configMap:
               name: rabbitmq-config-programs-dcf550381e
       - name: secret-files

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-f7e1ec61a0
+  name: rabbitmq-config-da606095e6
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -19,6 +19,7 @@ data:
     cluster_formation.peer_discovery_backend = classic_config
     cluster_formation.discovery_retry_limit = unlimited
     cluster_formation.target_cluster_size_hint = 1
+    metadata_store.khepri.default_timeout = 60000
     default_queue_type = quorum
     total_memory_available_override_value = 1638MiB
     connection_max = 10944
@@ -393,9 +394,9 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: f7e1ec61a0c1ac78423211e7b429cad81b1451245ddc6e6567d7b5811a654400
+        statefulstack.dev/config-checksum: da606095e6ec64bc3c8cab168a77e9fc45cf8c0267d05b8d43a40cdfac1d2de6
     spec:
-      terminationGracePeriodSeconds: 180
+      terminationGracePeriodSeconds: 210
       automountServiceAccountToken: false
       enableServiceLinks: false
       initContainers:
@@ -521,7 +522,7 @@ spec:
       volumes:
       - name: config
         configMap:
-          name: rabbitmq-config-f7e1ec61a0
+          name: rabbitmq-config-da606095e6
       - name: secret-files
         emptyDir:
           medium: Memory

@@ -94,7 +94,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-f8ff13b27e
+  name: rabbitmq-config-6d29ad64c9
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -112,6 +112,7 @@ data:
     cluster_formation.peer_discovery_backend = classic_config
     cluster_formation.discovery_retry_limit = unlimited
     cluster_formation.target_cluster_size_hint = 3
+    metadata_store.khepri.default_timeout = 60000
     total_memory_available_override_value = 1638MiB
     connection_max = 10944
     disk_free_limit.absolute = 2048MiB
@@ -488,9 +489,9 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: "263e2a0c622aadcacfa11f9f53cb7b3f41122407b6b1d4b04260cc599fc5be87"
+        statefulstack.dev/config-checksum: "82d011fed891db6d247a0b0accc0e51c0a5516690fdc4276710ab521bbda1c1f"
     spec:
-      terminationGracePeriodSeconds: 180
+      terminationGracePeriodSeconds: 210
       automountServiceAccountToken: false
       enableServiceLinks: false
       initContainers:
@@ -640,7 +641,7 @@ spec:
         projected:
           sources:
           - configMap:
-              name: rabbitmq-config-f8ff13b27e
+              name: rabbitmq-config-6d29ad64c9
           - configMap:
               name: rabbitmq-config-programs-dcf550381e
       - name: secret-files

@@ -95,7 +95,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-248286734d
+  name: rabbitmq-config-051be44923
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -114,6 +114,7 @@ data:
     cluster_formation.peer_discovery_backend = classic_config
     cluster_formation.discovery_retry_limit = unlimited
     cluster_formation.target_cluster_size_hint = 3
+    metadata_store.khepri.default_timeout = 60000
     default_queue_type = quorum
     total_memory_available_override_value = 1638MiB
     connection_max = 5472
@@ -963,9 +964,9 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: "3af9346a904e5335f03b354a3da4ca9e097ad436febcc50b05bd89cae3b2cc40"
+        statefulstack.dev/config-checksum: d8fb95e83c941e05831806daf6da70cbc4e5ba58cb7dc9f51d6e5bea6502f843
     spec:
-      terminationGracePeriodSeconds: 180
+      terminationGracePeriodSeconds: 210
       automountServiceAccountToken: false
       enableServiceLinks: false
       initContainers:
@@ -1127,7 +1128,7 @@ spec:
         projected:
           sources:
           - configMap:
-              name: rabbitmq-config-248286734d
+              name: rabbitmq-config-051be44923
           - configMap:
               name: rabbitmq-config-programs-dcf550381e
       - name: secret-files
@@ -1199,7 +1200,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rabbitmq-reconcile-198afa87
+  name: rabbitmq-reconcile-71040eaa
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq

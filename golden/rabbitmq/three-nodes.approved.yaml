@@ -94,7 +94,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-ebd1be36e3
+  name: rabbitmq-config-d56d586d14
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -112,6 +112,7 @@ data:
     cluster_formation.peer_discovery_backend = classic_config
     cluster_formation.discovery_retry_limit = unlimited
     cluster_formation.target_cluster_size_hint = 3
+    metadata_store.khepri.default_timeout = 60000
     default_queue_type = quorum
     total_memory_available_override_value = 1638MiB
     connection_max = 10944
@@ -488,9 +489,9 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: "7471de1df7abcd5994621a30bfac7ef09e8228cff311c25bf4c6622164a731e0"
+        statefulstack.dev/config-checksum: "6d1b590e3b3faa3f2bfdce2aa281f596d5b252f1e5fa25f184cbc9082401ca60"
     spec:
-      terminationGracePeriodSeconds: 180
+      terminationGracePeriodSeconds: 210
       automountServiceAccountToken: false
       enableServiceLinks: false
       initContainers:
@@ -638,7 +639,7 @@ spec:
         projected:
           sources:
           - configMap:
-              name: rabbitmq-config-ebd1be36e3
+              name: rabbitmq-config-d56d586d14
           - configMap:
               name: rabbitmq-config-programs-dcf550381e
       - name: secret-files

@@ -31,6 +31,16 @@ final class RabbitMqConfig {
     /** The first version with this setting. */
     private static final Version ANONYMOUS_LOGIN_USER = Version.of(4, 0, 0);
 
+    /** The first version that supports Khepri as its metadata store. Source: release notes of 4.0.1. */
+    private static final Version KHEPRI = Version.of(4, 0, 0);
+
+    /**
+     * How long a write to Khepri may take. A starting node writes to it while its quorum queues catch up, and exits after a
+     * timeout. The answer waits behind up to 128 MB of queue data from each peer, which can outlast the default of 30 s.
+     * Sources: rabbitmq/rabbitmq-server v4.3.5 rabbit_nodes.erl, rabbit_db_rtparams.erl, scripts/rabbitmq-env.
+     */
+    static final int METADATA_TIMEOUT_SECONDS = 60;
+
     private final Settings settings;
     private final RabbitMqSecurityMode mode;
     private final @Nullable Version version;
@@ -140,6 +150,9 @@ final class RabbitMqConfig {
         // The import of definitions waits for enough nodes for the queue replicas. Capped, so that scaling up restarts
         // no pod.
         lines.put("cluster_formation.target_cluster_size_hint", Integer.toString(Math.min(settings.replicas(), 3)));
+        if (isAtLeast(KHEPRI)) {
+            lines.put("metadata_store.khepri.default_timeout", Integer.toString(METADATA_TIMEOUT_SECONDS * 1000));
+        }
         if (!isAtLeast(RAFT_ONLY)) {
             lines.put("cluster_partition_handling", "pause_minority");
         }

@@ -31,6 +31,14 @@ class RabbitMqOptionsTest {
                 .doesNotContain("disk_free_limit.absolute");
     }
 
+    @Test
+    void khepriGetsALongerTimeoutThatTheUserCanReplace() {
+        String key = "metadata_store.khepri.default_timeout";
+        assertThat(THREE.yaml()).contains(key + " = 60000");
+        assertThat(THREE.config(key, "90000").yaml()).containsOnlyOnce(key).contains(key + " = 90000");
+        assertThat(THREE.image("rabbitmq:3.13.7-management").yaml()).doesNotContain(key);
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
