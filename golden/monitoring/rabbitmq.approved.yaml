@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-programs-dcf550381e
+  name: rabbitmq-config-programs-8dc38b75ca
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -66,6 +66,10 @@ data:
     Behind = [{Lag, Name} || {Name, _, Lag} <- Replicas, Lag > 0],
     Behind =:= [] orelse io:format("~b entries to copy in ~b of ~b queues, most in the ~ts~n",
       [lists:sum([Lag || {Lag, _} <- Behind]), length(Behind), length(Replicas), rabbit_misc:rs(element(2, lists:max(Behind)))]),
+    % After a full distribution buffer, the leader of an idle quorum queue can stop sending until the next write. This message makes it
+    % continue. Source: rabbitmq/ra v3.1.10 ra_server.erl, stale_peers and pipeline_rpcs.
+    [erlang:send(Leader, pipeline_rpcs, [noconnect, nosuspend])
+      || {K, _, _, _} <- Targets, is_atom(K), is_map_key(K, Missing), {_, _} = Leader <- [ra_leaderboard:lookup_leader(K)]],
     % After a cold start, each node can be behind in another queue. So a node waits only while a peer serves the clients.
     Changed = fun(N, File) -> erpc:call(N, filelib, last_modified, [File], 15000) end,
     Serves = fun(N) ->
@@ -528,7 +532,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: "6d1b590e3b3faa3f2bfdce2aa281f596d5b252f1e5fa25f184cbc9082401ca60"
+        statefulstack.dev/config-checksum: c6fc9eeaffcc92311aa8740ab46e64dbb57a84b0a82fc42c00cc28c28c9d57e0
     spec:
       terminationGracePeriodSeconds: 210
       automountServiceAccountToken: false
@@ -680,7 +684,7 @@ spec:
           - configMap:
               name: rabbitmq-config-d56d586d14
           - configMap:
-              name: rabbitmq-config-programs-dcf550381e
+              name: rabbitmq-config-programs-8dc38b75ca
       - name: secret-files
         emptyDir:
           medium: Memory

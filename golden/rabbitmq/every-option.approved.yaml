@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: broker-config-programs-dcf550381e
+  name: broker-config-programs-8dc38b75ca
   namespace: platform
   labels:
     app.kubernetes.io/instance: broker
@@ -66,6 +66,10 @@ data:
     Behind = [{Lag, Name} || {Name, _, Lag} <- Replicas, Lag > 0],
     Behind =:= [] orelse io:format("~b entries to copy in ~b of ~b queues, most in the ~ts~n",
       [lists:sum([Lag || {Lag, _} <- Behind]), length(Behind), length(Replicas), rabbit_misc:rs(element(2, lists:max(Behind)))]),
+    % After a full distribution buffer, the leader of an idle quorum queue can stop sending until the next write. This message makes it
+    % continue. Source: rabbitmq/ra v3.1.10 ra_server.erl, stale_peers and pipeline_rpcs.
+    [erlang:send(Leader, pipeline_rpcs, [noconnect, nosuspend])
+      || {K, _, _, _} <- Targets, is_atom(K), is_map_key(K, Missing), {_, _} = Leader <- [ra_leaderboard:lookup_leader(K)]],
     % After a cold start, each node can be behind in another queue. So a node waits only while a peer serves the clients.
     Changed = fun(N, File) -> erpc:call(N, filelib, last_modified, [File], 15000) end,
     Serves = fun(N) ->
@@ -857,7 +861,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: "44668c74ba38a427677e47068f66741967f9a5f876698242465f9bd49fcf2a11"
+        statefulstack.dev/config-checksum: b19a975d06d9fdc9d3b228de1c82c5be601f916e2f735e81ca9a97c385b51326
     spec:
       terminationGracePeriodSeconds: 210
       automountServiceAccountToken: false
@@ -1016,7 +1020,7 @@ spec:
           - configMap:
               name: broker-config-396a711cfb
           - configMap:
-              name: broker-config-programs-dcf550381e
+              name: broker-config-programs-8dc38b75ca
       - name: secret-files
         emptyDir:
           medium: Memory
@@ -1089,7 +1093,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: broker-reconcile-3cfb9c30
+  name: broker-reconcile-8cad0199
   namespace: platform
   labels:
     app.kubernetes.io/instance: broker
@@ -1189,7 +1193,7 @@ spec:
           - configMap:
               name: broker-config-396a711cfb
           - configMap:
-              name: broker-config-programs-dcf550381e
+              name: broker-config-programs-8dc38b75ca
       - name: desired-state
         projected:
           sources:
@@ -1315,7 +1319,7 @@ spec:
               - configMap:
                   name: broker-config-396a711cfb
               - configMap:
-                  name: broker-config-programs-dcf550381e
+                  name: broker-config-programs-8dc38b75ca
           - name: desired-state
             projected:
               sources:

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-programs-dcf550381e
+  name: rabbitmq-config-programs-8dc38b75ca
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -66,6 +66,10 @@ data:
     Behind = [{Lag, Name} || {Name, _, Lag} <- Replicas, Lag > 0],
     Behind =:= [] orelse io:format("~b entries to copy in ~b of ~b queues, most in the ~ts~n",
       [lists:sum([Lag || {Lag, _} <- Behind]), length(Behind), length(Replicas), rabbit_misc:rs(element(2, lists:max(Behind)))]),
+    % After a full distribution buffer, the leader of an idle quorum queue can stop sending until the next write. This message makes it
+    % continue. Source: rabbitmq/ra v3.1.10 ra_server.erl, stale_peers and pipeline_rpcs.
+    [erlang:send(Leader, pipeline_rpcs, [noconnect, nosuspend])
+      || {K, _, _, _} <- Targets, is_atom(K), is_map_key(K, Missing), {_, _} = Leader <- [ra_leaderboard:lookup_leader(K)]],
     % After a cold start, each node can be behind in another queue. So a node waits only while a peer serves the clients.
     Changed = fun(N, File) -> erpc:call(N, filelib, last_modified, [File], 15000) end,
     Serves = fun(N) ->
@@ -490,7 +494,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: "19c16dd711c9d73b8fd903afc37c37fa2b87a6424b1c32430248adc3be4f4946"
+        statefulstack.dev/config-checksum: a79fb2390122612f75d39c5f5318a88f4715b9de129f8f8049bd72ddf804bb35
     spec:
       terminationGracePeriodSeconds: 210
       automountServiceAccountToken: false
@@ -642,7 +646,7 @@ spec:
           - configMap:
               name: rabbitmq-config-dba6b7e5a2
           - configMap:
-              name: rabbitmq-config-programs-dcf550381e
+              name: rabbitmq-config-programs-8dc38b75ca
       - name: secret-files
         emptyDir:
           medium: Memory

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rabbitmq-config-programs-dcf550381e
+  name: rabbitmq-config-programs-8dc38b75ca
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
@@ -67,6 +67,10 @@ data:
     Behind = [{Lag, Name} || {Name, _, Lag} <- Replicas, Lag > 0],
     Behind =:= [] orelse io:format("~b entries to copy in ~b of ~b queues, most in the ~ts~n",
       [lists:sum([Lag || {Lag, _} <- Behind]), length(Behind), length(Replicas), rabbit_misc:rs(element(2, lists:max(Behind)))]),
+    % After a full distribution buffer, the leader of an idle quorum queue can stop sending until the next write. This message makes it
+    % continue. Source: rabbitmq/ra v3.1.10 ra_server.erl, stale_peers and pipeline_rpcs.
+    [erlang:send(Leader, pipeline_rpcs, [noconnect, nosuspend])
+      || {K, _, _, _} <- Targets, is_atom(K), is_map_key(K, Missing), {_, _} = Leader <- [ra_leaderboard:lookup_leader(K)]],
     % After a cold start, each node can be behind in another queue. So a node waits only while a peer serves the clients.
     Changed = fun(N, File) -> erpc:call(N, filelib, last_modified, [File], 15000) end,
     Serves = fun(N) ->
@@ -964,7 +968,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: rabbitmq
       annotations:
-        statefulstack.dev/config-checksum: d8fb95e83c941e05831806daf6da70cbc4e5ba58cb7dc9f51d6e5bea6502f843
+        statefulstack.dev/config-checksum: bd781dda0f9cbe4dd01ee9675a0fa770b600edd8f972489a535203886e9eb9e4
     spec:
       terminationGracePeriodSeconds: 210
       automountServiceAccountToken: false
@@ -1130,7 +1134,7 @@ spec:
           - configMap:
               name: rabbitmq-config-051be44923
           - configMap:
-              name: rabbitmq-config-programs-dcf550381e
+              name: rabbitmq-config-programs-8dc38b75ca
       - name: secret-files
         emptyDir:
           medium: Memory
@@ -1200,7 +1204,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: rabbitmq-reconcile-71040eaa
+  name: rabbitmq-reconcile-bd41a7a4
   namespace: production
   labels:
     app.kubernetes.io/instance: rabbitmq
