@@ -39,7 +39,9 @@ final class RabbitMqConfig {
      * timeout. The answer waits behind up to 128 MB of queue data from each peer, which can outlast the default of 30 s.
      * Sources: rabbitmq/rabbitmq-server v4.3.5 rabbit_nodes.erl, rabbit_db_rtparams.erl, scripts/rabbitmq-env.
      */
-    static final int METADATA_TIMEOUT_SECONDS = 60;
+    private static final int METADATA_TIMEOUT_SECONDS = 60;
+
+    private static final String METADATA_TIMEOUT = "metadata_store.khepri.default_timeout";
 
     private final Settings settings;
     private final RabbitMqSecurityMode mode;
@@ -129,15 +131,26 @@ final class RabbitMqConfig {
         return new PortRange(first, Math.max(first, port("stream.replication.port_range.max", 6500)));
     }
 
+    /** The timeout of a write to Khepri, in seconds: the stack's, or a longer one of {@code config}. */
+    int longestMetadataWrite() {
+        return Math.max(METADATA_TIMEOUT_SECONDS, (number(METADATA_TIMEOUT) + 999) / 1000);
+    }
+
     private int port(String key, int otherwise) {
+        int port = number(key);
+        return port > 0 && port <= 65_535 ? port : otherwise;
+    }
+
+    /** Returns the value that {@code config} gives a setting, or 0 unless it is a number of up to nine digits. */
+    private int number(String key) {
+        int number = 0;
         for (KeyValue line : settings.options().values(RabbitMqStack.CONFIG)) {
-            String value = line.value().strip();
-            int port = line.key().equals(key) && Names.isDecimal(value, 5) ? Integer.parseInt(value) : 0;
-            if (port > 0 && port <= 65_535) {
-                return port;
+            if (line.key().equals(key)) {
+                String value = line.value().strip();
+                number = Names.isDecimal(value, 9) ? Integer.parseInt(value) : 0;
             }
         }
-        return otherwise;
+        return number;
     }
 
     private void cluster() {
@@ -151,7 +164,7 @@ final class RabbitMqConfig {
         // no pod.
         lines.put("cluster_formation.target_cluster_size_hint", Integer.toString(Math.min(settings.replicas(), 3)));
         if (isAtLeast(KHEPRI)) {
-            lines.put("metadata_store.khepri.default_timeout", Integer.toString(METADATA_TIMEOUT_SECONDS * 1000));
+            lines.put(METADATA_TIMEOUT, Integer.toString(METADATA_TIMEOUT_SECONDS * 1000));
         }
         if (!isAtLeast(RAFT_ONLY)) {
             lines.put("cluster_partition_handling", "pause_minority");

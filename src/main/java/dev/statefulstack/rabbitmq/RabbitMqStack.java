@@ -470,7 +470,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
                 .file(FOLDER + "conf.d/90-stack.conf", config.text(), config.nodes())
                 .beforeStop("sh", "-c", stop(settings))
                 // Without a majority, the hook's drain waits until its write to Khepri times out.
-                .grace(QUORUM_WAIT_SECONDS + RabbitMqConfig.METADATA_TIMEOUT_SECONDS + 30);
+                .grace(QUORUM_WAIT_SECONDS + config.longestMetadataWrite() + 30);
         ImageReference image = settings.imageReference();
         node = settings.replicas() > 1 && QueueReplicas.areReportedBy(image == null ? null : image.version())
                 ? QueueReplicas.awaitedBy(node, tls == null ? 5672 : AMQPS)

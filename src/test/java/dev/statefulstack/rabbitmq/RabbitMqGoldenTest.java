@@ -78,6 +78,7 @@ public class RabbitMqGoldenTest implements Golden.Cases {
     @Test
     void theNetworkPolicyFollowsThePortsOfStreamReplication() {
         String yaml = StatefulStack.rabbitmq("rabbitmq")
+                .config("stream.replication.port_range.min", "3000")
                 .config("stream.replication.port_range.min", "4000")
                 .config("stream.replication.port_range.max", "4100")
                 .yaml();

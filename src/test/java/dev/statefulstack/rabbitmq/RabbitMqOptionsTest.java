@@ -40,6 +40,14 @@ class RabbitMqOptionsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"30000, 210", "60000, 210", "60001, 211", "120000, 270", "999999999, 1000150"})
+    void theGracePeriodOutlastsAWriteToKhepri(String milliseconds, int grace) {
+        String key = "metadata_store.khepri.default_timeout";
+        assertThat(THREE.config(key, "300000").config(key, milliseconds).yaml())
+                .contains("terminationGracePeriodSeconds: " + grace + "\n");
+    }
+
+    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
