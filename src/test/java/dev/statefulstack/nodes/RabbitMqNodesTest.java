@@ -58,6 +58,7 @@ class RabbitMqNodesTest {
             start(scenario);
 
             aSuspendedReplicaIsBehind(scenario);
+            theCheckFreesAStalledReplica(scenario);
             failOver(scenario, "/", THREE);
             loseDisk(scenario);
         }
@@ -142,6 +143,43 @@ class RabbitMqNodesTest {
             scenario.type(exec + "rabbitmqctl eval \"sys:resume('%2F_orders').\"");
         }
         scenario.type(check);
+    }
+
+    /**
+     * Gives the leader of an idle queue the state that a full distribution buffer can leave: a replica lacks entries, and none are
+     * in flight. Source: rabbitmq/ra v3.1.10 ra_server.erl, stale_peers.
+     */
+    private static void theCheckFreesAStalledReplica(Scenario scenario) {
+        String stall = """
+                fun() ->
+                  Name = rabbit_misc:r(<<"/">>, queue, <<"idle">>),
+                  {new, Queue} = rabbit_amqqueue:declare(Name, true, false, [{<<"x-queue-type">>, longstr, <<"quorum">>}], none, <<"test">>),
+                  {ok, Members, Leader} = ra:members(amqqueue:get_pid(Queue)),
+                  [Follower | _] = Members -- [Leader],
+                  Set = fun(Status) ->
+                    Change = fun
+                      (#{cluster := #{Follower := Peer} = Peers, commit_index := Index} = Server) ->
+                        Server#{cluster := Peers#{Follower := Peer#{status := Status, commit_index_sent := Index}}};
+                      (Other) -> Other
+                    end,
+                    timer:sleep(7000),
+                    sys:replace_state(Leader, fun({leader, State}) -> {leader, list_to_tuple(lists:map(Change, tuple_to_list(State)))} end)
+                  end,
+                  Set(suspended),
+                  {ok, 0} = rabbit_amqqueue:purge(Queue),
+                  Set(normal),
+                  element(2, Follower)
+                end().
+                """;
+        String exec = "kubectl -n production exec %s -c rabbitmq -- ";
+        String ctl = exec.formatted("rabbitmq-0") + "rabbitmqctl ";
+        String follower = pod(scenario.type(ctl + "eval \"$(cat " + scenario.file("stall.erl", stall) + ")\""));
+        String check = exec.formatted(follower) + "bash /etc/rabbitmq/catch-up.sh";
+
+        // The leader's own ticks, every five seconds, do not end the stall.
+        assertThat(scenario.type("sleep 12; " + check + " || true")).contains("entries to copy in 1 of 2 queues");
+        scenario.type(check);
+        scenario.type(ctl + "delete_queue idle");
     }
 
     private static void createAlice(Scenario scenario) {
@@ -257,7 +295,11 @@ class RabbitMqNodesTest {
     }
 
     private static String leader(Scenario scenario, String vhost) {
-        return queue(scenario, vhost, "leader").replaceAll("^rabbit@([^.]+)\\..*", "$1");
+        return pod(queue(scenario, vhost, "leader"));
+    }
+
+    private static String pod(String node) {
+        return node.strip().replaceAll("^'?rabbit@([^.]+)\\..*", "$1");
     }
 
     private static String queue(Scenario scenario, String vhost, String column) {
