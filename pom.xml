@@ -6,7 +6,7 @@
 
   <groupId>dev.statefulstack</groupId>
   <artifactId>statefulstack</artifactId>
-  <version>0.3.0</version>
+  <version>0.4.0-SNAPSHOT</version>
   <packaging>jar</packaging>
 
   <name>statefulstack</name>
@@ -32,7 +32,7 @@
   </licenses>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- A fixed time makes the jar reproducible. -->
@@ -43,25 +43,22 @@
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC</argLine>
 
     <fabric8.version>8.0.0</fabric8.version>
-    <jackson.version>3.2.4</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <diffutils.version>4.16</diffutils.version>
+    <diffutils.version>4.18</diffutils.version>
     <!-- What goals are compiled against; Maven brings its own when it runs them. -->
-    <maven.version>3.9.11</maven.version>
-    <!-- 3.16.0 is published without two of its jars. -->
-    <maven-plugin-tools.version>3.15.2</maven-plugin-tools.version>
+    <maven.version>3.10.3</maven.version>
+    <maven-plugin-tools.version>3.16.0</maven-plugin-tools.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <!-- The last Error Prone that runs on JDK 17; newer ones need 21. -->
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <junit.version>5.13.4</junit.version>
-    <junit-platform.version>1.13.4</junit-platform.version>
-    <!-- 31.0.0 is published without its util artifact. -->
-    <approvaltests.version>30.1.1</approvaltests.version>
-    <archunit.version>1.5.0</archunit.version>
-    <japicmp.version>0.27.0</japicmp.version>
-    <kafka.version>4.3.1</kafka.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <junit.version>6.1.3</junit.version>
+    <approvaltests.version>32.2.0</approvaltests.version>
+    <archunit.version>1.5.1</archunit.version>
+    <japicmp.version>1.1.0</japicmp.version>
+    <kafka.version>4.4.0</kafka.version>
+    <!-- 1.10 forbids its use by coding agents, and prints instructions for them into the output of every test run. -->
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>
     <snakeyaml.version>2.7</snakeyaml.version>
@@ -235,7 +232,7 @@
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
-      <version>${junit-platform.version}</version>
+      <version>${junit.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -252,7 +249,7 @@
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
+      <artifactId>archunit-junit6</artifactId>
       <version>${archunit.version}</version>
       <scope>test</scope>
     </dependency>
@@ -308,7 +305,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>tool-versions</id>
@@ -318,10 +315,10 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.8,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,)</version>
                 </requireJavaVersion>
               </rules>
             </configuration>
@@ -331,12 +328,12 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
-        <version>3.3.1</version>
+        <version>3.5.0</version>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
         <configuration>
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
@@ -368,6 +365,8 @@
         <version>${maven-plugin-tools.version}</version>
         <configuration>
           <goalPrefix>statefulstack</goalPrefix>
+          <!-- The default is the patch release that the goals are compiled against. -->
+          <requiredMavenVersion>3.10.0</requiredMavenVersion>
           <helpPackageName>dev.statefulstack.maven</helpPackageName>
           <!-- Without it, the goals do nothing in a project whose packaging is not maven-plugin. -->
           <packagingTypes>
@@ -393,7 +392,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.6</version>
+        <version>3.7.0</version>
         <configuration>
           <!-- Classes of tests run side by side; what one writes below target has its own name. -->
           <forkCount>2</forkCount>
@@ -445,7 +444,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <version>3.5.0</version>
+        <version>3.5.1</version>
         <configuration>
           <archive>
             <manifestEntries>
@@ -459,7 +458,7 @@
         <!-- An IDE takes the Javadoc from the installed sources. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>
-        <version>3.4.0</version>
+        <version>3.5.0</version>
         <executions>
           <execution>
             <id>sources</id>
@@ -473,7 +472,7 @@
         <!-- One jar for "java -jar ... lint", beside the main one and never in its place. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.6.2</version>
         <executions>
           <execution>
             <phase>package</phase>
@@ -557,7 +556,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-invoker-plugin</artifactId>
-        <version>3.10.1</version>
+        <version>3.11.0</version>
         <configuration>
           <localRepositoryPath>${project.build.directory}/it-repository</localRepositoryPath>
           <settingsFile>src/it/settings.xml</settingsFile>
@@ -607,12 +606,12 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-install-plugin</artifactId>
-        <version>3.1.4</version>
+        <version>3.2.0</version>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-deploy-plugin</artifactId>
-        <version>3.1.4</version>
+        <version>3.2.0</version>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -622,12 +621,12 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-site-plugin</artifactId>
-        <version>3.21.0</version>
+        <version>3.22.0</version>
       </plugin>
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <palantirJavaFormat>
@@ -641,7 +640,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.5.1</version>
+        <version>3.8.1</version>
         <configuration>
           <mainClass>dev.statefulstack.Main</mainClass>
         </configuration>
@@ -663,7 +662,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.9.1</version>
         <executions>
           <execution>
             <id>made-sources</id>
@@ -800,7 +799,7 @@
             <!-- The published pom has the values, not the names of the properties. -->
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>flatten-maven-plugin</artifactId>
-            <version>1.8.0</version>
+            <version>1.10.2</version>
             <configuration>
               <flattenMode>ossrh</flattenMode>
               <outputDirectory>${project.build.directory}</outputDirectory>

@@ -1,5 +1,5 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//DEPS dev.statefulstack:statefulstack:0.3.0
+//DEPS dev.statefulstack:statefulstack:0.4.0-SNAPSHOT
 //JAVA 17+
 
 import static dev.statefulstack.script.Scripts.emit;

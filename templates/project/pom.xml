@@ -5,8 +5,8 @@
   <version>1.0.0</version>
 
   <properties>
-    <statefulstack.version>0.3.0</statefulstack.version>
-    <maven.compiler.release>17</maven.compiler.release>
+    <statefulstack.version>0.4.0-SNAPSHOT</statefulstack.version>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 
@@ -40,13 +40,13 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
       </plugin>
       <!-- The default version of Maven 3.8 silently skips JUnit 5 tests. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.6</version>
+        <version>3.7.0</version>
       </plugin>
     </plugins>
   </build>

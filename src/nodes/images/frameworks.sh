@@ -30,7 +30,7 @@ install_node() {
 }
 
 install_apicurio() {
-  mvn -q --batch-mode org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy \
+  mvn -q --batch-mode org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy \
     "-Dartifact=io.apicurio:apicurio-registry-app:$apicurio:tar.gz:all" "-DoutputDirectory=$PWD"
   tar -xzf ./*.tar.gz --no-same-owner
   rm ./*.tar.gz

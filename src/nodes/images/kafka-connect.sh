@@ -4,7 +4,7 @@ maven kafka-connect
 apache_kafka kafka-connect
 
 download() {
-  once "${cache:?}/${1//:/-}" mvn -q --batch-mode org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy "-Dartifact=$1" -DoutputDirectory=.
+  once "${cache:?}/${1//:/-}" mvn -q --batch-mode org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy "-Dartifact=$1" -DoutputDirectory=.
   downloaded=$cache/${1//:/-}
 }
 

@@ -9,7 +9,7 @@ for name in quay.io/prometheus/blackbox-exporter quay.io/prometheuscommunity/{el
 done
 
 # Maven Central has no newer agent. It lies where manifests look for that of Strimzi's image.
-once "$cache/jmx-agent-1.0.1" mvn -q --batch-mode org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy \
+once "$cache/jmx-agent-1.0.1" mvn -q --batch-mode org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy \
   -Dartifact=io.prometheus.jmx:jmx_prometheus_javaagent:1.0.1 -DoutputDirectory=.
 golden=$checkout/golden/monitoring/kafka.approved.yaml
 reads "$golden"

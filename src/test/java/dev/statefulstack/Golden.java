@@ -137,16 +137,6 @@ public final class Golden {
 
     private record Namer(String system, String name, String extension) implements ApprovalNamer {
         @Override
-        public String getApprovalName() {
-            return name;
-        }
-
-        @Override
-        public String getSourceFilePath() {
-            return ROOT.resolve(system).toString() + "/";
-        }
-
-        @Override
         public java.io.File getReceivedFile(String extensionWithDot) {
             return ROOT.resolve(system).resolve(name + ".received" + extension).toFile();
         }
@@ -154,16 +144,6 @@ public final class Golden {
         @Override
         public java.io.File getApprovedFile(String extensionWithDot) {
             return ROOT.resolve(system).resolve(name + APPROVED).toFile();
-        }
-
-        @Override
-        public ApprovalNamer addAdditionalInformation(String info) {
-            return new Namer(system, name + "." + info, extension);
-        }
-
-        @Override
-        public String getAdditionalInformation() {
-            return "";
         }
     }
 }

@@ -104,7 +104,6 @@ public final class ElasticsearchChange implements SystemComparison {
         return ElasticsearchCredentials.of(product, container);
     }
 
-    /** The voting configuration lists node ids, which are on the volumes. */
     /**
      * After a flush, shards recover without replaying their translog. Shard allocation stays enabled, because a start by
      * {@code kubectl apply} would not enable it again.
@@ -120,6 +119,7 @@ public final class ElasticsearchChange implements SystemComparison {
         return new Shutdown(!server.isMasterEligible(), server.isData() ? List.of(action) : List.of());
     }
 
+    /** The voting configuration lists node ids, which are on the volumes. */
     @Override
     public Relocation relocation(Workload set) {
         Server server = Objects.requireNonNull(server(set.document()));

@@ -98,7 +98,6 @@ public final class KafkaChange implements SystemComparison {
         return ExternalAddresses.bootstrapIn(service, manifests);
     }
 
-    /** The stack has no backups. A volume stores the cluster id and the node id, and a static quorum no addresses. */
     /** A broker's controlled shutdown needs the controllers' quorum. */
     @Override
     public Shutdown shutdown(Workload set) {
@@ -106,6 +105,7 @@ public final class KafkaChange implements SystemComparison {
         return server != null && !server.isController() ? Shutdown.EARLY : Shutdown.TOGETHER;
     }
 
+    /** The stack has no backups. A volume stores the cluster id and the node id, and a static quorum no addresses. */
     @Override
     public Relocation relocation(Workload set) {
         Server server = Server.nodeOf(set.document());

@@ -61,13 +61,13 @@ final class EnvironmentServices {
         return byName.getOrDefault(service, List.of());
     }
 
-    /** Names the environment in a message. */
     /** Returns the stack from which {@code development()} removed this host, or null. */
     @Nullable
     Links formerOwner(String host) {
         return formerOwners.get(host);
     }
 
+    /** Names the environment in a message. */
     @Override
     public String toString() {
         if (name.isEmpty()) {

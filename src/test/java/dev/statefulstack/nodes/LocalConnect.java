@@ -69,7 +69,7 @@ final class LocalConnect {
             kafka.run(
                     "mvn",
                     "-q",
-                    "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:unpack",
+                    "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:unpack",
                     "-Dartifact=" + DEBEZIUM,
                     "-DoutputDirectory=" + plugins);
         }
