@@ -1,6 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //DEPS dev.statefulstack:statefulstack:0.4.0-SNAPSHOT
-//JAVA 17+
+//JAVA 25+
 
 import static dev.statefulstack.script.Scripts.emit;
 

@@ -18,6 +18,10 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: 25
       - run: >-
           mvn --batch-mode --no-transfer-progress dev.statefulstack:statefulstack:0.4.0-SNAPSHOT:lint
           -Dstatefulstack.files=k8s -Dstatefulstack.lint.format=sarif -Dstatefulstack.output=lint.sarif

@@ -5,7 +5,7 @@ workflow:
     - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
 
 default:
-  image: maven:3.9-eclipse-temurin-21
+  image: maven:3.10-eclipse-temurin-25
   cache:
     key:
       files: [pom.xml]

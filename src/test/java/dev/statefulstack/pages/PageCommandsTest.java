@@ -89,7 +89,7 @@ class PageCommandsTest {
     void theCommandsWorkAndPrintWhatThePageShows(Page page) throws Exception {
         boolean needsGradle = page.blocks().stream()
                 .anyMatch(block -> isRun(block) && block.text().startsWith(GRADLE));
-        assumeTrue(!needsGradle || isInstalled(GRADLE), "SKIPPED: no Gradle here; .ci/run installs Debian's");
+        assumeTrue(!needsGradle || isInstalled(GRADLE), "SKIPPED: no Gradle here; .ci/run installs it");
         Path folder = FOLDERS.resolve(page.file().getFileName().toString().replace(".md", ""));
         Files.createDirectories(folder);
         try (Stream<Path> built = Files.list(Path.of("target"))) {

@@ -103,7 +103,10 @@ class FirstCommandTest {
     void theFilesAreWrittenAndNoThreadLingers() throws Exception {
         Processes.Result result = mvn("generate examples/kafka.jsh --layout resource --output target/manifests");
 
-        assertThat(result.out()).contains("BUILD SUCCESS").doesNotContain("WARNING");
+        assertThat(result.out()).contains("BUILD SUCCESS");
+        // Maven warns if a mirror refuses this optional file.
+        assertThat(result.out().lines().filter(line -> !line.contains("/.meta/prefixes.txt")))
+                .noneMatch(line -> line.contains("WARNING"));
         assertThat(copy.resolve("target/manifests/kafka/kafka.statefulset.yaml"))
                 .isNotEmptyFile();
     }
