@@ -29,7 +29,6 @@ missing() {
     command -v "$program" >/dev/null || { echo "$program is not installed"; return; }
   done
   command -v go >/dev/null || { echo "Go is not installed, which builds Kubernetes' programs"; return; }
-  dpkg-query -S "$(readlink -f "$(command -v java)")" >/dev/null 2>&1 || { echo 'its images take the Java of a package of Debian, such as openjdk-17-jre-headless'; return; }
   . "$here/groups.sh"
   if ! has_version_1 && ! [ -d /run/systemd/system ]; then echo 'control groups of version 2 come from systemd, which does not run'; return; fi
   said=$(unshare --mount --net --pid --uts --ipc --cgroup --fork --kill-child --mount-proc bash -c '

@@ -14,8 +14,10 @@ elasticsearch_layer() {
   ln -s "/usr/lib/jvm/java-25-openjdk-$(dpkg --print-architecture)" server/$home/jdk
   quick_java server /$home/jdk
   mv server/usr/local/bin/java server/opt/test/java
-  # A package's script would create it.
-  install -D -m 644 {,server}/etc/ssl/certs/java/cacerts
+  # A package's script would create the trust store. No test needs a public CA, but Java refuses an empty store.
+  mkdir -p server/etc/ssl/certs/java
+  keytool -importcert -noprompt -storetype JKS -storepass changeit -keystore server/etc/ssl/certs/java/cacerts \
+    -file server/usr/share/ca-certificates/mozilla/ISRG_Root_X2.crt 2>/dev/null
   owned 0:0 775 server/$home
   owned 1000:0 775 server/$home/{bin,config,data,logs}
   owned 0:0 664 server/$home/config/*
@@ -24,9 +26,9 @@ elasticsearch_layer() {
 
 # email_analysis MODULE: adds the analyzer that the security index needs.
 email_analysis() {
-  # Against version 8, whose classes the build's Java can read.
+  # For the oldest Elasticsearch and the oldest Java that it supports, like the classes of src/nodes/servers.
   reads "$here/images/EmailAnalysis.java"
-  javac -proc:none -d email-analysis -cp "$checkout/target/servers/elasticsearch-8.19/lib/*" "$here/images/EmailAnalysis.java"
+  javac --release 17 -proc:none -d email-analysis -cp "$checkout/target/servers/elasticsearch-8.19/lib/*" "$here/images/EmailAnalysis.java"
   jar --create --file "server/$home/lib/email-analysis-$(jar_version "$1" elasticsearch).jar" -C email-analysis .
   rm -r email-analysis
 }

@@ -1,10 +1,13 @@
 # For the scripts in images/. A layer is a folder that a script fills, or one of two that all share: "base" is a shell with the usual
-# tools, of this machine's Debian, and "java" its Java.
+# tools, and "java" is Java 17.
 . "$checkout/src/nodes/debian.sh"
 
 # For what is downloaded or takes long to build.
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/statefulstack/images-$(uname -m)
 path=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin
+# The suite of the shared layers, and of the layers that lie on them. It has Java 17: Cassandra 5.0 needs a Security Manager, and
+# cp-kafka 7.6 a Java without a file server.
+shared_suite=bookworm
 tools=(bash coreutils dash findutils grep hostname libc-bin mawk procps sed util-linux)
 
 # reads FILE...: the images are made again when one of these files or folders changes.
@@ -44,20 +47,6 @@ skeleton() {
 user() {
   echo "$2:x:$3:$3::$4:/bin/bash" >>"$1/etc/passwd"
   echo "$2:x:$3:" >>"$1/etc/group"
-}
-
-# installed LAYER PACKAGE...: the files of this machine's packages and of what these need. It goes on top of "base".
-installed() {
-  local layer=$1 name
-  shift
-  mkdir -p "$layer"
-  dpkg-query -W "$@" >/dev/null
-  apt-cache depends --recurse --installed --no-recommends --no-suggests --no-conflicts --no-breaks --no-replaces --no-enhances "$@" |
-    grep '^[a-z0-9]' | sort -u | { xargs dpkg-query -L 2>/dev/null || true; } |
-    sed -E 's#^/(bin|sbin|lib|lib32|lib64|libx32)(/|$)#/usr/\1\2#' |
-    grep -vE '^/(usr/share/(doc|man|locale|info|lintian|fonts)|\.|usr/lib/python)|/(perl[^/]*|gconv)/' | sort -u |
-    while read -r name; do if [ -e "$name" ] || [ -L "$name" ]; then echo "${name#/}"; fi; done |
-    tar -C / --no-recursion -T - -cf - | tar -C "$layer" -xf - --keep-directory-symlink
 }
 
 # debian LAYER SUITE PACKAGE...: a whole system of that suite, with a shell, the usual tools and these packages. It needs no "base".
@@ -131,7 +120,7 @@ without() {
 busybox() {
   local program
   downloads=$cache/busybox
-  once "$downloads" download "$(. /etc/os-release && echo "$VERSION_CODENAME")" busybox-static
+  once "$downloads" download "$shared_suite" busybox-static
   dpkg-deb -x "$downloads"/busybox-static_*.deb "$1.deb"
   install -D "$(find "$1.deb" -type f -name busybox -path '*/bin/*')" "$1/usr/bin/busybox"
   for program in awk find grep hostname kill pgrep pkill ps sed xargs; do ln -s busybox "$1/usr/bin/$program"; done
@@ -154,27 +143,39 @@ END
   chmod +x "$1/usr/local/bin/java"
 }
 
+# reduce_to_jre LAYER HOME: turns the JDK of the last call of "debian" into a JRE like Temurin's, which the published images have.
+reduce_to_jre() {
+  once "$downloads-jre" link_jre "$PWD/$1" "$2"
+  find "$1$2/bin" -type f ! -name java ! -name keytool -delete
+  rm -rf "$1$2"/{jmods,lib/modules,lib/server/*.jsa}
+  cp "$downloads-jre/modules" "$1$2/lib"
+  cp "$downloads-jre/classes.jsa" "$1$2/lib/server"
+}
+
+# link_jre LAYER HOME: the modules without the compiler and the other tools, which even Debian's JRE has, and their class archive.
+link_jre() {
+  local modules
+  modules=$(basename -s .jmod "$1$2"/jmods/*.jmod |
+    grep -vE '^jdk\.(attach|compiler|editpad|hotspot\.agent|internal\.(ed|le|opt|jvmstat)|j(artool|avadoc|cmd|console|deps|di|link|package|shell|statd))$' |
+    paste -sd,)
+  # Without /proc, the launcher does not find its libraries.
+  LD_LIBRARY_PATH=$2/lib chroot "$1" "$2/bin/jlink" -J-XX:TieredStopAtLevel=1 --output /tmp/jre --add-modules "$modules"
+  LD_LIBRARY_PATH=/tmp/jre/lib chroot "$1" /tmp/jre/bin/java -Xshare:dump >/dev/null
+  mv "$1"/tmp/jre/lib/{modules,server/classes.jsa} .
+  rm -r "$1/tmp/jre"
+}
+
 shared_base() {
-  skeleton files
-  installed files "${tools[@]}"
-  ln -sfn dash files/usr/bin/sh
+  debian files "$shared_suite"
 }
 
 shared_java() {
-  local java
-  java=$(dirname "$(dirname "$(readlink -f "$(command -v java)")")")
-  installed files "$(dpkg-query -S "$java/bin/java" | sed 's/:.*//')"
-  # The published images have Temurin's JRE. Debian's also has the compiler and other tools of the JDK, as modules.
-  "$java/bin/jlink" --output jre --add-modules "$("$java/bin/java" --list-modules | sed 's/@.*//' |
-    grep -vE '^jdk\.(attach|compiler|editpad|hotspot\.agent|internal\.(ed|le|opt|jvmstat)|j(artool|avadoc|cmd|console|deps|di|link|package|shell|statd))$' |
-    paste -sd,)"
-  mv jre/lib/modules "files$java/lib/modules"
-  rm -rf jre
-  # The packages that Java depends on bring programs too.
+  local home=/usr/lib/jvm/java-17-openjdk-$(dpkg --print-architecture)
+  debian files "$shared_suite" openjdk-17-jdk-headless
+  reduce_to_jre files "$home"
+  # Each image has its own programs.
   find files/usr/{bin,sbin} -mindepth 1 ! -name openssl -delete
-  # Java's own classes, ready to use.
-  "files$java/bin/java" -Xshare:dump >/dev/null
-  quick_java files "$java"
+  quick_java files "$home"
 }
 
 # Stores its input, and prints the hash.

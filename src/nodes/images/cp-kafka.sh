@@ -17,8 +17,8 @@ done
 settings='"User":"appuser","WorkingDir":"/home/appuser","Cmd":["/etc/confluent/docker/run"]'
 variables='"COMPONENT=kafka","CLUSTER_ID=","KAFKA_ADVERTISED_LISTENERS="'
 
-# Its Java has no file server, so the bootstrap gate uses Python. The suite is this machine's, as that of the layer "java".
-debian python "$(. /etc/os-release && echo "$VERSION_CODENAME")" python3
+# Its Java has no file server, so the bootstrap gate uses Python.
+debian python "$shared_suite" python3
 without python 'perl*'
 image confluentinc/cp-kafka:7.6.0 "$settings"',"Env":["PATH='"$path"'","LANG=C.UTF-8","KAFKA_ZOOKEEPER_CONNECT=",'"$variables]" \
   java python kafka-3.9

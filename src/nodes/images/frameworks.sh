@@ -5,8 +5,8 @@ programs=$sources/dev/statefulstack/servers/frameworks
 apicurio=3.3.3
 reads "$sources"
 
-debian system trixie python3 nodejs openjdk-21-jre-headless postgresql-17 postgresql-17-pgvector
-quick_java system "/usr/lib/jvm/java-21-openjdk-$(dpkg --print-architecture)"
+debian system trixie python3 nodejs openjdk-25-jre-headless postgresql-17 postgresql-17-pgvector
+quick_java system "/usr/lib/jvm/java-25-openjdk-$(dpkg --print-architecture)"
 
 hash_of() {
   find "$@" -type f | sort | xargs cat | sha256sum | cut -c1-16

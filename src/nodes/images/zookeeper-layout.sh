@@ -7,8 +7,7 @@ zookeeper() {
   local version home variables
   version=$(jar_version "$1" zookeeper)
   home=apache-zookeeper-$version-bin
-  # The suite is this machine's, as that of the layer "java".
-  debian server "$(. /etc/os-release && echo "$VERSION_CODENAME")" curl gosu netcat-openbsd perl-base wget
+  debian server "$shared_suite" curl gosu netcat-openbsd perl-base wget
   ln -s nc.openbsd server/usr/bin/nc
   sed -i 's/appuser/zookeeper/; s#:/home:#:/home/zookeeper:#' server/etc/{passwd,group}
   scripts server zookeeper

@@ -1,6 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- The Java servers of the test images, each with a class path of its own below the outer build's target/servers, and
-     the small programs that speak to them. src/nodes/cluster.sh runs this build; nothing of it is in the library. -->
+     the small programs that speak to them. src/nodes/cluster.sh runs this build; nothing of it is in the library.
+     A server's module pins the release under test, with the libraries that this release is built for, not the latest ones. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
@@ -31,6 +32,7 @@
   </modules>
 
   <properties>
+    <!-- These classes run in the images, whose oldest Java is 17. So do the Jobs' programs, which two modules compile from templates. -->
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <servers.folder>${project.basedir}/../../../../target/servers</servers.folder>

@@ -17,7 +17,7 @@ declare -A kafka_tools=(
 # java_layers VERSION: the layers jre-VERSION and jdk-VERSION, each a whole system with Temurin's paths. The bootstrap gate uses the
 # file server of this Java.
 java_layers() {
-  local jdk=jdk-$1 jre=jre-$1 home runtime
+  local jdk=jdk-$1 jre=jre-$1 home
   home=/usr/lib/jvm/java-$1-openjdk-$(dpkg --print-architecture)
   debian "$jdk" trixie "openjdk-$1-jdk-headless"
   quick_java "$jdk" "$home"
@@ -25,28 +25,13 @@ java_layers() {
   mv "$jdk/usr/local/bin/java" "$jdk/opt/java/openjdk/bin"
   ln -s "$home/bin/keytool" "$jdk/opt/java/openjdk/bin"
   without "$jdk" 'perl*' 'python*'
-  runtime=$downloads-jre
-  once "$runtime" link_jre "$PWD/$jdk" "$home"
-  rm -r "$jdk$home/jmods"
   cp -al "$jdk" "$jre"
+  reduce_to_jre "$jre" "$home"
+  rm -r "$jdk$home/jmods"
   ln -s "$home/bin/javac" "$jdk/opt/java/openjdk/bin"
-  find "$jre$home/bin" -type f ! -name java ! -name keytool -delete
-  rm "$jre$home"/lib/{modules,server/*.jsa}
+}
   cp "$runtime/modules" "$jre$home/lib"
   cp "$runtime/classes.jsa" "$jre$home/lib/server"
-}
-
-# link_jre LAYER HOME: the modules without the compiler and the other tools, which even Debian's JRE has, and their class archive.
-link_jre() {
-  local modules
-  modules=$(basename -s .jmod "$1$2"/jmods/*.jmod |
-    grep -vE '^jdk\.(attach|compiler|editpad|hotspot\.agent|internal\.(ed|le|opt|jvmstat)|j(artool|avadoc|cmd|console|deps|di|link|package|shell|statd))$' |
-    paste -sd,)
-  # Without /proc, the launcher does not find its libraries.
-  LD_LIBRARY_PATH=$2/lib chroot "$1" "$2/bin/jlink" -J-XX:TieredStopAtLevel=1 --output /tmp/jre --add-modules "$modules"
-  LD_LIBRARY_PATH=/tmp/jre/lib chroot "$1" /tmp/jre/bin/java -Xshare:dump >/dev/null
-  mv "$1"/tmp/jre/lib/{modules,server/classes.jsa} .
-  rm -r "$1/tmp/jre"
 }
 
 # shellcheck disable=SC2034

@@ -75,7 +75,7 @@
         <dependency>
           <groupId>org.redisson</groupId>
           <artifactId>redisson-spring-boot-starter</artifactId>
-          <version>4.8.0</version>
+          <version>4.9.0</version>
         </dependency>
       </dependencies>
     </profile>
@@ -108,11 +108,6 @@
           <artifactId>flyway-database-postgresql</artifactId>
         </dependency>
         <dependency>
-          <groupId>org.liquibase</groupId>
-          <artifactId>liquibase-core</artifactId>
-          <version>4.33.0</version>
-        </dependency>
-        <dependency>
           <groupId>org.postgresql</groupId>
           <artifactId>postgresql</artifactId>
         </dependency>
@@ -124,7 +119,7 @@
         <dependency>
           <groupId>io.etcd</groupId>
           <artifactId>jetcd-core</artifactId>
-          <version>0.8.6</version>
+          <version>0.8.7</version>
         </dependency>
       </dependencies>
     </profile>

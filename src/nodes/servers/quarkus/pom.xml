@@ -12,8 +12,7 @@
   <artifactId>quarkus</artifactId>
 
   <properties>
-    <!-- A long-term support release. -->
-    <quarkus.version>3.33.2</quarkus.version>
+    <quarkus.version>4.0.2.1</quarkus.version>
   </properties>
 
   <dependencyManagement>
