@@ -39,7 +39,7 @@ public record BadInput(AnyStack stack, Severity severity, String rule, List<Stri
                 .toList();
 
         assertThat(findings).as("all: %s", stack.findings()).isNotEmpty();
-        Finding finding = findings.get(0);
+        Finding finding = findings.getFirst();
         assertThat(finding.severity()).isEqualTo(severity);
         assertThat(finding.toString()).contains(words);
         assertThat(List.of(finding.where(), finding.what(), finding.why(), finding.fix(), finding.source()))

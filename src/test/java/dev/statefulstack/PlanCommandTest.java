@@ -144,7 +144,7 @@ public class PlanCommandTest {
         assertThat(row("kafka-brokers-down", "--format", "json")).isEqualTo(1);
         Map<String, Object> report = new Yaml().load(out());
         assertThat(report).containsEntry("summary", "1 at risk");
-        Object verdict = ((List<?>) report.get("verdicts")).get(0);
+        Object verdict = ((List<?>) report.get("verdicts")).getFirst();
         assertThat(verdict)
                 .asInstanceOf(org.assertj.core.api.InstanceOfAssertFactories.map(String.class, Object.class))
                 .containsEntry("effect", "at-risk")

@@ -28,7 +28,7 @@ public final class Resources {
     public static <T extends HasMetadata> T only(AnyStack stack, Class<T> type) {
         List<T> found = all(stack, type);
         assertThat(found).hasSize(1);
-        return found.get(0);
+        return found.getFirst();
     }
 
     /** The object of the type with the name. */
@@ -41,7 +41,7 @@ public final class Resources {
 
     /** The container that runs the system. */
     public static Container container(StatefulSet set) {
-        return set.getSpec().getTemplate().getSpec().getContainers().get(0);
+        return set.getSpec().getTemplate().getSpec().getContainers().getFirst();
     }
 
     /** The environment of the StatefulSet with the name. */

@@ -40,7 +40,7 @@ public class PlacementBenchmark {
         for (int i = 0; i < count; i++) {
             Collections.shuffle(ids, random);
             List<Integer> replicas = List.copyOf(ids.subList(0, 3));
-            partitions.add(new Partition("t" + i / 50, i % 50, ids.get(0), replicas, replicas, List.of(), List.of()));
+            partitions.add(new Partition("t" + i / 50, i % 50, ids.getFirst(), replicas, replicas, List.of(), List.of()));
         }
         IntStream.range(0, 60).forEach(id -> brokers.put(id, "r" + id % 3));
     }

@@ -71,7 +71,7 @@ final class CassandraBackup {
             needs.add(BackupMethod.Need.RESTORE_JOB);
             files.addAll(List.of(security.caFiles(), Security.adminPasswordFile(security.adminPassword())));
         }
-        Group node = model.groups().get(0);
+        Group node = model.groups().getFirst();
         AdminClient client = BackupMethod.clientOf(
                 node,
                 jvmVariables(node),

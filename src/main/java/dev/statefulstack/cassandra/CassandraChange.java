@@ -114,7 +114,7 @@ public final class CassandraChange implements SystemComparison {
 
     static @Nullable Node node(Document document) {
         List<Node> nodes = Node.in(List.of(document));
-        return nodes.isEmpty() ? null : nodes.get(0);
+        return nodes.isEmpty() ? null : nodes.getFirst();
     }
 
     @Override

@@ -19,7 +19,7 @@ final class CassandraConnection {
     static Connection of(Settings settings, Connection common) {
         Connection all = common.withHostAndPort()
                 .with(KEYSPACE, CassandraLogins.keyspace(common.login().name()))
-                .with(DATACENTER, Layout.of(settings).centers().get(0).name())
+                .with(DATACENTER, Layout.of(settings).centers().getFirst().name())
                 .pass(SPRING_BOOT, "spring.cassandra.contact-points", Connection.ADDRESS)
                 .pass(SPRING_BOOT, "spring.cassandra.local-datacenter", DATACENTER)
                 .pass(SPRING_BOOT, "spring.cassandra.keyspace-name", KEYSPACE)

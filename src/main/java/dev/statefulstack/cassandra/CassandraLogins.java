@@ -103,7 +103,7 @@ final class CassandraLogins {
         }
         CassandraSecurityMode mode = CassandraSecurityMode.of(settings.security());
         String tlsName = mode.clientTls().acceptsTls()
-                ? settings.dns().service(centers.get(0).objectName())
+                ? settings.dns().service(centers.getFirst().objectName())
                 : "";
         return "{\n  \"secure\": " + mode.managesRoles()
                 + ",\n  \"tlsName\": " + quoted(tlsName)

@@ -60,10 +60,10 @@ final class CassandraRebuild implements Rebuild {
                 .filter(factor -> !factor.group(2).equals("0"))
                 .toList();
         return factors.size() == 1
-                && factors.get(0).group(2).equals("1")
+                && factors.getFirst().group(2).equals("1")
                 && (center.isEmpty()
                         || List.of(center, "replication_factor")
-                                .contains(factors.get(0).group(1)));
+                                .contains(factors.getFirst().group(1)));
     }
 
     @Override

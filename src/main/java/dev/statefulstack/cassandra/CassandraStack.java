@@ -273,7 +273,7 @@ public final class CassandraStack extends ServerBase<CassandraStack> implements 
      */
     public String contactPoint() {
         Settings settings = settings();
-        return contactPoint(settings, Layout.of(settings).centers().get(0));
+        return contactPoint(settings, Layout.of(settings).centers().getFirst());
     }
 
     /**
@@ -301,7 +301,7 @@ public final class CassandraStack extends ServerBase<CassandraStack> implements 
      * @throws InvalidStackException if there is a finding of severity error
      */
     public String localDataCenter() {
-        return Layout.of(settings()).centers().get(0).name();
+        return Layout.of(settings()).centers().getFirst().name();
     }
 
     private static String contactPoint(Settings settings, Layout.Center center) {
@@ -360,15 +360,15 @@ public final class CassandraStack extends ServerBase<CassandraStack> implements 
         // The first datacenter keeps its name and its Service, because clients are configured with both.
         List<DataCenter> centers = shape.options().values(CassandraOptions.DATA_CENTERS);
         if (!centers.isEmpty()) {
-            DataCenter first = centers.get(0);
+            DataCenter first = centers.getFirst();
             return small.set(
                     CassandraOptions.DATA_CENTERS,
-                    DataCenter.named(first.name()).rack(first.racks().get(0).name()));
+                    DataCenter.named(first.name()).rack(first.racks().getFirst().name()));
         }
         List<Rack> racks = shape.options().values(CassandraOptions.RACKS);
         return racks.isEmpty()
                 ? small
-                : small.set(CassandraOptions.RACKS, new Rack(racks.get(0).name(), null, true));
+                : small.set(CassandraOptions.RACKS, new Rack(racks.getFirst().name(), null, true));
     }
 
     @Override

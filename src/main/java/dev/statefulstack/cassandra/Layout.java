@@ -86,7 +86,7 @@ record Layout(List<Center> centers) {
                     ? settings.options().setting(CassandraOptions.DATA_CENTER_NAME)
                     : settings.options()
                             .setting(
-                                    racks.get(racks.size() - 1).initial()
+                                    racks.getLast().initial()
                                             ? CassandraOptions.RACKS
                                             : CassandraOptions.LATER_RACKS);
             centers.add(center(settings, only, about, !racks.isEmpty()));
@@ -147,14 +147,14 @@ record Layout(List<Center> centers) {
                 }
             }
             if (founding.size() == 1) {
-                RackPods only = founding.get(0);
+                RackPods only = founding.getFirst();
                 int count = only.remainingInitialReplicas() >= 3 ? 2 : 1;
                 seeds.addAll(only.identity().members(dns).subList(0, count));
             } else {
                 int most = pairs ? MAX_SEEDS : MAX_SEEDS - 1;
                 int count = Math.min(most, pairs ? founding.size() : founding.size() - 1);
                 for (int i = 0; i < count; i++) {
-                    seeds.add(founding.get(i).identity().members(dns).get(0));
+                    seeds.add(founding.get(i).identity().members(dns).getFirst());
                 }
             }
         }

@@ -49,7 +49,7 @@ final class SeedList {
         }
         if (own.isEmpty() && external) {
             add(
-                    seeds.get(0).isAddress() ? SeedCheck.SERVICE : SeedCheck.UNRESOLVABLE,
+                    seeds.getFirst().isAddress() ? SeedCheck.SERVICE : SeedCheck.UNRESOLVABLE,
                     "none of " + text + " is a pod of " + sets(),
                     "list at least one pod of each datacenter, by its DNS name");
         }

@@ -73,7 +73,7 @@ final class ServiceCheck implements ManifestCheck {
     private static void family(Document service, List<Node> nodes) {
         List<dev.statefulstack.tree.Node> families = Nodes.items(service.root(), "spec", "ipFamilies");
         boolean ipv6 = !families.isEmpty()
-                && families.get(0) instanceof ScalarNode family
+                && families.getFirst() instanceof ScalarNode family
                 && family.text().equals("IPv6");
         for (Node node : nodes) {
             String address = node.env(CassandraConfig.LISTEN_ADDRESS);

@@ -143,7 +143,7 @@ final class BudgetChange {
                 Amount amount = Amount.of(least);
                 healthy = amount == null ? 0 : amount.up(pods);
             }
-            boolean vote = workloads.size() == 1 && VoterList.isOf(workloads.get(0), documents);
+            boolean vote = workloads.size() == 1 && VoterList.isOf(workloads.getFirst(), documents);
             return new Budget(pods, healthy, vote);
         }
 

@@ -44,7 +44,7 @@ public final class CertificateChange {
                 Workload server = need.readers().stream()
                         .filter(Workload::isStatefulSet)
                         .findFirst()
-                        .orElse(need.readers().get(0));
+                        .orElse(need.readers().getFirst());
                 verdicts.add(
                         Effect.IN_PLACE,
                         NAMES,

@@ -348,7 +348,7 @@ public final class Change {
             for (Difference difference : metadata) {
                 paths.add(difference.path(1) + ": " + difference.values());
             }
-            Spot spot = pair.spot(metadata.get(0));
+            Spot spot = pair.spot(metadata.getFirst());
             verdicts.add(
                     Effect.NOTHING,
                     CommonRules.METADATA,

@@ -70,10 +70,10 @@ record ClusterUpgrade(Versions versions, KubernetesVersion from, KubernetesVersi
             }
         }
         if (passes(32)) {
-            verdicts.add(Effect.IN_PLACE, DNS, sets.get(0).pair().spot(), from + " -> " + to);
+            verdicts.add(Effect.IN_PLACE, DNS, sets.getFirst().pair().spot(), from + " -> " + to);
         }
         if (from.compareTo(to) < 0 && to.minor() < 34) {
-            verdicts.add(Effect.IN_PLACE, DEFAULTS, sets.get(0).pair().spot(), from + " -> " + to);
+            verdicts.add(Effect.IN_PLACE, DEFAULTS, sets.getFirst().pair().spot(), from + " -> " + to);
         }
     }
 

@@ -45,7 +45,7 @@ record DataRisks(ChangedObject subject, StatefulSetPair set, boolean systemCheck
     void check() {
         claims();
         for (Difference difference : subject.below("spec", "template", "spec")) {
-            String last = difference.path().get(difference.path().size() - 1);
+            String last = difference.path().getLast();
             boolean context = difference.path().contains("securityContext");
             if (context && List.of("fsGroup", "runAsUser", "runAsGroup").contains(last) && !isSame(last)) {
                 subject.add(
@@ -76,7 +76,7 @@ record DataRisks(ChangedObject subject, StatefulSetPair set, boolean systemCheck
         // The only one may have another name now.
         boolean alone = before.size() == 1 && set.after().containers().size() == 1;
         for (MapNode container : set.after().containers()) {
-            MapNode old = alone ? before.get(0) : container(set.before(), Nodes.text(container, "name"));
+            MapNode old = alone ? before.getFirst() : container(set.before(), Nodes.text(container, "name"));
             if (old == null || !security(set.before(), old, field).equals(security(set.after(), container, field))) {
                 return false;
             }

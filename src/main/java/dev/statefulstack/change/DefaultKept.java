@@ -50,7 +50,7 @@ final class DefaultKept {
             return; // It has to be created again anyway.
         }
         for (Difference difference : kept) {
-            String field = difference.path().get(difference.path().size() - 1);
+            String field = difference.path().getLast();
             String stored = Values.show(Objects.requireNonNull(difference.before()));
             String wanted = field + ": " + Values.show(Objects.requireNonNull(difference.after()));
             Harm harm = HARMS.get(wanted);

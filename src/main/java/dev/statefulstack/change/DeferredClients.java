@@ -35,7 +35,7 @@ record DeferredClients(List<Document> documents, String label, Set<String> value
         }
         Set<String> labels = new LinkedHashSet<>(List.of(Labels.INSTANCE));
         labels.addAll(new TreeSet<>(
-                Nodes.strings(last.get(0).root(), "metadata", "labels").keySet()));
+                Nodes.strings(last.getFirst().root(), "metadata", "labels").keySet()));
         for (String label : labels) {
             Set<String> values = new TreeSet<>();
             last.forEach(document -> values.add(value(document, label)));

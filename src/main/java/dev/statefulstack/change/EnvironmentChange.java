@@ -37,7 +37,7 @@ public final class EnvironmentChange {
     public record Mismatch(Document manifest, List<Document> live) {
         public String what() {
             String wanted = environment(manifest);
-            return "the cluster runs the environment '" + environment(live.get(0)) + "' in " + manifest.namespace()
+            return "the cluster runs the environment '" + environment(live.getFirst()) + "' in " + manifest.namespace()
                     + ", but these manifests "
                     + (wanted.isEmpty() ? "name no environment" : "are for '" + wanted + "'");
         }
@@ -45,7 +45,7 @@ public final class EnvironmentChange {
         /** Says what to do, with commands for this kubectl context; an empty one is the current one. */
         public String fix(String context) {
             String wanted = environment(manifest);
-            String fix = "select the right cluster with --context, or use the manifests of '" + environment(live.get(0))
+            String fix = "select the right cluster with --context, or use the manifests of '" + environment(live.getFirst())
                     + "'";
             if (wanted.isEmpty()) {
                 return fix;
@@ -148,7 +148,7 @@ public final class EnvironmentChange {
         adopted.forEach((environment, pairs) -> verdicts.add(
                 Effect.NOTHING,
                 CommonRules.METADATA,
-                pairs.get(0).spot("metadata"),
+                pairs.getFirst().spot("metadata"),
                 "annotations." + Labels.ENVIRONMENT + ": new: " + environment
                         + (pairs.size() == 1 ? "" : "; also on " + Counts.of(pairs.size() - 1, "other object"))));
     }

@@ -119,7 +119,7 @@ final class ObjectItems {
     }
 
     private void addField(SummaryItem field, List<Document> objects) {
-        SummaryItem item = objects.get(0).isGenerated()
+        SummaryItem item = objects.getFirst().isGenerated()
                         && COMPUTED.matcher(field.subject()).matches()
                 ? field.as(Kind.HELPER)
                 : field;
@@ -132,7 +132,7 @@ final class ObjectItems {
                             : item.worded(item.text() + " in " + String.join(", ", members)));
             return;
         }
-        Document first = objects.get(0);
+        Document first = objects.getFirst();
         boolean isWiring = now.isBuiltIn()
                 && Workload.templateOf(first.root()) != null
                 && (item.kind() != Kind.FIELD

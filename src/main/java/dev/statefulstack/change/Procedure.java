@@ -125,7 +125,7 @@ final class Procedure {
         // A member can be rebuilt only when the other steps have put all replicas in place.
         listed(after).stream()
                 .sorted(Comparator.comparing(
-                        step -> step.actions().get(0).operation() instanceof Operation.MoveVolumes))
+                        step -> step.actions().getFirst().operation() instanceof Operation.MoveVolumes))
                 .forEach(steps::add);
         return steps;
     }

@@ -132,7 +132,7 @@ final class Recreation {
                         .doneIf("\\(NotFound\\)|can not be less than"))
                 .toList();
         if (!commands.isEmpty()) {
-            commands.set(0, commands.get(0).requiring(returning));
+            commands.set(0, commands.getFirst().requiring(returning));
         }
         // A file system grows only while a pod mounts it.
         if (!claims.isEmpty() && before.replicas() > 0) {

@@ -22,12 +22,12 @@ public final class RequiredSecrets {
 
     /** Whether the step only confirms that Secrets exist. */
     public static boolean isCheck(Step step) {
-        return step.actions().get(0).operation() instanceof Operation.CheckSecrets;
+        return step.actions().getFirst().operation() instanceof Operation.CheckSecrets;
     }
 
     /** {@code apply} has created the Secrets before its first step. Journals sign the title of the step, so that one stays. */
     public static String titleInApply(Step step) {
-        if (!(step.actions().get(0).operation() instanceof Operation.CheckSecrets secrets)) {
+        if (!(step.actions().getFirst().operation() instanceof Operation.CheckSecrets secrets)) {
             return step.title();
         }
         return "Check that "
@@ -35,7 +35,7 @@ public final class RequiredSecrets {
     }
 
     private static String hasKeys(Operation.CheckSecrets check) {
-        return "the Secret " + check.names().get(0) + " has " + (check.keys().size() == 1 ? "the key " : "the keys ")
+        return "the Secret " + check.names().getFirst() + " has " + (check.keys().size() == 1 ? "the key " : "the keys ")
                 + String.join(", ", check.keys()) + ".";
     }
 

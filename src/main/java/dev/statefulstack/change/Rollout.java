@@ -55,7 +55,7 @@ record Rollout(Workload set, List<String> pods, KubernetesVersion version) {
     private String list() {
         return pods.size() <= 6
                 ? String.join(", ", pods)
-                : String.join(", ", pods.subList(0, 3)) + ", ... " + pods.get(pods.size() - 1);
+                : String.join(", ", pods.subList(0, 3)) + ", ... " + pods.getLast();
     }
 
     /** The fixed delay after each pod's containers have started. */
@@ -67,7 +67,7 @@ record Rollout(Workload set, List<String> pods, KubernetesVersion version) {
         if (firstProbe() > 0) {
             parts.add(firstProbe() + " s until the first probe");
         }
-        return parts.size() == 1 ? parts.get(0) : "(" + String.join(" + ", parts) + ")";
+        return parts.size() == 1 ? parts.getFirst() : "(" + String.join(" + ", parts) + ")";
     }
 
     private int minReady() {

@@ -161,7 +161,7 @@ final class Rotations {
         return candidates.stream()
                 .filter(candidate -> candidate.key().equals(source.key()))
                 .findFirst()
-                .orElse(candidates.get(0));
+                .orElse(candidates.getFirst());
     }
 
     private void add(Pair pair, Use use, @Nullable ValueSource old, ValueSource now, boolean conflicts) {

@@ -37,7 +37,7 @@ final class ScaleChange {
         if (differences.isEmpty() || set.before().replicas() == set.after().replicas()) {
             return;
         }
-        Difference difference = differences.get(0);
+        Difference difference = differences.getFirst();
         if (set.stops() || set.starts()) {
             StopAndStart change = new StopAndStart(set, subject.versions());
 
@@ -115,7 +115,7 @@ final class ScaleChange {
     }
 
     static String shown(List<String> pods) {
-        return pods.size() <= 4 ? String.join(", ", pods) : pods.get(0) + " ... " + pods.get(pods.size() - 1);
+        return pods.size() <= 4 ? String.join(", ", pods) : pods.getFirst() + " ... " + pods.getLast();
     }
 
     /** For a system without scaling rules. */

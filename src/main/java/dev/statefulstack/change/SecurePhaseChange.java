@@ -44,8 +44,8 @@ final class SecurePhaseChange {
         this.systems = systems;
         this.verdicts = verdicts;
         this.sets = sets;
-        from = sets.get(0).before().document().secureState();
-        to = sets.get(0).after().document().secureState();
+        from = sets.getFirst().before().document().secureState();
+        to = sets.getFirst().after().document().secureState();
     }
 
     static void check(Versions versions, List<SystemComparison> systems, Verdicts verdicts) {
@@ -63,7 +63,7 @@ final class SecurePhaseChange {
         if (sets.stream().noneMatch(this::isOfServers)) {
             return;
         }
-        if (sets.get(0).leavesHelm()) {
+        if (sets.getFirst().leavesHelm()) {
             refuse(
                     "the chart's cluster is taken over and secured at once",
                     "take it over without .secure first, then apply "
@@ -121,7 +121,7 @@ final class SecurePhaseChange {
         if (from.isPhase()) {
             remedy.before("await-phase", "Wait until " + from.call() + " has reached all members.", finished());
         }
-        String stack = sets.get(0).after().document().stackId();
+        String stack = sets.getFirst().after().document().stackId();
         switch (to) {
             case PREPARE ->
                 remedy.after(
@@ -160,7 +160,7 @@ final class SecurePhaseChange {
     private List<Action> finished() {
         List<Action> waits = new ArrayList<>();
         sets.forEach(set -> waits.addAll(Actions.rolled(set.before())));
-        String stack = sets.get(0).before().document().stackId();
+        String stack = sets.getFirst().before().document().stackId();
         for (Workload workload : Workload.in(versions.before().all())) {
             Document job = workload.document();
             if (job.kind().equals("Job")
@@ -192,6 +192,6 @@ final class SecurePhaseChange {
     }
 
     private Spot spot() {
-        return sets.get(0).pair().spot("metadata", "annotations");
+        return sets.getFirst().pair().spot("metadata", "annotations");
     }
 }

@@ -236,7 +236,7 @@ final class ServiceChange {
         List<Node> old = Nodes.items(before.root(), "spec", "ipFamilies");
         List<Node> now = Nodes.items(after.root(), "spec", "ipFamilies");
         boolean primary =
-                !old.isEmpty() && !now.isEmpty() && !Nodes.text(old.get(0)).equals(Nodes.text(now.get(0)));
+                !old.isEmpty() && !now.isEmpty() && !Nodes.text(old.getFirst()).equals(Nodes.text(now.getFirst()));
         if (primary) {
             subject.add(Effect.REJECTED, FAMILY, difference, difference.values(), recreate());
         } else if (old.isEmpty() && now.size() == 1) {
@@ -310,7 +310,7 @@ final class ServiceChange {
     // ---- ports
 
     private void ports(Difference difference) {
-        String field = difference.path().get(difference.path().size() - 1);
+        String field = difference.path().getLast();
         if (field.equals("name")) {
             subject.add(
                     Effect.IN_PLACE,
@@ -356,7 +356,7 @@ final class ServiceChange {
 
     /** Whether a whole port is added or removed, as opposed to one of its fields. */
     private static boolean isPort(Difference difference) {
-        return difference.path().get(difference.path().size() - 1).startsWith("[");
+        return difference.path().getLast().startsWith("[");
     }
 
     /** Reports a named targetPort that the pods get only with this change. */

@@ -72,7 +72,7 @@ final class SimultaneousRollouts {
             }
         }
         for (List<StatefulSetPair> sets : byService.values()) {
-            report(sets, "they share the Service " + sets.get(0).after().serviceName());
+            report(sets, "they share the Service " + sets.getFirst().after().serviceName());
         }
     }
 
@@ -86,11 +86,11 @@ final class SimultaneousRollouts {
             names.add(set.after().name());
             inTurn.add(set.after());
         }
-        if (reported.add(sets.get(0).after().namespace() + "/" + names)) {
+        if (reported.add(sets.getFirst().after().namespace() + "/" + names)) {
             verdicts.add(
                     Effect.AT_RISK,
                     TOGETHER,
-                    sets.get(0).pair().spot("spec", "template"),
+                    sets.getFirst().pair().spot("spec", "template"),
                     String.join(", ", names) + " restart at the same time; " + why,
                     remedy(inTurn));
         }

@@ -168,7 +168,7 @@ public final class Snapshot {
     public static Snapshot ofRevision(Path repository, String place, Kustomize kustomize) {
         Git git = new Git(repository);
         List<Source> files = reading(() -> files(git, place));
-        boolean isFile = files.size() == 1 && files.get(0).explicit();
+        boolean isFile = files.size() == 1 && files.getFirst().explicit();
         VersionFiles read = parse(place, files, new RevisionTree(git, place), kustomize);
         Snapshot all = required(new Snapshot(place, read, true, false));
         return isFile ? all.asPart() : all;

@@ -79,7 +79,7 @@ public final class StackContent {
     public MapNode json(String file) {
         for (String key : keys(file)) {
             MapNode object = EmbeddedJson.object(
-                    key, unread.getOrDefault(key, List.of("")).get(0));
+                    key, unread.getOrDefault(key, List.of("")).getFirst());
             if (object != null) {
                 unread.remove(key);
                 return object;

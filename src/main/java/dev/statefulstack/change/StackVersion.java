@@ -167,7 +167,7 @@ final class StackVersion {
         }
         return isAutoscaled()
                 ? "autoscaled replicas"
-                : Counts.of(pods(), members.get(0).isStatefulSet() ? "member" : "replica");
+                : Counts.of(pods(), members.getFirst().isStatefulSet() ? "member" : "replica");
     }
 
     /** {@code (3 server, 3 sentinel)}, if the members have several roles. */
@@ -182,7 +182,7 @@ final class StackVersion {
 
     List<String> features() {
         List<String> features = new ArrayList<>();
-        if (members.get(0).isStatefulSet()
+        if (members.getFirst().isStatefulSet()
                 && (secureState() == SecureState.SECURE
                         || SecretNeeds.in(documents, systems).stream().anyMatch(need -> need.certificate() != null))) {
             features.add("TLS");
@@ -218,7 +218,7 @@ final class StackVersion {
     }
 
     SecureState secureState() {
-        return members.get(0).document().secureState();
+        return members.getFirst().document().secureState();
     }
 
     /** The sizes of each workload, by its name and then by what they measure. */

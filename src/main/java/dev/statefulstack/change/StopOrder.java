@@ -85,7 +85,7 @@ record StopOrder(Versions versions, List<SystemComparison> systems) {
         // The manifests stop the last ones.
         for (List<StatefulSetPair> turn : turns.headMap(turns.lastKey()).values()) {
             remedy.justBefore(
-                    "stop-servers:" + turn.get(0).after().name(),
+                    "stop-servers:" + turn.getFirst().after().name(),
                     "Stop " + names(turn) + " before the other servers.",
                     stopServers(turn));
         }

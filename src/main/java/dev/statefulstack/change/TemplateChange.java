@@ -69,7 +69,7 @@ final class TemplateChange {
 
     /** The position of the first changed field represents all of them. */
     static Spot spot(ChangedObject subject, List<Difference> differences) {
-        Spot first = subject.pair().spot(differences.get(0));
+        Spot first = subject.pair().spot(differences.getFirst());
         return new Spot(subject.pair(), PATH, first.before(), first.after());
     }
 

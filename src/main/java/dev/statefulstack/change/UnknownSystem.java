@@ -122,7 +122,7 @@ final class UnknownSystem {
                                 "Read how new members join " + set.after().name()
                                         + ": do they discover the others automatically,"
                                         + " how do they get their data, and can clients reach "
-                                        + (added.size() == 1 ? added.get(0) : "them") + " before that?",
+                                        + (added.size() == 1 ? added.getFirst() : "them") + " before that?",
                                 List.of())
                         .then(Actions.rolled(set.after())));
     }

@@ -137,7 +137,7 @@ final class Unlisted {
                 stacks.computeIfAbsent(owner(each), first -> new ArrayList<>()).add(each));
         List<String> notes = new ArrayList<>();
         stacks.forEach((owner, objects) -> notes.add("note: these manifests may be only a part of the stack "
-                + objects.get(0).stackId() + ", so its other objects are left alone: "
+                + objects.getFirst().stackId() + ", so its other objects are left alone: "
                 + ShortList.of(objects.stream()
                         .map(each -> each.kind() + " " + each.name())
                         .toList())

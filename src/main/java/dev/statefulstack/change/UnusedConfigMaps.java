@@ -64,7 +64,7 @@ public final class UnusedConfigMaps {
         for (List<Document> documents : unused.values()) {
             List<String> words = new ArrayList<>(List.of("delete", "configmap"));
             documents.stream().map(Document::name).sorted().forEach(words::add);
-            note.add(KubectlText.call(documents.get(0), words.toArray(String[]::new)));
+            note.add(KubectlText.call(documents.getFirst(), words.toArray(String[]::new)));
         }
         return note.toString();
     }

@@ -37,9 +37,9 @@ final class WithheldSettings {
             List<Document> own =
                     rest.stream().filter(each -> each.stackId().equals(stack)).toList();
             if (!Workload.statefulSetsIn(own).isEmpty()) {
-                String instance = TurnOrder.instance(own.get(0));
+                String instance = TurnOrder.instance(own.getFirst());
                 instances.add(instance);
-                String source = hasNamesake(own.get(0)) ? "" : file.source();
+                String source = hasNamesake(own.getFirst()) ? "" : file.source();
                 notes.add("This rollout has " + substitution.replacement()
                         + (source.isEmpty() ? ", which statefulstack apply sets." : "."));
                 rest.removeAll(own);
@@ -56,9 +56,7 @@ final class WithheldSettings {
         if (!rest.isEmpty()) {
             boolean isSelectable =
                     parts.stream().noneMatch(part -> part.source().isEmpty());
-            parts.add(
-                    0,
-                    new Operation.Apply(
+            parts.addFirst(new Operation.Apply(
                             isSelectable ? file.source() : "", narrowed(file, " notin (" + instances + ")"), rest));
         }
         return parts;

@@ -98,7 +98,7 @@ final class WrongTypes {
                 is = was;
             }
         } else if (old != null && now != null && inNew.isEmpty()) {
-            Mismatch first = inOld.get(0);
+            Mismatch first = inOld.getFirst();
             own.add(
                     Effect.NOTHING,
                     OLD,

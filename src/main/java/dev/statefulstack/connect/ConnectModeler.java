@@ -102,7 +102,7 @@ record ConnectModeler(Settings settings) {
                                 WorkerConfig.STORES,
                                 "kafka",
                                 ConnectOptions.kafka(settings)
-                                        .get(0)
+                                        .getFirst()
                                         .connection()
                                         .reference(Connection.ADDRESS)));
         files.put(
@@ -147,7 +147,7 @@ record ConnectModeler(Settings settings) {
 
     private Storage storage(ConfigData config) {
         List<Storage.Files> files = secrets();
-        files.add(0, new Storage.Files("config", FOLDER, Storage.Files.Source.CONFIG_MAP, config.name()));
+        files.addFirst(new Storage.Files("config", FOLDER, Storage.Files.Source.CONFIG_MAP, config.name()));
         return new Storage(
                 List.of(),
                 List.of(

@@ -51,14 +51,14 @@ final class ConnectState {
     static DesiredState of(Settings settings) {
         ConnectModeler workers = new ConnectModeler(settings);
         ConnectSecurityMode mode = ConnectSecurityMode.of(settings);
-        Settings kafka = ConnectOptions.kafka(settings).get(0).server();
+        Settings kafka = ConnectOptions.kafka(settings).getFirst().server();
         Map<String, Object> connectors = new TreeMap<>();
         // Connect adds the name, and the Job compares all settings.
         Connector.in(settings)
                 .forEach(each -> connectors.put(
                         each.name(), each.with("name", each.name()).settings()));
         Map<String, String> client =
-                WorkerConfig.client(ConnectOptions.kafka(settings).get(0).connection());
+                WorkerConfig.client(ConnectOptions.kafka(settings).getFirst().connection());
         List<Env> env = env(settings, connectors.toString());
 
         Map<String, String> files = AdminProgram.files("Clients", "Groups");

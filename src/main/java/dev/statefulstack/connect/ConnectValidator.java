@@ -71,7 +71,7 @@ final class ConnectValidator extends ChecksBase {
         String value = line.get().value().strip();
         if (key.endsWith(".storage.replication.factor")) {
             int brokers =
-                    new DeclaredTopics(ConnectOptions.kafka(settings).get(0).server()).brokers();
+                    new DeclaredTopics(ConnectOptions.kafka(settings).getFirst().server()).brokers();
             if (ConfigContract.number(value, 0) > brokers) {
                 add(
                         IMPAIRED,
@@ -141,7 +141,7 @@ final class ConnectValidator extends ChecksBase {
             }
             return false;
         }
-        Settings own = calls.get(0).server();
+        Settings own = calls.getFirst().server();
         calls.stream()
                 .filter(each -> !each.server().name().equals(own.name()))
                 .forEach(each -> add(

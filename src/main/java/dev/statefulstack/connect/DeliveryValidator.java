@@ -59,7 +59,7 @@ final class DeliveryValidator extends ChecksBase {
 
     DeliveryValidator(Settings settings, Report report) {
         super(settings, report);
-        kafka = ConnectOptions.kafka(settings).get(0).server();
+        kafka = ConnectOptions.kafka(settings).getFirst().server();
         target = new DeclaredTopics(kafka);
         for (Option<Connector> option : List.of(ConnectOptions.CONNECTOR, ConnectOptions.CONNECTOR_CONFIG)) {
             for (Setting<Connector> call : settings.options().given(option)) {
@@ -127,7 +127,7 @@ final class DeliveryValidator extends ChecksBase {
                             FILTER,
                             call(capture, key),
                             "'" + pattern + "' in " + key + " matches no column of a captured table",
-                            "write schema.table.column, such as " + tables.get(0) + "."
+                            "write schema.table.column, such as " + tables.getFirst() + "."
                                     + pattern.pattern().replaceAll(".*\\W", ""));
                 }
             }
@@ -139,7 +139,7 @@ final class DeliveryValidator extends ChecksBase {
                         FILTER,
                         call(capture, key),
                         key + " matches no column of " + Counts.first(10, empty),
-                        "add their columns, such as " + empty.get(0) + "[.].*");
+                        "add their columns, such as " + empty.getFirst() + "[.].*");
             }
         }
     }

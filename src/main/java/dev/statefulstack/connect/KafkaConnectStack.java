@@ -59,7 +59,7 @@ public final class KafkaConnectStack extends WorkerBase<KafkaConnectStack> {
      */
     public KafkaConnectStack captures(PostgreSqlStack server, String database, String... tables) {
         List<String> arguments = new ArrayList<>(listOf(tables));
-        arguments.add(0, database);
+        arguments.addFirst(database);
         return use("captures", server, List.of(Grant.read(database)), new Capture(database, listOf(tables)), arguments);
     }
 

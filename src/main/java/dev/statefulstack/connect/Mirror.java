@@ -60,7 +60,7 @@ record Mirror() implements Purpose {
     private static Map<String, String> defaults(Connector source, Settings settings) {
         Map<String, String> all = new RecordSizes(settings).ofMirror();
         source.settings().forEach((key, value) -> all.put("source.cluster." + key, value));
-        WorkerConfig.client(ConnectOptions.kafka(settings).get(0).connection())
+        WorkerConfig.client(ConnectOptions.kafka(settings).getFirst().connection())
                 .forEach((key, value) -> all.put("target.cluster." + key, value));
         all.put("source.cluster.alias", source.name());
         all.put("target.cluster.alias", settings.name() + "-target");

@@ -24,7 +24,7 @@ final class WorkerConfig {
 
     static String text(Settings settings) {
         Map<String, String> all = rest(settings);
-        client(ConnectOptions.kafka(settings).get(0).connection())
+        client(ConnectOptions.kafka(settings).getFirst().connection())
                 .forEach((key, value) -> List.of("", "producer.", "consumer.", "admin.")
                         .forEach(prefix -> all.put(prefix + key, value)));
         all.put("group.id", settings.name());

@@ -152,7 +152,7 @@ public abstract class SystemStackBase<S extends SystemStackBase<S>> extends Serv
                     IMAGE,
                     settings.imageSetting(),
                     "'" + settings.imageText() + "' is not an official image of " + system.name(),
-                    unsupportedImageFix(isOfSystem ? last : system.images().get(0))));
+                    unsupportedImageFix(isOfSystem ? last : system.images().getFirst())));
         } else if (oldest != null && (version == null || !version.isAtLeast(oldest))) {
             report.add(settings.finding(
                     VERSION,
@@ -169,7 +169,7 @@ public abstract class SystemStackBase<S extends SystemStackBase<S>> extends Serv
             }
             if (!system.releases().isEmpty()) {
                 // An image with another name, such as patroni, has the same server as the default one.
-                new Advisories(known == null ? system.releases().get(0) : known, version).check(last, settings, report);
+                new Advisories(known == null ? system.releases().getFirst() : known, version).check(last, settings, report);
             }
         }
     }

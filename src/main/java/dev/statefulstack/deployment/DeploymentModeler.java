@@ -46,7 +46,7 @@ final class DeploymentModeler {
                         process.ports(),
                         process.container(),
                         process.storage(List.of()),
-                        lifecycle(settings, process, clientPorts(settings).get(0)))
+                        lifecycle(settings, process, clientPorts(settings).getFirst()))
                 .stateless();
         List<Port> each = new ArrayList<>(open);
         each.addAll(Port.withRole(process.ports(), Port.Role.METRICS));

@@ -67,7 +67,7 @@ public final class DeploymentStack extends ProcessBase<DeploymentStack> {
     public String target() {
         Settings settings = settings();
         return "dns:///" + settings.dns().service(Identity.headless(settings.name())) + ":"
-                + DeploymentModeler.clientPorts(settings).get(0).number();
+                + DeploymentModeler.clientPorts(settings).getFirst().number();
     }
 
     /** Omits {@code spec.replicas}, so that an autoscaler can set it. {@link #replicas} is then only the expected size. */

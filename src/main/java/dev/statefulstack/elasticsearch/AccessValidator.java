@@ -86,7 +86,7 @@ final class AccessValidator extends ChecksBase {
         String fix = "call .adminPassword(\"" + settings.name() + "-elastic\", \"password\") with a Secret and its key";
         add(PASSWORD_MISSING, tls, "the user elastic has no password", fix);
         if (!settings.loginSettings().isEmpty()) {
-            add(JOB_LOCKED_OUT, settings.loginSettings().get(0), "no option names the password of elastic", fix);
+            add(JOB_LOCKED_OUT, settings.loginSettings().getFirst(), "no option names the password of elastic", fix);
         }
     }
 

@@ -227,7 +227,7 @@ final class DiscoveryCheck implements ManifestCheck {
                         server.variantOf(JOINER),
                         "env " + setting,
                         "nodes without the role "
-                                + server.product().masterRoles().get(0) + " have this setting; their roles are "
+                                + server.product().masterRoles().getFirst() + " have this setting; their roles are "
                                 + server.value("node.roles"),
                         "set it only on the " + server.product().master() + "s");
             }

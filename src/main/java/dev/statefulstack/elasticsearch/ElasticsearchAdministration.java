@@ -128,6 +128,6 @@ final class ElasticsearchAdministration implements Administration {
     }
 
     static Server server(Workload set) {
-        return Server.in(List.of(set.document())).get(0);
+        return Server.in(List.of(set.document())).getFirst();
     }
 }

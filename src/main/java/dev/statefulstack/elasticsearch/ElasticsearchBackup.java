@@ -78,7 +78,7 @@ final class ElasticsearchBackup {
         List<Storage.Files> files =
                 hasTls ? List.of(security.caFiles(), Security.adminPasswordFile(security.adminPassword())) : List.of();
         AdminClient client = BackupMethod.clientOf(
-                model.groups().get(0),
+                model.groups().getFirst(),
                 List.of(),
                 new Storage(List.of(), List.of(), files),
                 List.of(ElasticsearchModeler.http(settings)));

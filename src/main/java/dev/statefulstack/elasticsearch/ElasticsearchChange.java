@@ -186,7 +186,7 @@ public final class ElasticsearchChange implements SystemComparison {
                 verdicts.add(
                         Effect.AT_RISK,
                         product.rule(ORDER, true),
-                        sets.get(0).pair().spot("spec", "template"),
+                        sets.getFirst().pair().spot("spec", "template"),
                         product.master() + "s and other nodes restart at the same time",
                         Remedy.steps().sequential(data));
             }
@@ -269,7 +269,7 @@ public final class ElasticsearchChange implements SystemComparison {
                 lost.add("data");
             }
             if (before.isMasterEligible() && !after.isMasterEligible()) {
-                lost.add(after.product().masterRoles().get(0));
+                lost.add(after.product().masterRoles().getFirst());
             }
             if (!lost.isEmpty()) {
                 add(

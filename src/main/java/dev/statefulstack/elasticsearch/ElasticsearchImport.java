@@ -99,7 +99,7 @@ public final class ElasticsearchImport extends ImportBase<ElasticsearchStack> {
             List<MapNode> sources = Nodes.maps(volume, "projected", "sources");
             if (Nodes.text(volume, "name").equals("elasticsearch-secrets") && !sources.isEmpty()) {
                 // The later sources hold keystore passwords.
-                calls.add("adminPassword", Nodes.text(sources.get(0), "secret", "name"), "elasticsearch-password");
+                calls.add("adminPassword", Nodes.text(sources.getFirst(), "secret", "name"), "elasticsearch-password");
             }
         }
     }

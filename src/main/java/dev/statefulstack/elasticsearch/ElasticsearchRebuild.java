@@ -61,7 +61,7 @@ final class ElasticsearchRebuild implements Rebuild {
                     .toList();
             return moving.isEmpty()
                     ? ""
-                    : "copying " + Counts.of(moving.size(), "shard") + ", such as " + moving.get(0);
+                    : "copying " + Counts.of(moving.size(), "shard") + ", such as " + moving.getFirst();
         });
     }
 

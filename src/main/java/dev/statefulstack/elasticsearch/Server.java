@@ -171,7 +171,7 @@ final class Server extends ServerContainer {
                 return name;
             }
         }
-        return product.initialMastersSettings().get(0);
+        return product.initialMastersSettings().getFirst();
     }
 
     /** Whether no seed hosts are configured. OpenSearch still reads the older Zen setting. */

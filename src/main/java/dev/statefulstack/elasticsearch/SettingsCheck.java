@@ -81,7 +81,7 @@ final class SettingsCheck implements ManifestCheck {
 
     private static void shell(Server server) {
         List<Node> command = Nodes.items(server.container(), "command");
-        if (!command.isEmpty() && command.get(0) instanceof ScalarNode program) {
+        if (!command.isEmpty() && command.getFirst() instanceof ScalarNode program) {
             String name = program.text();
             if (name.equals("sh") || name.endsWith("/sh")) {
                 server.report(

@@ -62,12 +62,12 @@ record Topology(List<NodeSet> sets, boolean singleNode) {
     }
 
     NodeSet masterSet() {
-        return sets.get(0);
+        return sets.getFirst();
     }
 
     /** The nodes that serve clients: never the dedicated masters. */
     NodeSet clientSet() {
-        return sets.get(sets.size() - 1);
+        return sets.getLast();
     }
 
     /** The initial master nodes. */

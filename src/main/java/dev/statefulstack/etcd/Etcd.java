@@ -137,7 +137,7 @@ public final class Etcd {
 
     /** A member must be added before it starts, and counts as failed until then, so only one is added at a time. */
     private static Remedy grow(StatefulSetPair set) {
-        Server now = SPEC.servers(set.after()).get(0);
+        Server now = SPEC.servers(set.after()).getFirst();
         if (set.addedPods().size() > 1) {
             return Remedy.fix("add one member at a time: apply " + (set.before().replicas() + 1)
                     + " replicas, and the next one when all members are healthy");
@@ -149,7 +149,7 @@ public final class Etcd {
                             : "set --initial-cluster-state=existing, so that the new member joins the cluster instead of"
                                     + " bootstrapping a new one");
         }
-        String added = set.addedPods().get(0);
+        String added = set.addedPods().getFirst();
         return Remedy.steps()
                 .before(
                         "add-member",
@@ -197,8 +197,8 @@ public final class Etcd {
             return Remedy.fix("remove one member at a time: apply "
                     + (set.before().replicas() - 1) + " replicas, and the next number when all members are healthy");
         }
-        Server now = SPEC.servers(set.after()).get(0);
-        String removed = set.removedPods().get(0);
+        Server now = SPEC.servers(set.after()).getFirst();
+        String removed = set.removedPods().getFirst();
         String peer = set.before().firstPod();
         Action removal = removal(set.before(), now, peer, removed);
         Consumer<Console> isNoMember = console -> {
@@ -225,7 +225,7 @@ public final class Etcd {
             return Remedy.fix("keep the version, or restore a snapshot of " + series(is)
                     + " into a new cluster: etcd downgrades one minor version at a time, and not below 3.5");
         }
-        Server now = SPEC.servers(set.after()).get(0);
+        Server now = SPEC.servers(set.after()).getFirst();
         String pod = set.before().firstPod();
         // A rollout reaches this pod last, and the etcdctl of 3.5 lacks the command.
         Action enable = Actions.of(set.before(), etcdctl(pod, now, "downgrade", "enable", series(is)))

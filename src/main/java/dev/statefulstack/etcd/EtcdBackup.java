@@ -30,7 +30,7 @@ final class EtcdBackup {
                         mode.activePeerPort().scheme,
                         "peer-port",
                         Integer.toString(Port.withRole(members.ports(), Port.Role.PEER)
-                                .get(0)
+                                .getFirst()
                                 .number()));
         AdminClient client = BackupMethod.clientOf(
                 members,

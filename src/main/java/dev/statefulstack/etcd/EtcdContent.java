@@ -26,8 +26,8 @@ final class EtcdContent {
             List<String> words = List.of(line.split(" ", -1));
             for (String permission : words.subList(1, words.size())) {
                 String name = permission.replaceFirst("^\\w+:/(.+)/$", "$1");
-                if (!name.equals(words.get(0))) {
-                    content.grantsData(words.get(0), name, !permission.startsWith("read:"));
+                if (!name.equals(words.getFirst())) {
+                    content.grantsData(words.getFirst(), name, !permission.startsWith("read:"));
                 }
             }
         }

@@ -68,9 +68,9 @@ final class EtcdLogins {
 
     /** The first member answers before the client Service has endpoints, and the Service while that member is down. */
     private static AdminClient client(Settings settings, StackModel model) {
-        Group members = model.groups().get(0);
-        Port port = Port.tcpClientPorts(members.ports()).get(0);
-        String first = members.identity().members(settings.dns()).get(0).host();
+        Group members = model.groups().getFirst();
+        Port port = Port.tcpClientPorts(members.ports()).getFirst();
+        String first = members.identity().members(settings.dns()).getFirst().host();
         String service = settings.dns().service(settings.name());
         List<Env> env = new ArrayList<>(EtcdSecurity.etcdctlVariables(settings.security(), SecurePaths.CA + "/ca.crt"));
         env.add(Env.of(

@@ -39,7 +39,7 @@ final class EtcdRecovery {
 
     static List<String> commands(Recovery.Loss loss) {
         Workload set = loss.set();
-        Server server = Etcd.SPEC.servers(set).get(0);
+        Server server = Etcd.SPEC.servers(set).getFirst();
         if (Etcd.setting(server, STATE).equals("existing")) {
             return List.of();
         }

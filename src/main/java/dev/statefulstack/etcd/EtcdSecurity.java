@@ -101,7 +101,7 @@ final class EtcdSecurity {
         if (!mode.hasClientTls()) {
             return model;
         }
-        Group members = model.groups().get(0);
+        Group members = model.groups().getFirst();
         Storage storage = members.storage();
         List<Storage.Files> files = new ArrayList<>(storage.files());
         files.add(security.tlsFiles());

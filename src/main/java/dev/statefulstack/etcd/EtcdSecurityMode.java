@@ -62,7 +62,7 @@ record EtcdSecurityMode(List<String> clientSchemes, List<PeerPort> peerPorts, bo
     }
 
     PeerPort activePeerPort() {
-        return peerPorts.get(0);
+        return peerPorts.getFirst();
     }
 
     boolean hasPeerTls() {

@@ -148,7 +148,7 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
 
     @Override
     protected BackupMethod backupMethod(Settings settings, StackModel model) {
-        return EtcdBackup.method(settings, model.groups().get(0), quota(settings));
+        return EtcdBackup.method(settings, model.groups().getFirst(), quota(settings));
     }
 
     @Override
@@ -291,7 +291,7 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
                         "--listen-client-urls=",
                         Peers.self(listenClients.toString().replace("{host}", "0.0.0.0")))
                 .arg("--initial-advertise-peer-urls=", Peers.self(peer))
-                .arg("--advertise-client-urls=", Peers.self(mode.clientSchemes().get(0) + client))
+                .arg("--advertise-client-urls=", Peers.self(mode.clientSchemes().getFirst() + client))
                 .arg("--initial-cluster=", Peers.all("{name}=" + peer))
                 .arg("--initial-cluster-state=" + (isBootstrapped(settings) ? "existing" : "new"))
                 .arg("--initial-cluster-token=" + settings.target().namespace() + "-" + settings.name())

@@ -25,8 +25,8 @@ final class EtcdTlsChange {
             if (before.isEmpty() || after.isEmpty()) {
                 continue;
             }
-            Server old = before.get(0);
-            Server now = after.get(0);
+            Server old = before.getFirst();
+            Server now = after.getFirst();
             if ((isTlsOnly(old) && isPlainOnly(now)) || (isPlainOnly(old) && isTlsOnly(now))) {
                 verdicts.add(
                         Effect.AT_RISK,

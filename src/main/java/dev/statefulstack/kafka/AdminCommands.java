@@ -58,7 +58,7 @@ final class AdminCommands {
                 return listener;
             }
         }
-        return all.isEmpty() ? new ListenerAddress("PLAINTEXT", "localhost", "9092") : all.get(0);
+        return all.isEmpty() ? new ListenerAddress("PLAINTEXT", "localhost", "9092") : all.getFirst();
     }
 
     private boolean isPlaintext() {

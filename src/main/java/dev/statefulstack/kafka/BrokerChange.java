@@ -212,7 +212,7 @@ final class BrokerChange {
                                                 Remedy.steps().delete(gone.document()),
                                                 old,
                                                 old.set().pods(),
-                                                staying.get(0),
+                                                staying.getFirst(),
                                                 versions),
                                         old.set(),
                                         staying.stream()

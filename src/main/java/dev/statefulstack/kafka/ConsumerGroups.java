@@ -90,14 +90,14 @@ final class ConsumerGroups {
     private static ConsumerCheck.Lag sum(List<MatchResult> rows) {
         boolean isKnown = rows.stream().noneMatch(row -> row.group(3).equals("-"));
         return new ConsumerCheck.Lag(
-                rows.get(0).group(1),
-                rows.get(0).group(2),
+                rows.getFirst().group(1),
+                rows.getFirst().group(2),
                 isKnown
                         ? rows.stream()
                                 .mapToLong(row -> Math.max(0, Long.parseLong(row.group(3))))
                                 .sum()
                         : null,
-                rows.get(0).groupCount() < 4
+                rows.getFirst().groupCount() < 4
                         ? null
                         : (Integer) (int) rows.stream()
                                 .map(row -> row.group(4))

@@ -350,7 +350,7 @@ public final class KafkaChange implements SystemComparison {
         /** Uses a broker, because the tools fail against a controller. Source: apache/kafka issue 19198. */
         private static AdminCommands tools(Server server, Documents documents) {
             List<Server> brokers = BrokerChange.brokersOfCluster(server, documents);
-            return new AdminCommands(brokers.isEmpty() ? server : brokers.get(0));
+            return new AdminCommands(brokers.isEmpty() ? server : brokers.getFirst());
         }
 
         /** An upgrade keeps the old metadata version, so a rollback stays possible. Source: FeatureCommand of 4.4.0, tested. */

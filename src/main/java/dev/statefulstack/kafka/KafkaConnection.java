@@ -66,8 +66,8 @@ final class KafkaConnection {
         if (groups.isEmpty()) {
             return connection.with(GROUP, connection.login().name());
         }
-        return groups.size() == 1 && !groups.get(0).isPrefix()
-                ? connection.with(GROUP, groups.get(0).name())
+        return groups.size() == 1 && !groups.getFirst().isPrefix()
+                ? connection.with(GROUP, groups.getFirst().name())
                 : connection;
     }
 

@@ -91,7 +91,7 @@ final class KafkaHealth {
         }
         List<Fact> facts = new ArrayList<>();
         if (!offline.isEmpty()) {
-            facts.add(Fact.degraded(Counts.of(offline.size(), "offline partition") + ", such as " + offline.get(0))
+            facts.add(Fact.degraded(Counts.of(offline.size(), "offline partition") + ", such as " + offline.getFirst())
                     .behind(offline.size())
                     .aboutCluster()
                     .why("a partition without a leader serves no reads or writes. Start a broker that has its data"));
@@ -99,7 +99,7 @@ final class KafkaHealth {
         if (!underReplicated.isEmpty()) {
             facts.add(
                     Fact.degraded(Counts.of(underReplicated.size(), "under-replicated partition") + ", such as "
-                                    + underReplicated.get(0) + "; not in sync: "
+                                    + underReplicated.getFirst() + "; not in sync: "
                                     + (behind.size() == 1 ? "broker " : "brokers ") + String.join(", ", behind))
                             .behind(missingReplicas)
                             .aboutCluster()
@@ -157,7 +157,7 @@ final class KafkaHealth {
         return strays.isEmpty()
                 ? List.of()
                 : List.of(Fact.problem("this broker has stray partitions that are not in the cluster metadata: "
-                                + strays.get(0) + (strays.size() > 1 ? " and " + (strays.size() - 1) + " more" : ""))
+                                + strays.getFirst() + (strays.size() > 1 ? " and " + (strays.size() - 1) + " more" : ""))
                         .why("either they were deleted or reassigned while the broker was down, or empty controllers"
                                 + " have replaced the metadata. If topics are missing, these directories may be the"
                                 + " only copy: keep the volume, and do not create the topics again"));

@@ -96,7 +96,7 @@ final class KafkaModeler {
 
     List<String> certificateNames() {
         List<NodeGroup> brokers = brokers(nodes());
-        String headless = brokers.get(0).identity().headless();
+        String headless = brokers.getFirst().identity().headless();
         List<String> names = settings.dns().certificateNames(List.of(headless), settings.name());
         if (external != null) {
             names.addAll(external.certificateNames(identities(brokers)));
@@ -115,7 +115,7 @@ final class KafkaModeler {
     }
 
     AdminJobs adminJobs() {
-        return new AdminJobs(settings, image, brokers(nodes()).get(0));
+        return new AdminJobs(settings, image, brokers(nodes()).getFirst());
     }
 
     /** The node groups, with the controllers first. */
@@ -161,13 +161,13 @@ final class KafkaModeler {
     StackModel model() {
         List<NodeGroup> all = nodes();
         List<NodeGroup> brokers = brokers(all);
-        NodeGroup serving = brokers.get(0);
+        NodeGroup serving = brokers.getFirst();
         List<Group> groups = new ArrayList<>();
         List<ServiceModel> accesses = new ArrayList<>();
         List<Safeguards> guards = new ArrayList<>();
         for (NodeGroup nodes : all) {
             Identity identity = nodes.identity();
-            groups.add(group(nodes, all.get(0)));
+            groups.add(group(nodes, all.getFirst()));
             if (nodes.kind().isBroker()
                     && !identity.group().equals(serving.identity().group())) {
                 // The first broker group's Services, PodDisruptionBudget and NetworkPolicy also cover this one.
@@ -190,7 +190,7 @@ final class KafkaModeler {
                 String.valueOf(image.version()),
                 new StackModel.Parts(
                         groups, accesses, guards, configs(serving), tasks(brokers), monitors(), certificates()));
-        return KafkaGate.applyTo(model, all.get(0), image, listeners);
+        return KafkaGate.applyTo(model, all.getFirst(), image, listeners);
     }
 
     private List<Monitor> monitors() {
@@ -247,7 +247,7 @@ final class KafkaModeler {
         if (scram != null) {
             tasks.add(ScramUsers.task(tool, scram));
         }
-        if (CertificateRenewal.isNeeded(brokers.get(0))) {
+        if (CertificateRenewal.isNeeded(brokers.getFirst())) {
             tasks.add(CertificateRenewal.task(tool, identities(brokers)));
         }
         return tasks;

@@ -47,7 +47,7 @@ final class LagExporter {
     /** Adds the exporter to the monitor of {@code metrics}, if there is one. */
     static Monitor addTo(List<Monitor> monitors, Settings settings) {
         Monitor base =
-                monitors.isEmpty() ? new Monitor(List.of(), List.of(), List.of(), null, List.of()) : monitors.get(0);
+                monitors.isEmpty() ? new Monitor(List.of(), List.of(), List.of(), null, List.of()) : monitors.getFirst();
         List<Monitor.Endpoint> endpoints = new ArrayList<>(base.endpoints());
         endpoints.add(new Monitor.Endpoint(PURPOSE, null));
         return new Monitor(endpoints, List.of(of(settings)), base.scrapers(), base.labels(), base.ruleGroups());
@@ -98,7 +98,7 @@ final class LagExporter {
         }
         if (listener.usesSasl()) {
             Listener.addFileProvider(config);
-            config.put("sasl.mechanism", Sasl.SCRAM_MECHANISMS.get(0));
+            config.put("sasl.mechanism", Sasl.SCRAM_MECHANISMS.getFirst());
             config.put(
                     "sasl.jaas.config",
                     "org.apache.kafka.common.security.scram.ScramLoginModule required username=\""

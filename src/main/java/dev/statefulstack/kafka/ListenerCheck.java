@@ -281,7 +281,7 @@ final class ListenerCheck implements ManifestCheck {
         private boolean selectsOnlyThisPod(ServiceDocument service) {
             List<Workload> selected = all.servedBy(service);
             return selected.size() == 1
-                    && selected.get(0).name().equals(server.set().name());
+                    && selected.getFirst().name().equals(server.set().name());
         }
 
         /** Whether the Service forwards the port to the target; true if a variable hides either. */

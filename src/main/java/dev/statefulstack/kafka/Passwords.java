@@ -62,21 +62,21 @@ final class Passwords {
             for (String user : scram.users()) {
                 users.put(
                         user,
-                        new ClientNeeds.User(Sasl.SCRAM_MECHANISMS.get(0), new Env.SecretKey(scram.secret(), user)));
+                        new ClientNeeds.User(Sasl.SCRAM_MECHANISMS.getFirst(), new Env.SecretKey(scram.secret(), user)));
             }
         }
         KafkaSecurityMode mode = KafkaSecurityMode.of(settings);
         if (offersScram(settings)) {
             // A login replaces a user of its name only when the applications switch.
             settings.security()
-                    .users(Sasl.SCRAM_MECHANISMS.get(0))
+                    .users(Sasl.SCRAM_MECHANISMS.getFirst())
                     .forEach(mode.hasSecureListeners() ? users::put : users::putIfAbsent);
         }
         if (mode.managesAcls()) {
             users.put(
                     ADMIN,
                     new ClientNeeds.User(
-                            Sasl.SCRAM_MECHANISMS.get(0), settings.security().adminPassword()));
+                            Sasl.SCRAM_MECHANISMS.getFirst(), settings.security().adminPassword()));
         }
         return users;
     }

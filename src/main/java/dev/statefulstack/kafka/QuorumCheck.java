@@ -87,7 +87,7 @@ final class QuorumCheck implements ManifestCheck {
             if (server.needsZooKeeper()) {
                 continue;
             }
-            clusterId(server, servers.get(0));
+            clusterId(server, servers.getFirst());
             if (!server.isUnseenSetting(ConfigKey.VOTERS)) {
                 String voters = server.setting(ConfigKey.VOTERS);
                 if (seen.add(voters)) {
@@ -96,8 +96,8 @@ final class QuorumCheck implements ManifestCheck {
                                 DIFFER,
                                 ConfigKey.VOTERS,
                                 "the voter list is '" + voters + "', and that of "
-                                        + servers.get(0).set().name() + " is '"
-                                        + servers.get(0).setting(ConfigKey.VOTERS) + "'",
+                                        + servers.getFirst().set().name() + " is '"
+                                        + servers.getFirst().setting(ConfigKey.VOTERS) + "'",
                                 "use the same list in both");
                     }
                     voters(server, servers);

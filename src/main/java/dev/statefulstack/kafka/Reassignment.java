@@ -124,7 +124,7 @@ final class Reassignment {
         }
         if (state.partitions().stream()
                 .anyMatch(
-                        partition -> partition.leader() != partition.replicas().get(0))) {
+                        partition -> partition.leader() != partition.replicas().getFirst())) {
             console.say("electing the preferred leaders");
             tools.run("kafka-leader-election", "--election-type", "preferred", "--all-topic-partitions");
         }

@@ -69,7 +69,7 @@ final class RemovedUsers {
                             "--entity-name",
                             user,
                             "--delete-config",
-                            Sasl.SCRAM_MECHANISMS.get(0))
+                            Sasl.SCRAM_MECHANISMS.getFirst())
                     .doneIf("does not exist")
                     .deletingData());
         }

@@ -186,7 +186,7 @@ final class SecurityValidator extends ChecksBase {
             }
         }
         if (!settings.loginSettings().isEmpty() && KafkaState.authenticates(settings)) {
-            Setting<Login> first = settings.loginSettings().get(0);
+            Setting<Login> first = settings.loginSettings().getFirst();
             if (!Passwords.offersScram(settings)) {
                 add(LOGIN_WITHOUT_SCRAM, first, "the listener CLIENT does not offer SCRAM", "call .secure()");
             } else if (!KafkaState.hasAuthorizer(settings)) {

@@ -69,7 +69,7 @@ record VoterSwap(Rebuild.Scene scene) {
         return member.items(ConfigKey.VOTERS).stream()
                 .filter(voter -> voter.startsWith(id + "@"))
                 .map(voter ->
-                        member.items(ConfigKey.CONTROLLER_LISTENERS).get(0) + "://" + voter.substring(id.length() + 1))
+                        member.items(ConfigKey.CONTROLLER_LISTENERS).getFirst() + "://" + voter.substring(id.length() + 1))
                 .findFirst()
                 .orElseThrow(
                         () -> scene.console()

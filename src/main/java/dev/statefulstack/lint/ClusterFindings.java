@@ -47,7 +47,7 @@ final class ClusterFindings {
         for (Finding finding : found) {
             List<Finding> same = here.computeIfAbsent(Place.of(finding), each -> new ArrayList<>());
             // Another path is another copy of a base.
-            if (same.isEmpty() || same.get(0).path().equals(finding.path())) {
+            if (same.isEmpty() || same.getFirst().path().equals(finding.path())) {
                 same.add(finding);
             }
         }
@@ -58,7 +58,7 @@ final class ClusterFindings {
     }
 
     private static boolean isWorse(List<Finding> one, List<Finding> other) {
-        return one.get(0).severity().compareTo(other.get(0).severity()) < 0;
+        return one.getFirst().severity().compareTo(other.getFirst().severity()) < 0;
     }
 
     List<Finding> findings() {

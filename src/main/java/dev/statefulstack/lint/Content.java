@@ -113,7 +113,7 @@ final class Content {
      * @param edit applied to each manifest
      */
     List<Document> documents(Clusters.Cluster<Manifest> cluster, UnaryOperator<MapNode> edit, Report report) {
-        List<Manifest> own = cluster.versions().get(0);
+        List<Manifest> own = cluster.versions().getFirst();
         String assumed = namespace.isEmpty() ? onlyNamespace(own) : namespace;
         List<Document> documents = new ArrayList<>();
         Map<String, List<Document>> byFile = new LinkedHashMap<>();

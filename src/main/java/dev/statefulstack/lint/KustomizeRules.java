@@ -55,11 +55,11 @@ final class KustomizeRules {
         unused.addAll(rendering.ofUnusedComponents());
         for (Source file : unused) {
             List<YamlDocument> documents = rendering.parsed(file).documents();
-            if (!documents.isEmpty() && Nodes.find(documents.get(0).root(), "metadata", "name") != null) {
+            if (!documents.isEmpty() && Nodes.find(documents.getFirst().root(), "metadata", "name") != null) {
                 findings.add(new Finding(
                         UNLISTED,
                         file.name(),
-                        documents.get(0).root().position(),
+                        documents.getFirst().root().position(),
                         "no kustomization that is built lists this file",
                         "add it to resources, or pass the file itself to check it",
                         ""));
@@ -72,13 +72,13 @@ final class KustomizeRules {
     static List<String> notes(Rendering rendering) {
         Map<NotBuilt.Cause, List<NotBuilt>> byCause = new LinkedHashMap<>();
         for (Rendering.Incomplete each : rendering.incomplete()) {
-            NotBuilt first = each.reasons().get(0);
+            NotBuilt first = each.reasons().getFirst();
             byCause.computeIfAbsent(first.cause(), cause -> new ArrayList<>()).add(first);
         }
         List<String> notes = new ArrayList<>();
         byCause.forEach((cause, all) -> notes.add(Counts.of(all.size(), "kustomization was", "kustomizations were")
                 + " not built, because " + cause.summary() + " ("
-                + (all.size() == 1 ? "" : "first at ") + all.get(0).position() + "); " + cause.fix()));
+                + (all.size() == 1 ? "" : "first at ") + all.getFirst().position() + "); " + cause.fix()));
         return notes;
     }
 }

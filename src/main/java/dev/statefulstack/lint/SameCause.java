@@ -52,7 +52,7 @@ final class SameCause {
     }
 
     private static Finding merge(String reason, List<Finding> same) {
-        Finding first = same.get(0);
+        Finding first = same.getFirst();
         if (same.size() == 1) {
             return first;
         }

@@ -83,7 +83,7 @@ public final class ClientView implements Env.Source {
                 dns.service(access.name()),
                 hosts,
                 access.ports(),
-                access.ports().get(0),
+                access.ports().getFirst(),
                 model.target().namespace(),
                 model.labels().annotations().containsKey(Labels.SECURE),
                 needs);

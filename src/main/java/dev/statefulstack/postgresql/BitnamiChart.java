@@ -29,7 +29,7 @@ enum BitnamiChart {
     }
 
     static BitnamiChart of(BitnamiRelease release, String set) {
-        if (set.equals(names(release).get(0))) {
+        if (set.equals(names(release).getFirst())) {
             return STANDALONE;
         }
         return set.endsWith(PRIMARY) ? REPLICATION : set.endsWith(SERVERS) ? HA : STANDALONE;

@@ -43,7 +43,7 @@ final class HbaLine {
                 fields.add(new ArrayList<>());
             }
             String text = stripped.substring(start, at);
-            fields.get(fields.size() - 1).add(new Token(text.replace("\"", ""), text.startsWith("\"")));
+            fields.getLast().add(new Token(text.replace("\"", ""), text.startsWith("\"")));
             continuesField = stripped.startsWith(",", at);
         }
         return fields;

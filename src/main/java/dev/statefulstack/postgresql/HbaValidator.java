@@ -73,13 +73,13 @@ final class HbaValidator extends ChecksBase {
         if (fields == null || fields.isEmpty() || fields.get(0).size() > 1) {
             return MALFORMED;
         }
-        String type = fields.get(0).get(0).text();
+        String type = fields.get(0).getFirst().text();
         if (type.equals("local")) {
             return new HbaMistake(
                     "an earlier line already trusts all local connections, which Patroni needs", "remove it");
         }
         if (type.matches("include(_if_exists|_dir)?") && fields.size() == 2) {
-            return include(line, type, fields.get(1).get(0).text());
+            return include(line, type, fields.get(1).getFirst().text());
         }
         if (!type.matches("host(ssl|nossl|gssenc|nogssenc)?") || fields.size() < 5) {
             return MALFORMED;
@@ -87,8 +87,8 @@ final class HbaValidator extends ChecksBase {
         if (fields.get(3).size() > 1) {
             return new HbaMistake("a line takes one address", "call .hba(line) once for each address");
         }
-        String address = fields.get(3).get(0).text();
-        String next = fields.get(4).get(0).text();
+        String address = fields.get(3).getFirst().text();
+        String next = fields.get(4).getFirst().text();
         boolean hasMask = HbaAddress.looksNumeric(address) && HbaAddress.looksNumeric(next);
         int methodAt = hasMask ? 5 : 4;
         if (fields.size() <= methodAt
@@ -101,7 +101,7 @@ final class HbaValidator extends ChecksBase {
         // The content of a variable or a file is unknown here.
         boolean isIndirect = Placeholders.areIn(address) || address.startsWith("@");
         HbaMistake mistake = isIndirect ? null : HbaAddress.mistake(address, hasMask ? next : null);
-        String name = fields.get(methodAt).get(0).text();
+        String name = fields.get(methodAt).getFirst().text();
         List<String> options = new ArrayList<>();
         fields.subList(methodAt + 1, fields.size()).forEach(field -> options.addAll(texts(field)));
         HbaMethod method = new HbaMethod(name, type.equals("hostssl"), options);
@@ -136,8 +136,8 @@ final class HbaValidator extends ChecksBase {
     }
 
     private void loaded(Setting<String> line, List<List<Token>> fields, HbaMethod method, boolean rejects) {
-        String type = fields.get(0).get(0).text();
-        String address = fields.get(3).get(0).text();
+        String type = fields.get(0).getFirst().text();
+        String address = fields.get(3).getFirst().text();
         for (List<Token> names : fields.subList(1, 4)) {
             for (Token name : names) {
                 if (!name.isQuoted() && name.text().matches("@.+")) {

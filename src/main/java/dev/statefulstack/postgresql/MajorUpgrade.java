@@ -159,7 +159,7 @@ final class MajorUpgrade {
                 cutOver());
         remedy.justBefore(
                 "upgrade-start",
-                "Start " + name + (replicas.isEmpty() ? "" : " without " + replicas.get(0)) + ". The downtime ends.",
+                "Start " + name + (replicas.isEmpty() ? "" : " without " + replicas.getFirst()) + ". The downtime ends.",
                 start());
         remedy.justBefore("upgrade-analyze", "Refresh the statistics of " + name + ".", refresh());
         remedy.justBefore(
@@ -220,7 +220,7 @@ final class MajorUpgrade {
         actions.add(Actions.gone(set, List.of(set.firstPod())));
         actions.set(
                 0,
-                actions.get(0)
+                actions.getFirst()
                         .requiring(Preconditions.beforeStop(set, List.of(set.firstPod()), this::checkNoObstacles)));
         return actions;
     }
@@ -316,7 +316,7 @@ final class MajorUpgrade {
 
     /** No server runs yet, so the evidence is that the upgraded volume and the last old one exist. */
     private void checkCopiesRemain(Console console) {
-        for (String pod : List.of(set.firstPod(), replicas.get(0))) {
+        for (String pod : List.of(set.firstPod(), replicas.getFirst())) {
             if (console.read("pvc/" + jobs.claim(pod))
                     .filter(claim -> Nodes.find(claim.root(), "metadata", "deletionTimestamp") == null)
                     .isEmpty()) {

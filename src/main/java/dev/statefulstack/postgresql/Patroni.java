@@ -184,6 +184,6 @@ public final class Patroni {
         Node secret = Nodes.find(Nodes.named(set.volumes(), PostgreSqlConfig.PASSWORD + number), "secret");
         List<MapNode> items = Nodes.maps(secret, "items");
         return new Env.SecretKey(
-                Nodes.text(secret, "secretName"), items.isEmpty() ? "" : Nodes.text(items.get(0), "key"));
+                Nodes.text(secret, "secretName"), items.isEmpty() ? "" : Nodes.text(items.getFirst(), "key"));
     }
 }

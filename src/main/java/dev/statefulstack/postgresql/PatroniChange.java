@@ -244,7 +244,7 @@ final class PatroniChange {
                         ETCD,
                         old.document() + " holds the leader lock, and is removed",
                         Remedy.fix("keep it, or pass another etcd to .leaderIn(...)"));
-            } else if (Collections.disjoint(claims(old), claims(now.get(0)))
+            } else if (Collections.disjoint(claims(old), claims(now.getFirst()))
                     && !claims(old).isEmpty()) {
                 String restart = KubectlText.call(set.after().document(), "delete", "pod", "-l", selector(server));
                 add(
@@ -479,7 +479,7 @@ final class PatroniChange {
         Server server = Patroni.ofStack(set.before());
         List<String> kept = set.before().pods();
         kept.removeAll(set.removedPods());
-        String pod = kept.get(kept.size() - 1);
+        String pod = kept.getLast();
         List<Action> switchover = server == null ? List.of() : List.of(keepPrimaryAmong(server, kept));
         Consumer<Console> primaryStays = console -> switchover.forEach(console::run);
         return Remedy.steps()
@@ -501,7 +501,7 @@ final class PatroniChange {
         // patronictl exits with 0 even after a failed switchover.
         return Actions.exec(
                         server.set(),
-                        pods.get(pods.size() - 1),
+                        pods.getLast(),
                         server.text("name"),
                         "sh",
                         "-c",

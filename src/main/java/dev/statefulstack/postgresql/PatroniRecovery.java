@@ -19,7 +19,7 @@ final class PatroniRecovery {
             return List.of();
         }
         String survivor = loss.survivor();
-        String container = servers.get(0).text("name");
+        String container = servers.getFirst().text("name");
         List<String> lines = new ArrayList<>();
         if (loss.survivors().size() + loss.empty().size() < loss.set().replicas()) {
             lines.add("# Some members did not respond. Wait for them if you can: they may have newer data.");

@@ -106,7 +106,7 @@ record Pooler(Settings settings) {
     }
 
     StackModel complete(StackModel pods) {
-        Group group = pods.groups().get(0);
+        Group group = pods.groups().getFirst();
         Storage more = new Storage(
                 List.of(),
                 List.of(Storage.Scratch.ofMemory("run", PostgreSqlConfig.RUN, "1Mi")),

@@ -95,7 +95,7 @@ final class PoolerValidator extends ChecksBase {
             // The superuser cannot use the pooler.
             if (fields != null
                     && fields.size() > 4
-                    && !fields.get(3).get(0).is("all")
+                    && !fields.get(3).getFirst().is("all")
                     && !fields.get(2).stream().allMatch(user -> user.is(PostgreSqlConfig.SUPERUSER))) {
                 add(
                         HIDDEN,

@@ -106,7 +106,7 @@ final class PostgreSqlLogins {
         files.put(PROGRAM, Template.load("postgresql/" + PROGRAM).fill(Timeouts.PLACEHOLDER, Timeouts.PRINT_OPTIONS));
         files.put(STATE, state());
         DesiredState logins = new DesiredState(
-                client(model.groups().get(0)), files, List.of("python3", "-u", DesiredState.path(PROGRAM)));
+                client(model.groups().getFirst()), files, List.of("python3", "-u", DesiredState.path(PROGRAM)));
         return FailoverSlots.areIn(settings.options()) ? FailoverSlots.addTo(logins, settings.options()) : logins;
     }
 

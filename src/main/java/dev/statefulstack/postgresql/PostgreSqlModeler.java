@@ -88,7 +88,7 @@ final class PostgreSqlModeler {
     }
 
     StackModel complete(StackModel members) {
-        Group group = members.groups().get(0);
+        Group group = members.groups().getFirst();
         PodRole all = group.identity().role();
         List<Port> ports = Port.withRole(group.ports(), Port.Role.CLIENT);
         StackModel model = members.withGroups(List.of(group.withStorage(storage(group.storage()))))

@@ -472,7 +472,7 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
 
     @Override
     protected BackupMethod backupMethod(Settings settings, StackModel model) {
-        return PostgreSqlBackup.method(settings, model.groups().get(0));
+        return PostgreSqlBackup.method(settings, model.groups().getFirst());
     }
 
     @Override

@@ -103,7 +103,7 @@ record UpgradeJobs(Server old, Server now) {
     private MapNode container(String command, Server version) {
         Workload set = now.set();
         List<String> hosts = new ArrayList<>();
-        set.pods().forEach(pod -> hosts.add(0, pod + "." + set.serviceName()));
+        set.pods().forEach(pod -> hosts.addFirst(pod + "." + set.serviceName()));
         String script = UpgradeScripts.ofJobs(WORK);
         MapNode member = now.container();
         List<Node> mounts = new ArrayList<>(Nodes.items(member, "volumeMounts"));

@@ -160,7 +160,7 @@ record Definitions(Document source, List<MapNode> files) {
                     if (!parsed.problems().isEmpty() || parsed.documents().isEmpty()) {
                         return null;
                     }
-                    files.add(parsed.documents().get(0).root());
+                    files.add(parsed.documents().getFirst().root());
                     source = source == null ? document : source;
                 }
             }

@@ -46,7 +46,7 @@ record DefinitionsChange(Versions versions, Server server, Spot spot, Verdicts v
             Definitions after = Definitions.of(set.after(), versions.after());
             // Other definitions may be in a Secret, or in a ConfigMap that is not among the manifests.
             if (after != null || Definitions.areOff(set.after())) {
-                new DefinitionsChange(versions, servers.get(0), spot(versions, before.source(), set), verdicts)
+                new DefinitionsChange(versions, servers.getFirst(), spot(versions, before.source(), set), verdicts)
                         .compare(before, after == null ? before.emptied() : after);
             }
         }
@@ -106,7 +106,7 @@ record DefinitionsChange(Versions versions, Server server, Spot spot, Verdicts v
                 "no longer declared, but still " + (kind.holdsData() ? "in the cluster" : "in effect") + ": "
                         + list(items, Item::toString, "; "),
                 when + "delete each " + kind.noun()
-                        + (items.get(0).deletion().isEmpty()
+                        + (items.getFirst().deletion().isEmpty()
                                 ? " in the management UI, or with rabbitmqadmin"
                                 : " that is not declared elsewhere: " + list(items, this::command, " ; ")));
     }

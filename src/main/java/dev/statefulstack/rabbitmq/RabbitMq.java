@@ -226,7 +226,7 @@ public final class RabbitMq {
         List<Action> commands = new ArrayList<>();
         List<String> removed = set.removedPods();
         // With two replicas, both must be running to remove one of them.
-        if (set.after().replicas() == 1 && pod.equals(removed.get(removed.size() - 1))) {
+        if (set.after().replicas() == 1 && pod.equals(removed.getLast())) {
             commands.addAll(run(
                     set,
                     set.before().firstPod(),

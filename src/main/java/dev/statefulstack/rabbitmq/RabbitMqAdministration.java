@@ -59,7 +59,7 @@ final class RabbitMqAdministration implements Administration {
         String script = Template.load("rabbitmq/shell.sh")
                 .fill(
                         "port",
-                        Integer.toString(ports.endpoints().get(0).port()),
+                        Integer.toString(ports.endpoints().getFirst().port()),
                         "ca",
                         KubectlText.word(ports.caSecret().isEmpty() ? "" : RabbitMqStack.TLS_FOLDER + "/ca.crt"));
         return LoginShell.inPod(ClientShell.bash(script, "amqp", "check"))
@@ -89,9 +89,7 @@ final class RabbitMqAdministration implements Administration {
             String name = Nodes.text(port, "name");
             if (name.equals(ca.isEmpty() ? "amqp" : "amqps")) {
                 String verified = "?verify=verify_peer&cacertfile=" + Forwarding.CA + "&server_name_indication=" + host;
-                endpoints.add(
-                        0,
-                        new Forwarding.Endpoint(
+                endpoints.addFirst(new Forwarding.Endpoint(
                                 number, name + "://" + local + (ca.isEmpty() ? "" : verified), List.of(), ""));
             } else if (name.equals("management") && account == null) {
                 String url =

@@ -30,7 +30,7 @@ final class RabbitMqBackup {
         files.put(
                 BackupMethod.SCRIPT,
                 Template.load("rabbitmq/backup.sh")
-                        .fill("volume", nodes.storage().claims().get(0).mountPath()));
+                        .fill("volume", nodes.storage().claims().getFirst().mountPath()));
         files.put(PROGRAM, Template.load("rabbitmq/" + PROGRAM).fill("declared", RabbitMqStack.DEFINITIONS_FOLDER));
         files.put("enabled_plugins", "[" + String.join(",", plugins) + "].\n");
         if (RabbitMqSecurityMode.of(settings.security()).hasDistributionTls()) {

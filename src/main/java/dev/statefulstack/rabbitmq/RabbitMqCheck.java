@@ -156,7 +156,7 @@ final class RabbitMqCheck implements ManifestCheck {
         }
         List<Node> families = Nodes.items(service.document().root(), "spec", "ipFamilies");
         if (families.size() == 1
-                && Nodes.text(families.get(0)).equals("IPv6")
+                && Nodes.text(families.getFirst()).equals("IPv6")
                 && new ServerConfiguration(server.set(), all).lacks("inet6")) {
             server.report(
                     IPV6,

@@ -86,7 +86,7 @@ final class RabbitMqHealth {
     private static String membership(String status, int replicas) {
         List<String> members = list(status, "disk_nodes");
         if (members.size() == 1 && replicas > 1) {
-            return pod(members.get(0))
+            return pod(members.getFirst())
                     + " has formed a separate cluster: its clients do not see the other nodes' queues. The manual's"
                     + " RabbitMQ page explains how to repair a split cluster";
         }

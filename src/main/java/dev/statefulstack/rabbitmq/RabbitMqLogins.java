@@ -64,7 +64,7 @@ final class RabbitMqLogins {
         if (RabbitMqSecurityMode.of(settings.security()).hasDistributionTls()) {
             files.put(Distribution.TLS_FILE, Distribution.tlsOptions());
         }
-        Group nodes = model.groups().get(0);
+        Group nodes = model.groups().getFirst();
         List<String> command = new ArrayList<>(List.of("escript", DesiredState.path(PROGRAM)));
         nodes.identity().members(settings.dns()).stream()
                 .limit(NODES)

@@ -29,7 +29,7 @@ final class RabbitMqRebuild implements Rebuild {
         if (scene.isUp() && !critical.isEmpty()) {
             throw scene.console()
                     .failure(
-                            critical.get(0) + " has no majority without "
+                            critical.getFirst() + " has no majority without "
                                     + scene.member().name(),
                             "give it three running replicas, with rabbitmq-queues add_member or rabbitmq-streams add_replica");
         }
@@ -51,7 +51,7 @@ final class RabbitMqRebuild implements Rebuild {
             List<String> behind = queues(replicas(scene), "behind");
             return behind.isEmpty()
                     ? ""
-                    : "copying " + Counts.of(behind.size(), "queue") + ", such as " + behind.get(0);
+                    : "copying " + Counts.of(behind.size(), "queue") + ", such as " + behind.getFirst();
         });
     }
 

@@ -27,7 +27,7 @@ final class RabbitMqRecovery {
     private RabbitMqRecovery(Recovery.Loss loss) {
         this.loss = loss;
         set = loss.set();
-        container = RabbitMq.SPEC.servers(set).get(0).text("name");
+        container = RabbitMq.SPEC.servers(set).getFirst().text("name");
     }
 
     static List<String> commands(Recovery.Loss loss) {

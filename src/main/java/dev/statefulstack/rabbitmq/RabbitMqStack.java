@@ -335,7 +335,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
 
     @Override
     protected BackupMethod backupMethod(Settings settings, StackModel model) {
-        return RabbitMqBackup.method(settings, model.groups().get(0));
+        return RabbitMqBackup.method(settings, model.groups().getFirst());
     }
 
     @Override

@@ -85,7 +85,7 @@ final class Problems {
                 .append(": ")
                 .append(severity)
                 .append(": ")
-                .append(message.get(0))
+                .append(message.getFirst())
                 .append('\n')
                 .append(script.excerpt(offset));
         for (String detail : message.subList(1, message.size())) {

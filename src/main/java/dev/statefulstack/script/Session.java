@@ -68,7 +68,7 @@ final class Session implements Evaluation, AutoCloseable {
     /** Returns the first choice with which the script compiles, or else the one with which its first error comes last. */
     private List<String> chooseImports() {
         List<List<String>> choices = StartupImports.choices(script.text());
-        List<String> best = choices.get(0);
+        List<String> best = choices.getFirst();
         if (choices.size() == 1) {
             return best;
         }
@@ -131,7 +131,7 @@ final class Session implements Evaluation, AutoCloseable {
 
     private void startUp(List<String> imports) throws Problem {
         for (String line : imports) {
-            if (jshell.eval(line).get(0).status() != Snippet.Status.VALID) {
+            if (jshell.eval(line).getFirst().status() != Snippet.Status.VALID) {
                 throw Problem.wrong("scripts cannot start, because the compiler rejects " + line
                         + "\n  the class path for scripts is " + ClassPath.ofThisLibrary()
                         + "\n  fix: add statefulstack and all its dependencies to the class path");
@@ -152,7 +152,7 @@ final class Session implements Evaluation, AutoCloseable {
         String source = finished ? first.source() : rest;
         int length = finished ? rest.length() - first.remaining().length() : rest.length();
         List<SnippetEvent> events = jshell.eval(source);
-        int semicolon = forgottenSemicolon(events.get(0), source);
+        int semicolon = forgottenSemicolon(events.getFirst(), source);
         if (semicolon > 0) {
             length = semicolon;
             events = jshell.eval(source.substring(0, semicolon) + ";");

@@ -96,7 +96,7 @@ final class BackupModeler {
                 restore.namespace() + "/" + restore.name()
                         + " time=" + Objects.requireNonNullElse(restore.time(), "end")
                         + (restore.history() == null ? "" : " history=" + restore.history())
-                        + " first-ordinal=" + method.members().get(0).identity().firstOrdinal());
+                        + " first-ordinal=" + method.members().getFirst().identity().firstOrdinal());
     }
 
     private static Task with(Task task, Env variable) {
@@ -129,7 +129,7 @@ final class BackupModeler {
         Storage volumes =
                 files.volumes(backup, null).with(new Storage(List.of(), List.of(), List.of(BackupFiles.ACCOUNT)));
         Storage withDump = volumes.with(files.dump());
-        Group member = method.members().get(0);
+        Group member = method.members().getFirst();
         Storage scratch = new Storage(
                 needs(BackupMethod.Need.TEST_VOLUME)
                         ? member.storage().claims().stream().map(this::ofTest).toList()

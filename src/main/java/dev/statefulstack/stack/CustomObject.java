@@ -58,7 +58,7 @@ record CustomObject(@Nullable MapNode root, List<Finding> findings, CallSite lin
         }
         for (YamlProblem key : text.duplicateKeys()) {
             Map.Entry<Position, CustomObject> around = byStart.floorEntry(key.position());
-            (around == null ? objects.get(0) : around.getValue()).addDuplicate(key);
+            (around == null ? objects.getFirst() : around.getValue()).addDuplicate(key);
         }
         return objects;
     }

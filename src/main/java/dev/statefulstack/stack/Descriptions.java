@@ -43,7 +43,7 @@ final class Descriptions {
         for (HasMetadata resource : resources) {
             PodTemplateSpec template = Images.template(resource);
             if (template != null) {
-                Container main = template.getSpec().getContainers().get(0);
+                Container main = template.getSpec().getContainers().getFirst();
                 ImageReference image = ImageReference.parse(main.getImage());
                 String volume = dataVolume(resource);
                 workloads.put(
@@ -60,7 +60,7 @@ final class Descriptions {
     private static String dataVolume(HasMetadata resource) {
         return resource instanceof StatefulSet set
                         && !set.getSpec().getVolumeClaimTemplates().isEmpty()
-                ? set.getSpec().getVolumeClaimTemplates().get(0).getMetadata().getName()
+                ? set.getSpec().getVolumeClaimTemplates().getFirst().getMetadata().getName()
                 : "";
     }
 

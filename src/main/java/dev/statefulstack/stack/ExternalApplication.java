@@ -93,7 +93,7 @@ public final class ExternalApplication {
 
     /** Replaces that group with the ConfigMap. Kubernetes expands nothing in its values, so each reference stays in the pod template. */
     public static StackModel withoutWorkload(StackModel model, Settings settings) {
-        Group group = model.groups().get(0);
+        Group group = model.groups().getFirst();
         Map<String, String> constants = new TreeMap<>();
         List<Env> others = new ArrayList<>();
         for (Env variable : group.container().env()) {

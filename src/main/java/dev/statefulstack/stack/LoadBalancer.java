@@ -57,7 +57,7 @@ public final class LoadBalancer {
     public static LoadBalancer of(String host, String... ranges) {
         List<String> all = joined(strings(host), strings(ranges));
         return new LoadBalancer(
-                all.get(0), strings(ranges), List.of(), null, List.of(), "LoadBalancer" + call("of", all));
+                all.getFirst(), strings(ranges), List.of(), null, List.of(), "LoadBalancer" + call("of", all));
     }
 
     /** Adds an annotation to the Service, or replaces its value. */

@@ -74,7 +74,7 @@ public final class Manifests {
      */
     public static Manifests join(List<Manifests> parts) {
         if (parts.size() == 1) {
-            return parts.get(0);
+            return parts.getFirst();
         }
         List<Finding> findings = new ArrayList<>();
         List<Document> documents = new ArrayList<>();

@@ -41,7 +41,7 @@ final class MemberTimes extends ChecksBase {
 
     /** Dedicated controllers lack the client ports. */
     private static List<Port> commonPorts(List<Group> members) {
-        List<Port> ports = new ArrayList<>(members.get(0).ports());
+        List<Port> ports = new ArrayList<>(members.getFirst().ports());
         for (Group group : members) {
             ports.removeIf(
                     port -> group.ports().stream().noneMatch(own -> own.name().equals(port.name())));

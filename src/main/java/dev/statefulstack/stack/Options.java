@@ -53,7 +53,7 @@ public final class Options {
         for (Entry entry : shared.entries) {
             List<Setting<?>> own = all0(entry.option());
             boolean areJoined = CommonOptions.isMerged(entry.option());
-            if (!areJoined && !own.isEmpty() && own.get(own.size() - 1).isExplicit()) {
+            if (!areJoined && !own.isEmpty() && own.getLast().isExplicit()) {
                 continue;
             }
             List<Setting<?>> settings = new ArrayList<>();
@@ -183,7 +183,7 @@ public final class Options {
     /** Returns the last setting, or null if the option has none. */
     public <T> @Nullable Setting<T> setting(Option<T> option) {
         List<Setting<T>> all = all(option);
-        return all.isEmpty() ? null : all.get(all.size() - 1);
+        return all.isEmpty() ? null : all.getLast();
     }
 
     /** Returns the last setting if the user made it, or null for a default. */

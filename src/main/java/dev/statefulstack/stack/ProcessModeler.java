@@ -108,7 +108,7 @@ public final class ProcessModeler {
 
     static @Nullable Probe defaultReadiness(List<Port> ports) {
         List<Port> open = Port.tcpClientPorts(ports);
-        return open.isEmpty() ? null : Probe.tcp(open.get(0).name());
+        return open.isEmpty() ? null : Probe.tcp(open.getFirst().name());
     }
 
     public int grace(int otherwise) {

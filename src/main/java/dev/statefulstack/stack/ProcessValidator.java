@@ -170,7 +170,7 @@ public final class ProcessValidator extends ChecksBase {
     }
 
     private void program(Setting<?> setting, List<String> words) {
-        if (words.isEmpty() || words.get(0).isEmpty()) {
+        if (words.isEmpty() || words.getFirst().isEmpty()) {
             add(
                     NO_PROGRAM,
                     setting,

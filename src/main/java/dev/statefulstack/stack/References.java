@@ -212,7 +212,7 @@ final class References {
             return null;
         }
         List<ServiceName> called = environment.withName(service.name());
-        return environment.owner(near) != null ? near : called.isEmpty() ? null : called.get(0);
+        return environment.owner(near) != null ? near : called.isEmpty() ? null : called.getFirst();
     }
 
     /** Whether the other environments have a Service of that name, and this one has none. */

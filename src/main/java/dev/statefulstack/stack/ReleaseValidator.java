@@ -79,7 +79,7 @@ public final class ReleaseValidator extends ChecksBase {
     }
 
     private void run(Setting<BitnamiRelease> setting, StackModel model, List<String> names) {
-        String name = names.get(0);
+        String name = names.getFirst();
         if (!names.contains(settings.name())) {
             add(
                     NAME,

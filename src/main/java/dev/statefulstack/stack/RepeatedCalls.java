@@ -71,6 +71,6 @@ final class RepeatedCalls extends ChecksBase {
                 }
             }
         }
-        return current.get(0);
+        return current.getFirst();
     }
 }

@@ -161,7 +161,7 @@ public final class Setting<T> {
         List<List<Span>> secrets = secrets();
         if (option == CommonOptions.NAME) {
             // The name is an argument of the factory method, whose name is unknown here.
-            Object name = arguments.get(0);
+            Object name = arguments.getFirst();
             return name == null ? "the name null" : "the name \"" + name + '"';
         }
         StringBuilder text = new StringBuilder(".").append(option.method()).append('(');

@@ -78,7 +78,7 @@ final class SharedObjects {
             }
         }
         if (!shared.isEmpty()) {
-            Links first = shared.get(0);
+            Links first = shared.getFirst();
             int more = shared.size() - 1;
             findings.add(first.finding(
                     SHARED,

@@ -116,7 +116,7 @@ public final class StackGroup {
             return List.of();
         }
         if (members.size() == 1) {
-            Member only = members.get(0);
+            Member only = members.getFirst();
             List<Finding> found = new ArrayList<>(
                     UnmatchedNames.check(List.of(new UnmatchedNames.Subject(only.stack(), only.line()))));
             found.addAll(BackupCoverage.check(Collections.singletonMap("", List.of(only.links()))));

@@ -93,9 +93,9 @@ final class ValkeyAdministration implements Administration {
         List<String> cli = Valkey.cli(Server.of(set));
         List<String> options = new ArrayList<>(cli.subList(1, cli.size()));
         options.addAll(user);
-        ClientShell prompt = ClientShell.withOptions(cli.get(0), options);
+        ClientShell prompt = ClientShell.withOptions(cli.getFirst(), options);
         options.add("-e");
-        ClientShell once = ClientShell.withOptions(cli.get(0), options, "info", "keyspace");
+        ClientShell once = ClientShell.withOptions(cli.getFirst(), options, "info", "keyspace");
         return new ClientShell(prompt.interactive(), once.command(), once.example());
     }
 
@@ -132,7 +132,7 @@ final class ValkeyAdministration implements Administration {
         String ca = Valkey.tls(server).isEmpty() ? "" : BackupJobs.secretAt(set, Valkey.tls(server));
         String host = ca.isEmpty() ? "" : server.host(pod);
         List<Forwarding.SecretValue> password = Forwarding.passwordIn(server, "REDISCLI_AUTH", account);
-        List<String> client = new ArrayList<>(List.of(Valkey.cli(server).get(0), "-p", Forwarding.PORT));
+        List<String> client = new ArrayList<>(List.of(Valkey.cli(server).getFirst(), "-p", Forwarding.PORT));
         client.addAll(ca.isEmpty() ? List.of() : List.of("--tls", "--cacert", Forwarding.CA));
         client.addAll(account == null ? List.of() : List.of("--user", account.user()));
         client.addAll(password.isEmpty() ? List.of() : List.of("--askpass"));

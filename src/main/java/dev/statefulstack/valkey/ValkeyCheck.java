@@ -40,9 +40,9 @@ final class ValkeyCheck implements ManifestCheck {
             List<Server> servers = Server.inFiles(List.of(set.document()), ValkeyCheck::isServer);
             if (!servers.isEmpty()) {
                 ServerConfiguration configuration = new ServerConfiguration(set, all);
-                data(servers.get(0), configuration);
+                data(servers.getFirst(), configuration);
                 if (set.replicas() > 1 && configuration.mentions("get_master_addr_by_name", "sentinel monitor")) {
-                    failover(servers.get(0), configuration);
+                    failover(servers.getFirst(), configuration);
                 }
             }
         }

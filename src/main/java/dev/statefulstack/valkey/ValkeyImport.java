@@ -36,7 +36,7 @@ public final class ValkeyImport extends ImportBase<ValkeyStack> {
 
     @Override
     protected Calls calls(List<Member> sets, Input input) {
-        Member main = sets.get(0);
+        Member main = sets.getFirst();
         String name = main.set().name();
         int servers = main.replicas();
         if (main.isBitnami()) {

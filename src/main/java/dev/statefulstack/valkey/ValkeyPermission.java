@@ -41,7 +41,7 @@ final class ValkeyPermission extends PermissionBase {
             boolean closes = isInSelector && word.endsWith(")");
             String rule = word.substring(opens ? 1 : 0, word.length() - (closes ? 1 : 0));
             if (!rule.isEmpty()) {
-                (isInSelector ? selectors.get(selectors.size() - 1) : rules).add(checked(rule, commands));
+                (isInSelector ? selectors.getLast() : rules).add(checked(rule, commands));
             }
             isInSelector &= !closes;
         }

@@ -265,7 +265,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
     @Override
     protected @Nullable BackupMethod backupMethod(Settings settings, StackModel model) {
         return backupGap(settings) == null
-                ? ValkeyBackup.method(settings, model.groups().get(0), files(settings))
+                ? ValkeyBackup.method(settings, model.groups().getFirst(), files(settings))
                 : null;
     }
 
@@ -441,7 +441,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
         if (exporter == null && settings.monitoring() != null) {
             exporter = ValkeySignals.EXPORTER;
         }
-        Identity servers = members.groups().get(0).identity();
+        Identity servers = members.groups().getFirst().identity();
         ValkeyFiles files = files(settings);
         Security security = settings.security();
         List<Storage.Files> ca =
@@ -464,7 +464,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
 
     /** Adds mounts to the only group of a model. */
     private static StackModel mount(StackModel model, List<Storage.Files> mounts) {
-        Group group = model.groups().get(0);
+        Group group = model.groups().getFirst();
         Storage storage = group.storage();
         List<Storage.Files> files = new ArrayList<>(storage.files());
         files.addAll(mounts);

@@ -136,7 +136,7 @@ public final class ZooKeeper {
      * if the ensemble size changes by one.
      */
     private static Remedy scale(StatefulSetPair set) {
-        Server now = SPEC.servers(set.after()).get(0);
+        Server now = SPEC.servers(set.after()).getFirst();
         int was = set.before().replicas();
         int is = set.after().replicas();
         // A single server refuses reconfig.

@@ -90,7 +90,7 @@ record ZooKeeperConfig(Settings settings) {
     private String jvmVariable() {
         List<String> free = new ArrayList<>(JVM_VARIABLES);
         settings.envSettings().forEach(call -> free.remove(call.get().name()));
-        return free.isEmpty() ? JVM_FLAGS : free.get(0);
+        return free.isEmpty() ? JVM_FLAGS : free.getFirst();
     }
 
     /** Returns the image's advisories. An image without a version gets the mitigations of the oldest supported one. */

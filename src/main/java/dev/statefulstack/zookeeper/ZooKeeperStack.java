@@ -107,7 +107,7 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> implem
 
     @Override
     protected BackupMethod backupMethod(Settings settings, StackModel model) {
-        return ZooKeeperBackup.method(settings, model.groups().get(0));
+        return ZooKeeperBackup.method(settings, model.groups().getFirst());
     }
 
     @Override
@@ -218,7 +218,7 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> implem
     @Override
     protected @Nullable DesiredState desiredState(Settings settings, StackModel model) {
         return ZooKeeperSecurityMode.of(settings.security()).hasUsers()
-                ? ZooKeeperState.of(settings, model.groups().get(0))
+                ? ZooKeeperState.of(settings, model.groups().getFirst())
                 : null;
     }
 

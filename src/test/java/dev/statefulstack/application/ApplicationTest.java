@@ -48,14 +48,14 @@ class ApplicationTest {
         Job job = (Job) JOB.env("LEVEL", "debug")
                 .podAnnotation("mesh", "off")
                 .resources()
-                .get(0);
+                .getFirst();
         Container container =
-                job.getSpec().getTemplate().getSpec().getContainers().get(0);
+                job.getSpec().getTemplate().getSpec().getContainers().getFirst();
         assertThat(container.getEnv()).extracting(EnvVar::getName).contains("LEVEL");
         assertThat(job.getSpec().getTemplate().getMetadata().getAnnotations()).containsEntry("mesh", "off");
         assertThat(job.getMetadata().getName())
                 .matches("migration-[0-9a-f]{8}")
-                .isNotEqualTo(JOB.resources().get(0).getMetadata().getName());
+                .isNotEqualTo(JOB.resources().getFirst().getMetadata().getName());
     }
 
     @Test
@@ -100,6 +100,6 @@ class ApplicationTest {
     @MethodSource("mistakes")
     void aMistakeIsReportedAtItsLine(ApplicationStack stack, String rule) {
         assertThat(stack.findings()).extracting(Finding::id).containsExactly(rule);
-        assertThat(stack.findings().get(0).origin()).startsWith("ApplicationTest.java:");
+        assertThat(stack.findings().getFirst().origin()).startsWith("ApplicationTest.java:");
     }
 }

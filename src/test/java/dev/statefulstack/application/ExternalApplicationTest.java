@@ -112,20 +112,20 @@ class ExternalApplicationTest {
         UnaryOperator<ApplicationStack> call =
                 framework == Framework.QUARKUS ? ApplicationStack::quarkus : ApplicationStack::springBoot;
         Workload deployment = Workload.in(withAllServers(call.apply(Servers.application("orders"))))
-                .get(0);
-        Document configMap = withAllServers(call.apply(ORDERS)).get(0);
+                .getFirst();
+        Document configMap = withAllServers(call.apply(ORDERS)).getFirst();
         Map<String, String> expected = environment(deployment.mainContainer(), deployment.volumes(), configMap);
 
         assertThat(expected).containsEntry("INDIRECT", "a,%2C\n${a:b} [db-login-orders, password] ${a:b} $(DB_HOST) $");
         for (PodPatch.Tool tool : PodPatch.Tool.values()) {
             MapNode patch = YamlReader.read("patch", PodPatch.of(configMap, tool, ""))
                     .documents()
-                    .get(0)
+                    .getFirst()
                     .root();
             Node pod = tool == PodPatch.Tool.HELM ? patch : Nodes.find(patch, "spec", "template", "spec");
             MapNode container = tool == PodPatch.Tool.HELM
                     ? patch
-                    : Nodes.maps(pod, "containers").get(0);
+                    : Nodes.maps(pod, "containers").getFirst();
             List<MapNode> volumes = Nodes.maps(pod, "volumes");
 
             assertThat(environment(container, volumes, configMap))

@@ -58,7 +58,7 @@ final class Servers {
                         .getTemplate()
                         .getSpec()
                         .getContainers()
-                        .get(0)
+                        .getFirst()
                         .getEnv()) {
                     var key = variable.getValueFrom() == null
                             ? null

@@ -45,7 +45,7 @@ class UsesTest {
         KafkaStack narrowed = KAFKA.clientsFrom("tools");
         assertThat(Environment.only(narrowed, MAILER.uses(KAFKA))
                         .stacks()
-                        .get(0)
+                        .getFirst()
                         .yaml())
                 .isEqualTo(narrowed.clientsFrom(MAILER).yaml());
     }

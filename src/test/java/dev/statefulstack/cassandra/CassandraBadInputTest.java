@@ -634,7 +634,7 @@ class CassandraBadInputTest {
 
     @Test
     void theFindingsTextIsComplete() {
-        assertThat(GOOD.initialReplicas(5).findings().get(0).toString()).matches("""
+        assertThat(GOOD.initialReplicas(5).findings().getFirst().toString()).matches("""
                         error  cassandra-new-pod-is-seed  cassandra: \\.initialReplicas\\(5\\)  \\(CassandraBadInputTest\\.java:\\d+\\)
                           cassandra was bootstrapped with 5 pods and has 3
                           why: a new pod that is a seed node does not stream data when it joins, so reads silently miss rows

@@ -118,8 +118,8 @@ class CassandraPeersTest {
         List<PodDisruptionBudget> budgets = all(TWO_CENTERS, PodDisruptionBudget.class);
         assertThat(budgets.stream().map(budget -> budget.getMetadata().getName()))
                 .containsExactly("cassandra-dc1", "cassandra-dc2");
-        assertThat(budgets.get(0).getSpec().getMaxUnavailable().getIntVal()).isEqualTo(1);
-        assertThat(budgets.get(0).getSpec().getSelector().getMatchLabels().keySet())
+        assertThat(budgets.getFirst().getSpec().getMaxUnavailable().getIntVal()).isEqualTo(1);
+        assertThat(budgets.getFirst().getSpec().getSelector().getMatchLabels().keySet())
                 .containsExactlyInAnyOrder(
                         "app.kubernetes.io/name", "app.kubernetes.io/instance", "statefulstack.dev/dc");
     }

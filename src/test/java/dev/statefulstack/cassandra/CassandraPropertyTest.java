@@ -114,7 +114,7 @@ class CassandraPropertyTest {
             if (record.type() == DnsRecord.Type.A
                     && record.scope() == DnsRecord.Scope.CLUSTER
                     && record.answers().size() == 1
-                    && record.name().startsWith(record.answers().get(0) + ".")) {
+                    && record.name().startsWith(record.answers().getFirst() + ".")) {
                 pods.add(record.name());
             }
         }

@@ -43,7 +43,7 @@ class CassandraReadinessTest {
                 .getTemplate()
                 .getSpec()
                 .getContainers()
-                .get(0)
+                .getFirst()
                 .getReadinessProbe()
                 .getExec()
                 .getCommand()

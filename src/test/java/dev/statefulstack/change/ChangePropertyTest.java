@@ -244,7 +244,7 @@ class ChangePropertyTest {
 
         @SuppressWarnings("unchecked")
         static Map<String, Object> claim(Map<String, Object> spec) {
-            return ((List<Map<String, Object>>) spec.get("volumeClaimTemplates")).get(0);
+            return ((List<Map<String, Object>>) spec.get("volumeClaimTemplates")).getFirst();
         }
     }
 

@@ -38,7 +38,7 @@ class ChangeTest {
             }
         }
         assertThat(found).hasSize(1);
-        return found.get(0);
+        return found.getFirst();
     }
 
     /** Their containers are called like the set, or there are several sets. */
@@ -291,7 +291,7 @@ class ChangeTest {
                 Snapshot.ofFiles(
                         folder.toString(), CASSANDRA.storage("20Gi").manifests().files()));
         assertThat(change.summary()).isEqualTo("1 rejected");
-        assertThat(change.verdicts().get(0).spot().after().file()).isEqualTo(folder + "/cassandra.statefulset.yaml");
+        assertThat(change.verdicts().getFirst().spot().after().file()).isEqualTo(folder + "/cassandra.statefulset.yaml");
         assertThat(Changes.between(
                                 Snapshot.ofFiles("", Map.of("a.yaml", CASSANDRA.yaml())),
                                 Snapshot.ofText("b", CASSANDRA.yaml()))
@@ -413,7 +413,7 @@ class ChangeTest {
                 .isEqualTo("couch 3.1 -> 4");
         assertThat(between(set, set.replace("couch:3.1", "couch:4"))
                         .steps()
-                        .get(0)
+                        .getFirst()
                         .title())
                 .startsWith("Read the release notes for couch 3.1 -> 4");
         assertThat(only(between(set, set.replace("0...2", "0...1")), "peers-unknown")

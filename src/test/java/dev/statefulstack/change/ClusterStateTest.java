@@ -164,7 +164,7 @@ class ClusterStateTest {
         String stored = manifest.replace("  namespace:", "  uid: 1b\n  namespace:")
                 + "status: {readyReplicas: %d, availableReplicas: %d}\n".formatted(ready, available);
 
-        assertThat(plan(stored, manifest.replace("name: B", "name: C")).steps().get(0))
+        assertThat(plan(stored, manifest.replace("name: B", "name: C")).steps().getFirst())
                 .asString()
                 .contains(firstStep);
         assertThat(plan(stored, manifest).text()).isEqualTo("nothing changes\n");
@@ -198,7 +198,7 @@ class ClusterStateTest {
         Snapshot now = Snapshot.ofText("db.yaml", MANIFEST.replace("serviceName: db", "serviceName: other"));
         Change change = Changes.between(Snapshot.ofCluster(List.of(STORED.replace("replicas: 5", "replicas: 3"))), now);
         assertThat(change.has(List.of(Effect.REJECTED))).isTrue();
-        Document set = now.documents().get(0);
+        Document set = now.documents().getFirst();
         assertThat(change.withDryRun(Map.of(set, "")).text()).contains("-> other; the API server accepts it");
         assertThat(change.withDryRun(Map.of(set, "no")).text()).isEqualTo(change.text());
         assertThat(change.withDryRun(Map.of()).text()).as("it was not asked").isEqualTo(change.text());

@@ -62,7 +62,7 @@ class CombinationsTest {
 
     @Test
     void aPairThatIsNotListedIsRefused() {
-        Spot spot = plan("etcd", "size:up").verdicts().get(0).spot();
+        Spot spot = plan("etcd", "size:up").verdicts().getFirst().spot();
         Verdicts verdicts = new Verdicts();
         for (ProcedureKind kind : List.of(ProcedureKind.STOP, ProcedureKind.SCALE_UP)) {
             verdicts.add(

@@ -85,7 +85,7 @@ class ConfigVersionsTest {
         Change change = plan(FIXED, GOOD).appliedBy(new Applier(Applier.Tool.ARGOCD, true));
         assertThat(change.verdicts()).extracting(Verdict::id).containsExactly("sts-rolls", "config-renamed");
         assertThat(change.steps()).hasSize(2);
-        assertThat(change.steps().get(0).commands())
+        assertThat(change.steps().getFirst().commands())
                 .containsExactly(
                         "kubectl -n production annotate configmap db-config --overwrite --field-manager=flux-client-side-apply"
                                 + " argocd.argoproj.io/compare-options=IgnoreExtraneous argocd.argoproj.io/sync-options=Prune=false"

@@ -299,7 +299,7 @@ class PlanTextTest {
         String pod = "{apiVersion: v1, kind: Pod, metadata: {name: db-0, namespace: shop, uid: a, labels: %s}}"
                 .formatted(
                         Workload.statefulSetsIn(Snapshot.ofText("db", DB.yaml()).documents())
-                                .get(0)
+                                .getFirst()
                                 .podLabels()
                                 .toString()
                                 .replace("=", ": "));

@@ -93,7 +93,7 @@ class ProcedureTest {
                 kafka.replicas(5).storage("500Gi").yaml());
         assertThat(change.isApplicable()).isFalse();
         assertThat(commands(change)).isEmpty();
-        assertThat(change.steps().get(0).title())
+        assertThat(change.steps().getFirst().title())
                 .startsWith("StatefulSet production/kafka: keep the number of controllers");
         assertThat(change.text()).contains("Do not apply this change. What to do instead:\n1. ");
     }
@@ -209,14 +209,14 @@ class ProcedureTest {
 
     @Test
     void etcdHearsOfAMemberBeforeItStartsAndForgetsOneBeforeItGoes() {
-        assertThat(commands(row("etcd-up")).get(0))
+        assertThat(commands(row("etcd-up")).getFirst())
                 .isEqualTo("kubectl -n production exec db-0 -c db -- etcdctl member add db-3"
                         + " --peer-urls=http://db-3.db-headless:2380");
-        assertThat(commands(row("etcd-down")).get(0))
+        assertThat(commands(row("etcd-down")).getFirst())
                 .isEqualTo(
                         "kubectl -n production exec db-0 -c db -- etcdctl member remove"
                                 + " \"$(kubectl -n production exec db-0 -c db -- etcdctl member list | grep ', db-3,' | cut -d, -f1)\"");
-        assertThat(row("etcd-up-by-two").steps().get(0).title())
+        assertThat(row("etcd-up-by-two").steps().getFirst().title())
                 .endsWith("apply 4 replicas, and the next one when all members" + " are healthy");
     }
 
@@ -248,7 +248,7 @@ class ProcedureTest {
                 .satisfiesExactly(
                         apply -> assertThat(apply).isEqualTo("Merge the change: Argo CD applies the manifests."),
                         features -> assertThat(features).startsWith("When every node runs Kafka 4.4"));
-        assertThat(row("claim-size").appliedBy(ARGO_CD).steps().get(0).title()).startsWith("Pause Argo CD");
+        assertThat(row("claim-size").appliedBy(ARGO_CD).steps().getFirst().title()).startsWith("Pause Argo CD");
     }
 
     @Test
@@ -383,7 +383,7 @@ class ProcedureTest {
                 .anyMatch(command -> command.contains("patch service db"));
         Change closed = row("service-left-to-one-pod");
         assertThat(commands(closed)).noneMatch(command -> command.contains("patch"));
-        assertThat(closed.steps().get(0).title()).startsWith("Point clients to another address");
+        assertThat(closed.steps().getFirst().title()).startsWith("Point clients to another address");
 
         Path row = CatalogueTest.FOLDER.resolve("service-left-to-one-pod");
         Change metrics = between(
@@ -392,7 +392,7 @@ class ProcedureTest {
                         .replace("targetPort: db", "targetPort: metrics"),
                 Files.readString(row.resolve("new.yaml")));
         assertThat(commands(metrics)).noneMatch(command -> command.contains("patch"));
-        assertThat(metrics.steps().get(0).title())
+        assertThat(metrics.steps().getFirst().title())
                 .startsWith("The metrics of Service production/db-0-external stop with the old pods.");
     }
 }

@@ -269,7 +269,7 @@ class ServerVersionsTest {
         List<Step> steps =
                 between(yaml("rabbitmq", "4.2.9"), yaml("rabbitmq", "4.3.8")).steps();
         assertThat(steps).extracting(Step::key).startsWith("check-deprecated-features", "enable-feature-flags");
-        assertThat(steps.get(0).title())
+        assertThat(steps.getFirst().title())
                 .contains(".config(\"deprecated_features.permit.transient_nonexcl_queues\", \"true\")");
         assertThat(between(yaml("rabbitmq", "4.1.8"), yaml("rabbitmq", "4.2.9")).steps())
                 .extracting(Step::key)

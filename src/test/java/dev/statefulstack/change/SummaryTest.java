@@ -34,7 +34,7 @@ class SummaryTest {
     }
 
     private static String line(Change change) {
-        return change.userChange().stacks().get(0).text();
+        return change.userChange().stacks().getFirst().text();
     }
 
     private static List<String> reports(Change change) {

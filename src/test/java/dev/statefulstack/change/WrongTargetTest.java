@@ -145,7 +145,7 @@ class WrongTargetTest {
 
         assertThat(risks(change)).containsExactly("backup-location-changed");
         assertThat(change.text()).contains("from s3://backups/production/shop/db at https://", "s3://backups/staging/");
-        Step last = change.steps().get(change.steps().size() - 1);
+        Step last = change.steps().getLast();
         assertThat(String.join("\n", last.commands()))
                 .containsSubsequence(
                         "exec db-2 -c backup-agent",

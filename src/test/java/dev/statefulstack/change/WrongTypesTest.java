@@ -107,11 +107,11 @@ class WrongTypesTest {
 
     @Test
     void aVariableIsCalledSoWithTheWayToFillItIn() {
-        assertThat(with("replicas: 3", "replicas: ${REPLICAS}").steps().get(0).title())
+        assertThat(with("replicas: 3", "replicas: ${REPLICAS}").steps().getFirst().title())
                 .contains("${REPLICAS} is an unresolved placeholder", "flux envsubst", "envsubst < FILE");
         assertThat(with("replicas: 3", "replicas: \"{{ .Values.replicas }}\"")
                         .steps()
-                        .get(0)
+                        .getFirst()
                         .title())
                 .contains("{{ .Values.replicas }} is an unresolved placeholder", "helm template");
     }
@@ -160,7 +160,7 @@ class WrongTypesTest {
         Change mended = between(wrong, MANIFESTS);
         assertThat(mended.verdicts()).extracting(Verdict::id).containsExactly("old-version-refused");
         assertThat(mended.has(Effect.FAILING)).isFalse();
-        assertThat(mended.steps().get(0).title()).isEqualTo("Apply the manifests.");
+        assertThat(mended.steps().getFirst().title()).isEqualTo("Apply the manifests.");
         assertThat(between(wrong, MANIFESTS.replace("replicas: 3", "replicas: 2"))
                         .verdicts())
                 .extracting(Verdict::id)

@@ -133,7 +133,7 @@ class OldProgramsTest {
             int answer = line.indexOf(ANSWER);
             String command = answer < 0 ? line : line.substring(0, answer);
             List<String> words = new ArrayList<>(List.of(command.split(" ")));
-            int exitCode = Integer.parseInt(words.remove(0));
+            int exitCode = Integer.parseInt(words.removeFirst());
             words.replaceAll(word -> word.replace("./", copy + "/"));
             Result result = run(words.toArray(String[]::new));
             if (result.exitCode() != exitCode) {

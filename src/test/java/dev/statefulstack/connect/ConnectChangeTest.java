@@ -125,7 +125,7 @@ class ConnectChangeTest {
                         .map(db -> Snapshot.ofText("db.yaml", db.yaml()).documents()))
                 .extracting(all -> Systems.administrations()
                         .get("postgresql")
-                        .mayLoseWithPrimary(Workload.statefulSetsIn(all).get(0), new Documents(all)))
+                        .mayLoseWithPrimary(Workload.statefulSetsIn(all).getFirst(), new Documents(all)))
                 .containsExactly(false, true, true);
     }
 

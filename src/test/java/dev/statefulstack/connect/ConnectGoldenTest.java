@@ -36,7 +36,7 @@ public class ConnectGoldenTest implements Golden.Cases {
                 .monitoring(Prometheus.operator("release", "prometheus"))
                 .stacks();
         Map<String, AnyStack> stacks = new LinkedHashMap<>();
-        stacks.put("two-workers", Environment.only(CONNECT, KAFKA).stacks().get(0));
+        stacks.put("two-workers", Environment.only(CONNECT, KAFKA).stacks().getFirst());
         stacks.put("every-option", full.get(0));
         stacks.put("captured-database", full.get(3));
         return stacks;

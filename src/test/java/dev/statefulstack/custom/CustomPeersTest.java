@@ -60,7 +60,7 @@ class CustomPeersTest {
         assertThat(ports(find(measured, Service.class, "my-app"))).containsExactly("app 8080");
         NetworkPolicyIngressRule scrapes =
                 only(measured, NetworkPolicy.class).getSpec().getIngress().get(1);
-        assertThat(scrapes.getPorts().get(0).getPort().getIntVal()).isEqualTo(9100);
+        assertThat(scrapes.getPorts().getFirst().getPort().getIntVal()).isEqualTo(9100);
         assertThat(scrapes.getFrom()).isEmpty();
         assertThat(measured.user(1000).findings()).isEmpty();
     }

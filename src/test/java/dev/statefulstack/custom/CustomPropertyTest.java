@@ -51,18 +51,18 @@ class CustomPropertyTest {
         for (DnsRecord record : stack.dns()) {
             if (record.scope() == DnsRecord.Scope.CLUSTER
                     && record.type() == DnsRecord.Type.A
-                    && record.name().startsWith(record.answers().get(0) + "." + name + "-headless.")) {
+                    && record.name().startsWith(record.answers().getFirst() + "." + name + "-headless.")) {
                 pods.add(record.name());
             }
         }
         assertThat(pods).hasSize(replicas);
-        ConfigMap config = (ConfigMap) stack.resources().get(0);
+        ConfigMap config = (ConfigMap) stack.resources().getFirst();
         Container container = Resources.container(Resources.only(stack, StatefulSet.class));
         assertThat(list(container.getEnv(), "ALL")).isEqualTo(pods);
-        assertThat(container.getArgs().get(0).split(",")).containsExactlyElementsOf(pods);
+        assertThat(container.getArgs().getFirst().split(",")).containsExactlyElementsOf(pods);
         assertThat(config.getData().get("peers").split(",")).containsExactlyElementsOf(pods);
         assertThat(list(container.getEnv(), "SEEDS")).isEqualTo(pods.subList(0, Math.min(seeds, replicas)));
-        assertThat(list(container.getEnv(), "PRIMARY")).containsExactly(pods.get(0));
+        assertThat(list(container.getEnv(), "PRIMARY")).containsExactly(pods.getFirst());
     }
 
     @Property(tries = 300)

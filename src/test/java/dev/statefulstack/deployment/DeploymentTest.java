@@ -55,12 +55,12 @@ class DeploymentTest {
 
     @Test
     void theHeadlessServicePublishesOnlyPodsThatAreReady() {
-        Service headless = all(SERVICE, Service.class).get(0);
+        Service headless = all(SERVICE, Service.class).getFirst();
         assertThat(headless.getMetadata().getName()).isEqualTo("grpc-service-headless");
         assertThat(headless.getSpec().getClusterIP()).isEqualTo("None");
         assertThat(headless.getSpec().getPublishNotReadyAddresses()).isNull();
-        assertThat(headless.getSpec().getPorts().get(0).getPort()).isEqualTo(50051);
-        assertThat(headless.getSpec().getPorts().get(0).getAppProtocol()).isEqualTo("kubernetes.io/h2c");
+        assertThat(headless.getSpec().getPorts().getFirst().getPort()).isEqualTo(50051);
+        assertThat(headless.getSpec().getPorts().getFirst().getAppProtocol()).isEqualTo("kubernetes.io/h2c");
     }
 
     @Test
@@ -111,6 +111,6 @@ class DeploymentTest {
                 .getTemplate()
                 .getSpec()
                 .getContainers()
-                .get(0);
+                .getFirst();
     }
 }

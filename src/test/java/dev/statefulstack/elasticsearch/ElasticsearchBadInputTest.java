@@ -53,7 +53,7 @@ class ElasticsearchBadInputTest {
     }
 
     private static ElasticsearchStack server(Consumer<Container> edit) {
-        return pod(spec -> edit.accept(spec.getContainers().get(0)));
+        return pod(spec -> edit.accept(spec.getContainers().getFirst()));
     }
 
     private static ElasticsearchStack env(String name, String value) {
@@ -63,7 +63,7 @@ class ElasticsearchBadInputTest {
     /** Sets or adds a variable behind the back of the options. */
     private static ElasticsearchStack env(ElasticsearchStack stack, String set, String name, String value) {
         return pod(stack, set, spec -> {
-            List<EnvVar> env = spec.getContainers().get(0).getEnv();
+            List<EnvVar> env = spec.getContainers().getFirst().getEnv();
             env.removeIf(variable -> variable.getName().equals(name));
             env.add(new EnvVar(name, value, null));
         });
@@ -98,11 +98,11 @@ class ElasticsearchBadInputTest {
                             .endConfigMap()
                             .build());
             spec.getContainers()
-                    .get(0)
+                    .getFirst()
                     .getVolumeMounts()
                     .removeIf(mount -> mount.getMountPath().equals(path));
             spec.getContainers()
-                    .get(0)
+                    .getFirst()
                     .getVolumeMounts()
                     .add(new VolumeMountBuilder()
                             .withName(volume)
@@ -326,7 +326,7 @@ class ElasticsearchBadInputTest {
                                 SPLIT,
                                 "es-data",
                                 spec -> spec.getContainers()
-                                        .get(0)
+                                        .getFirst()
                                         .getEnv()
                                         .add(new EnvVarBuilder()
                                                 .withName("cluster.initial_master_nodes")
@@ -427,7 +427,7 @@ class ElasticsearchBadInputTest {
                                 UNDECIDED.tls("t"),
                                 "es",
                                 spec -> spec.getContainers()
-                                        .get(0)
+                                        .getFirst()
                                         .setReadinessProbe(new ProbeBuilder()
                                                 .withNewHttpGet()
                                                 .withPath("/")

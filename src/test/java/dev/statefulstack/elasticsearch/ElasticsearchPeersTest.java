@@ -89,7 +89,7 @@ class ElasticsearchPeersTest {
                 List.of(THREE, THREE.tls("t"), SPLIT, THREE.replicas(1).initialReplicas(1))) {
             List<HasMetadata> before = stack.resources();
             List<HasMetadata> after = stack.bootstrapped().resources();
-            assertThat(before.get(0)).isInstanceOf(ConfigMap.class);
+            assertThat(before.getFirst()).isInstanceOf(ConfigMap.class);
             assertThat(after).isEqualTo(before.subList(1, before.size()));
             assertThat(stack.yaml()).endsWith("---\n" + stack.bootstrapped().yaml());
         }

@@ -69,9 +69,9 @@ class MixedVersionsTest {
                 .isTrue();
         Workload set = Workload.statefulSetsIn(Snapshot.ofText("manifests", Golden.read("elasticsearch", "three"))
                         .documents())
-                .get(0);
+                .getFirst();
         HealthCheck check =
-                new ElasticsearchDiagnosis(Product.ELASTICSEARCH).questions(set).get(0);
+                new ElasticsearchDiagnosis(Product.ELASTICSEARCH).questions(set).getFirst();
         Map<String, String> path = Map.of("PATH", folder + File.pathSeparator + System.getenv("PATH"));
         return check.facts().apply(Processes.run(folder, path, check.program()).out());
     }

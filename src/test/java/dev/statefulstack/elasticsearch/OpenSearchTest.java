@@ -279,12 +279,12 @@ class OpenSearchTest {
     @Test
     void doctorAsksForTheHealthOfTheCluster() {
         for (String manifest : List.of(GOOD, SECURED)) {
-            Workload set = Workload.statefulSetsIn(documents(manifest)).get(0);
+            Workload set = Workload.statefulSetsIn(documents(manifest)).getFirst();
             HealthCheck health = OpenSearch.SPEC
                     .diagnostics()
                     .healthChecks()
                     .apply(set, "search-0")
-                    .get(0);
+                    .getFirst();
             assertThat(health.program())
                     .endsWith((manifest.equals(GOOD) ? "http" : "https")
                             + "://localhost:9200/_cluster/health?master_timeout=5s");

@@ -384,7 +384,7 @@ class KafkaBadInputTest {
                                         "kafka-external-2",
                                         service -> service.getSpec()
                                                 .getPorts()
-                                                .get(0)
+                                                .getFirst()
                                                 .setNodePort(31099)),
                         "kafka-external-not-served",
                         "kafka-2 advertises the port 31092, and its Service exposes 31099"),
@@ -662,20 +662,20 @@ class KafkaBadInputTest {
                 error(edited(set -> set.getMetadata().setName("../kafka")), "object-name-illegal", "'../kafka'"),
                 error(edited(set -> set.getMetadata().setNamespace("a/b")), "object-name-illegal", "'a/b'"),
                 error(
-                        edited(set -> container(set).getPorts().get(0).setContainerPort(70000)),
+                        edited(set -> container(set).getPorts().getFirst().setContainerPort(70000)),
                         "port-out-of-range",
                         "70000"),
                 error(
-                        edited(set -> container(set).getPorts().get(0).setName("Kafka_Port")),
+                        edited(set -> container(set).getPorts().getFirst().setName("Kafka_Port")),
                         "port-name-illegal",
                         "'Kafka_Port'"),
-                error(edited(set -> container(set).getPorts().get(0).setContainerPort(9091)), "port-duplicate", "9091"),
+                error(edited(set -> container(set).getPorts().getFirst().setContainerPort(9091)), "port-duplicate", "9091"),
                 error(
                         edited(set -> container(set).getEnv().add(new EnvVar("KAFKA_NODE_ID", "1", null))),
                         "env-duplicate-name",
                         "KAFKA_NODE_ID appears twice"),
                 error(
-                        edited(set -> container(set).getEnv().add(0, new EnvVar("A", "$(POD_NAME)", null))),
+                        edited(set -> container(set).getEnv().addFirst(new EnvVar("A", "$(POD_NAME)", null))),
                         "env-ref-before-definition",
                         "A refers to $(POD_NAME)"),
                 error(
@@ -845,7 +845,7 @@ class KafkaBadInputTest {
 
     @Test
     void theFindingsTextIsComplete() {
-        assertThat(GOOD.replicas(2).findings().get(0).toString()).matches("""
+        assertThat(GOOD.replicas(2).findings().getFirst().toString()).matches("""
                         error  kafka-two-voters  kafka: \\.replicas\\(2\\)  \\(KafkaBadInputTest\\.java:\\d+\\)
                           the KRaft quorum has two voters
                           why: a majority needs both controllers, so restarting either one loses the quorum

@@ -109,8 +109,8 @@ class KafkaExternalTest {
     @Test
     void theNetworkPolicyOpensThePortToEverybody() {
         var rules = find(BALANCED, NetworkPolicy.class, "kafka").getSpec().getIngress();
-        assertThat(rules.get(0).getFrom()).isEmpty();
-        assertThat(rules.get(0).getPorts().stream().map(port -> port.getPort().getIntVal()))
+        assertThat(rules.getFirst().getFrom()).isEmpty();
+        assertThat(rules.getFirst().getPorts().stream().map(port -> port.getPort().getIntVal()))
                 .containsExactly(9092, 9094);
     }
 
@@ -135,7 +135,7 @@ class KafkaExternalTest {
                         "kafka-external-1 31091",
                         "kafka-external-2 31092");
         ServicePort port =
-                service(NODE_PORTS, "kafka-external-0").getSpec().getPorts().get(0);
+                service(NODE_PORTS, "kafka-external-0").getSpec().getPorts().getFirst();
         assertThat(port.getPort()).isEqualTo(9094);
         assertThat(port.getTargetPort().getIntVal()).isEqualTo(9094);
         assertThat(NODE_PORTS.externalBootstrapServers()).isEqualTo("kafka.example.com:31089");
@@ -259,7 +259,7 @@ class KafkaExternalTest {
         return services(stack).stream()
                 .filter(name -> name.contains("-external-"))
                 .map(name -> name + " "
-                        + service(stack, name).getSpec().getPorts().get(0).getNodePort())
+                        + service(stack, name).getSpec().getPorts().getFirst().getNodePort())
                 .toList();
     }
 

@@ -80,7 +80,7 @@ class KafkaMetricsTest {
     void theAgentIsCopiedToWhereTheServerLooksForIt() {
         StatefulSet set = only(MEASURED, StatefulSet.class);
         Container copy =
-                set.getSpec().getTemplate().getSpec().getInitContainers().get(0);
+                set.getSpec().getTemplate().getSpec().getInitContainers().getFirst();
         assertThat(copy.getImage()).isEqualTo("registry.example.com/base/jmx-exporter:1.0.1");
         assertThat(copy.getCommand()).containsExactly("cp", "-f", "/jmx_prometheus_javaagent.jar", "/copy");
         assertThat(copy.getSecurityContext().getReadOnlyRootFilesystem()).isTrue();
@@ -156,7 +156,7 @@ class KafkaMetricsTest {
         KafkaStack edited = MEASURED.edit(GenericKubernetesResource.class, "kafka", monitor -> {
             Map<String, Object> spec =
                     (Map<String, Object>) monitor.getAdditionalProperties().get("spec");
-            ((List<Map<String, Object>>) spec.get("endpoints")).get(0).put("interval", "15s");
+            ((List<Map<String, Object>>) spec.get("endpoints")).getFirst().put("interval", "15s");
         });
         assertThat(edited.findings()).isEmpty();
         assertThat(edited.yaml()).endsWith("""

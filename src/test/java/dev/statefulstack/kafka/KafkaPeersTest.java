@@ -382,7 +382,7 @@ class KafkaPeersTest {
         KafkaStack stack = THREE.scram("kafka-users", "bob", "alice");
         Job job = only(stack, Job.class);
         var pod = job.getSpec().getTemplate().getSpec();
-        Container container = pod.getContainers().get(0);
+        Container container = pod.getContainers().getFirst();
         assertThat(pod.getRestartPolicy()).isEqualTo("OnFailure");
         assertThat(container.getArgs()).containsExactly("alice", "PASSWORD_0", "bob", "PASSWORD_1");
         assertThat(container.getEnv().stream()
@@ -404,7 +404,7 @@ class KafkaPeersTest {
                         .getTemplate()
                         .getSpec()
                         .getContainers()
-                        .get(0)
+                        .getFirst()
                         .getCommand()
                         .get(2))
                 .contains("  kafka-configs --bootstrap-server");
@@ -440,7 +440,7 @@ class KafkaPeersTest {
                 .isFalse();
         var rules = find(stack, NetworkPolicy.class, "kafka").getSpec().getIngress();
         assertThat(rules).hasSize(3);
-        assertThat(rules.get(2).getFrom().get(0).getPodSelector().getMatchLabels())
+        assertThat(rules.get(2).getFrom().getFirst().getPodSelector().getMatchLabels())
                 .isEqualTo(labels);
         assertThat(rules.get(2).getPorts().stream().map(port -> port.getPort().getIntVal()))
                 .containsExactly(9091);
@@ -466,8 +466,8 @@ class KafkaPeersTest {
         var pod = set(stack).getSpec().getTemplate().getSpec();
         assertThat(pod.getEnableServiceLinks()).isFalse();
         assertThat(command(set(stack))).isEmpty();
-        assertThat(pod.getContainers().get(0).getArgs()).containsExactly("/etc/confluent/docker/run");
-        assertThat(pod.getContainers().get(0).getVolumeMounts().stream().map(mount -> mount.getMountPath()))
+        assertThat(pod.getContainers().getFirst().getArgs()).containsExactly("/etc/confluent/docker/run");
+        assertThat(pod.getContainers().getFirst().getVolumeMounts().stream().map(mount -> mount.getMountPath()))
                 .containsExactly(
                         "/var/lib/kafka/data",
                         "/etc/kafka",

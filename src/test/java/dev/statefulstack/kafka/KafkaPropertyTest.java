@@ -56,7 +56,7 @@ class KafkaPropertyTest {
                     && record.scope() == DnsRecord.Scope.CLUSTER
                     && record.type() == DnsRecord.Type.A
                     && !record.name().startsWith(name + "-headless.")) {
-                String pod = record.answers().get(0);
+                String pod = record.answers().getFirst();
                 expected.add(pod.substring(pod.lastIndexOf('-') + 1) + "@" + record.name() + ":" + controllerPort);
             }
         }

@@ -84,7 +84,7 @@ class LargeReassignmentTest {
             case "kafka-topics" -> lines(replicas.size(), this::describe);
             case "kafka-broker-api-versions" -> lines(BROKERS, id -> "(id: " + id + " rack: null) -> (");
             case "kafka-log-dirs" -> {
-                String topics = exec.input().get(0);
+                String topics = exec.input().getFirst();
                 assertThat(topics.length()).isLessThan(MAX_ARGUMENT);
                 assertThat(topics.split(",", -1).length * PER_TOPIC)
                         .as("partitions that fit its heap")
@@ -93,7 +93,7 @@ class LargeReassignmentTest {
             }
             case "kafka-reassign-partitions" -> {
                 new ObjectMapper()
-                        .readTree(exec.input().get(0))
+                        .readTree(exec.input().getFirst())
                         .path("partitions")
                         .forEach(this::move);
                 yield "Clearing broker-level throttles";
@@ -110,7 +110,7 @@ class LargeReassignmentTest {
         String topic = "Topic: " + index / PER_TOPIC;
         String ids = replicas.get(index).stream().map(String::valueOf).collect(Collectors.joining(","));
         return (index % PER_TOPIC == 0 ? topic + "\tPartitionCount: " + PER_TOPIC + "\n" : "") + topic + "\tPartition: "
-                + index % PER_TOPIC + "\tLeader: " + replicas.get(index).get(0) + "\tReplicas: " + ids + "\tIsr: "
+                + index % PER_TOPIC + "\tLeader: " + replicas.get(index).getFirst() + "\tReplicas: " + ids + "\tIsr: "
                 + ids;
     }
 

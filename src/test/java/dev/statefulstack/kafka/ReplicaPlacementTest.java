@@ -35,7 +35,7 @@ class ReplicaPlacementTest {
     }
 
     private static Partition partition(String topic, int number, List<Integer> replicas) {
-        return new Partition(topic, number, replicas.get(0), replicas, replicas, List.of(), List.of());
+        return new Partition(topic, number, replicas.getFirst(), replicas, replicas, List.of(), List.of());
     }
 
     private static Map<Integer, String> brokers(int count, IntUnaryOperator rack) {

@@ -68,7 +68,7 @@ class VoterSwapTest {
         Console console = (Console) Proxy.newProxyInstance(
                 Console.class.getClassLoader(), new Class<?>[] {Console.class}, (proxy, method, arguments) -> {
                     List<String> words = ((Operation.Exec) arguments[0]).program();
-                    if (words.get(0).equals("sh")) {
+                    if (words.getFirst().equals("sh")) {
                         return "directory.id=" + "n".repeat(22);
                     }
                     if (!words.contains("describe")) {

@@ -76,7 +76,7 @@ public final class EveryField {
         if (path.isEmpty()) {
             return value;
         }
-        Object step = path.get(0);
+        Object step = path.getFirst();
         List<Object> rest = path.subList(1, path.size());
         boolean remove = value == null && rest.isEmpty();
         if (within instanceof List<?> list) {

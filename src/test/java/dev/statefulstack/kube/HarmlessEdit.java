@@ -44,7 +44,7 @@ enum HarmlessEdit implements Consumer<HasMetadata> {
                         .endEmptyDir()
                         .build());
         addOnce(
-                pods.getSpec().getContainers().get(0).getVolumeMounts(),
+                pods.getSpec().getContainers().getFirst().getVolumeMounts(),
                 new VolumeMountBuilder()
                         .withName("edited")
                         .withMountPath("/edited")

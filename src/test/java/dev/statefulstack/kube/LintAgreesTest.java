@@ -82,7 +82,7 @@ class LintAgreesTest {
                     if (EveryField.breaksTheServer(changed)) {
                         continue;
                     }
-                    ApiServer.Answer answer = ApiServer.NEWEST.create(changed).get(0);
+                    ApiServer.Answer answer = ApiServer.NEWEST.create(changed).getFirst();
                     Set<String> errors = errors(changed);
                     errors.removeAll(before);
                     String change = object.get("kind") + " "
@@ -124,7 +124,7 @@ class LintAgreesTest {
                         String changed = EveryField.json(EveryField.with(
                                 EveryField.with(object, path, value), EveryField.plus(parent, sibling), null));
                         if (EveryField.breaksTheServer(changed)
-                                || ApiServer.NEWEST.create(changed).get(0).isRejected()) {
+                                || ApiServer.NEWEST.create(changed).getFirst().isRejected()) {
                             continue;
                         }
                         accepted++;
@@ -150,7 +150,7 @@ class LintAgreesTest {
             return List.of();
         }
         Matcher supported = Pattern.compile("\"Nonsense\": supported values: \"((\\w*\", \")*\\w*)\"")
-                .matcher(ApiServer.NEWEST.create(changed).get(0).why());
+                .matcher(ApiServer.NEWEST.create(changed).getFirst().why());
         return supported.find()
                 ? Stream.of(supported.group(1).split("\", \"", -1))
                         .filter(value -> !value.equals(current))
@@ -181,7 +181,7 @@ class LintAgreesTest {
                     .findFirst()
                     .orElseThrow();
             String wrong = EveryField.json(EveryField.with(object, path, new Yaml().load(words[2])));
-            assertThat(ApiServer.NEWEST.create(wrong).get(0).isRejected())
+            assertThat(ApiServer.NEWEST.create(wrong).getFirst().isRejected())
                     .as(line)
                     .isTrue();
             if (errors(wrong).isEmpty()) {

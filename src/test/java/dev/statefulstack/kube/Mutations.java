@@ -192,7 +192,7 @@ public final class Mutations {
 
     private String write(String what, String from) {
         String after = JSON.writeValueAsString(manifest);
-        String refusal = server.create(after).get(0).why();
+        String refusal = server.create(after).getFirst().why();
         found.add(new Mutation(what, from, after, refusal));
         return refusal;
     }

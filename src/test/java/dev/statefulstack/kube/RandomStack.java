@@ -121,7 +121,7 @@ record RandomStack(StackBase<?> stack, List<Call> calls, List<Finding> errors) {
         String version = "1.28";
         for (Call call : calls) {
             if (call.method().getName().equals("kubernetesVersion")) {
-                version = (String) call.arguments().get(0).value();
+                version = (String) call.arguments().getFirst().value();
             }
         }
         return Objects.requireNonNull(KubernetesVersion.parse(version));

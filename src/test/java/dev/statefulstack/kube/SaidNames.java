@@ -38,7 +38,7 @@ record SaidNames(String stack, String namespace, List<DnsRecord> records) {
 
     /** What the cluster's DNS serves, such as {@code cluster.local}. */
     String domain() {
-        String name = full().get(0).name();
+        String name = full().getFirst().name();
         return name.substring(name.indexOf(".svc.") + ".svc.".length());
     }
 

@@ -211,7 +211,7 @@ class SecretsClusterTest {
                         StatefulStack.postgresql("db").namespace("default").tls("db-tls"))
                 .externalSecrets()
                 .stacks()
-                .get(0)
+                .getFirst()
                 .yaml()
                 .replaceAll("(?m)^(apiVersion: \\S+\\.io)/", "$1.test/");
         Files.writeString(folder.resolve("crds.yaml"), crds);

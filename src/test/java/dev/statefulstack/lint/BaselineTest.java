@@ -189,7 +189,7 @@ class BaselineTest {
     private LintResult linting(String... messages) {
         ManifestCheck check = all -> {
             for (String message : messages) {
-                all.documents().get(0).report(Rule.warning("reworded", "why", "source"), "spec", message, "fix");
+                all.documents().getFirst().report(Rule.warning("reworded", "why", "source"), "spec", message, "fix");
             }
         };
         return Lint.of(manifest.toString())

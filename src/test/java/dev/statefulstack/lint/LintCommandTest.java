@@ -88,7 +88,7 @@ class LintCommandTest {
         write("set.yml", SET);
         LintResult result = lint("");
         assertThat(serious(result)).containsExactly("sts-service-selector-mismatch");
-        assertThat(result.findings().get(0).position().file()).endsWith("service.yaml");
+        assertThat(result.findings().getFirst().position().file()).endsWith("service.yaml");
         assertThat(result.manifests()).isEqualTo(2);
     }
 
@@ -231,7 +231,7 @@ class LintCommandTest {
         LintResult result = StatefulStack.lint()
                 .input(new ByteArrayInputStream(rendered.getBytes(StandardCharsets.UTF_8)))
                 .run();
-        Finding finding = result.findings().get(0);
+        Finding finding = result.findings().getFirst();
         assertThat(finding.where()).isEqualTo("<stdin>:10:3");
         assertThat(finding.origin()).isEqualTo("db/templates/service.yaml");
     }
@@ -325,7 +325,7 @@ class LintCommandTest {
         Map<String, Object> log = (Map<String, Object>) json(result.sarif());
         assertThat(log.get("version")).isEqualTo("2.1.0");
         assertThat((String) log.get("$schema")).contains("sarif-2.1.0");
-        Map<String, Object> run = ((List<Map<String, Object>>) log.get("runs")).get(0);
+        Map<String, Object> run = ((List<Map<String, Object>>) log.get("runs")).getFirst();
         Map<String, Object> driver = (Map<String, Object>) ((Map<String, Object>) run.get("tool")).get("driver");
         assertThat(driver.get("name")).isEqualTo("statefulstack");
         List<Map<String, Object>> rules = (List<Map<String, Object>>) driver.get("rules");
@@ -337,7 +337,7 @@ class LintCommandTest {
             assertThat((String) ((Map<String, Object>) found.get("message")).get("text"))
                     .isNotBlank();
             Map<String, Object> place = (Map<String, Object>)
-                    ((List<Map<String, Object>>) found.get("locations")).get(0).get("physicalLocation");
+                    ((List<Map<String, Object>>) found.get("locations")).getFirst().get("physicalLocation");
             assertThat(((Map<String, Object>) place.get("artifactLocation")).get("uri"))
                     .isEqualTo("a%20b/%C3%BC.yaml");
             assertThat((int) ((Map<String, Object>) place.get("region")).get("startLine"))
@@ -374,7 +374,7 @@ class LintCommandTest {
         Map<String, Object> log = (Map<String, Object>) json(result.json());
         List<Map<String, Object>> findings = (List<Map<String, Object>>) log.get("findings");
         assertThat(findings).hasSameSizeAs(result.findings());
-        assertThat(findings.get(0))
+        assertThat(findings.getFirst())
                 .containsKeys("id", "severity", "file", "line", "column", "path", "what", "why", "fix");
         assertThat(log.get("manifests")).isEqualTo(1);
     }

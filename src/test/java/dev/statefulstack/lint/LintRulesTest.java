@@ -19,7 +19,7 @@ class LintRulesTest {
     void theWrongFileYieldsTheRuleAlone(String id) {
         LintResult result = RulePairs.wrong(id);
         assertThat(result.findings()).extracting(Finding::id).containsExactly(id);
-        Finding finding = result.findings().get(0);
+        Finding finding = result.findings().getFirst();
         assertThat(finding.position().line()).isPositive();
         assertThat(finding.what()).isNotBlank();
         assertThat(finding.fix()).isNotBlank();

@@ -60,10 +60,10 @@ public class MonitoringGoldenTest implements Golden.Cases {
     public static List<Field> alerts(AnyStack stack) {
         return Manifests.read(stack.yaml())
                 .all("PrometheusRule")
-                .get(0)
+                .getFirst()
                 .get("spec", "groups")
                 .items()
-                .get(0)
+                .getFirst()
                 .get("rules")
                 .items();
     }

@@ -68,7 +68,7 @@ class MonitoringTest {
                 .toList();
         assertThat(dashboards).hasSize(1);
         String json = dashboards
-                .get(0)
+                .getFirst()
                 .get("data", "production." + stack.name() + ".json")
                 .text();
         assertThat(new ObjectMapper().readTree(json).get("panels")).hasSize(12);
@@ -79,7 +79,7 @@ class MonitoringTest {
     @MethodSource("systems")
     void prometheusReachesEveryPortThatItReadsAndNoneIsOpenToAll(StackBase<?> system) {
         AnyStack stack = system.monitoring(Prometheus.operator().scrapedFrom("watch"));
-        List<String> read = all(stack, "ServiceMonitor").get(0).get("spec", "endpoints").items().stream()
+        List<String> read = all(stack, "ServiceMonitor").getFirst().get("spec", "endpoints").items().stream()
                 .map(each -> each.get("port").text())
                 .toList();
         List<String> numbers = all(stack, "Service").stream()
@@ -146,7 +146,7 @@ class MonitoringTest {
                 .containsExactly("StackDown", "StackMembersMissing", "StackMetricsMissing", "StackDrainsBlocked");
         assertThat(all(app, "ServiceMonitor")).isEmpty();
         assertThat(all(app.port("stats", 9000, Port.Role.METRICS), "ServiceMonitor")
-                        .get(0)
+                        .getFirst()
                         .get("spec", "endpoints")
                         .text())
                 .isEqualTo("[{port=stats}]");
@@ -180,10 +180,10 @@ class MonitoringTest {
     void exportersGetPastClientsFromAndHaveNoToken() {
         AnyStack shop = StatefulStack.postgresql("shop").clientsFrom("apps").monitoring(PROMETHEUS);
 
-        assertThat(all(shop, "NetworkPolicy").get(0).get("spec", "ingress").items())
+        assertThat(all(shop, "NetworkPolicy").getFirst().get("spec", "ingress").items())
                 .anyMatch(rule -> rule.text().matches(".*5432.*name=postgresql-metrics.*"));
         assertThat(all(shop, "Deployment")
-                        .get(0)
+                        .getFirst()
                         .get("spec", "template", "spec", "automountServiceAccountToken")
                         .flag(true))
                 .isFalse();
@@ -215,7 +215,7 @@ class MonitoringTest {
     @Test
     void aLabelIsNoTemplate() {
         assertThat(alerts(ETCD.monitoring(PROMETHEUS.alertLabel("team", "{{ a }}")))
-                        .get(0)
+                        .getFirst()
                         .get("labels", "team")
                         .text())
                 .isEqualTo("{{ \"{{\" }} a }}");

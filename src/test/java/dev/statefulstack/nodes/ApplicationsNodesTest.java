@@ -63,7 +63,7 @@ class ApplicationsNodesTest {
 
     private static ServerBase<?> small(ServerBase<?> server) {
         return (ServerBase<?>)
-                Environment.only(server).development().secure().stacks().get(0);
+                Environment.only(server).development().secure().stacks().getFirst();
     }
 
     /** @param ofQuarkus those of the servers that the Quarkus application uses; the Spring Boot application uses all */

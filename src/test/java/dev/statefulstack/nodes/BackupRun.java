@@ -111,7 +111,7 @@ final class BackupRun implements AutoCloseable {
     static String newest(String list) {
         List<String> times = times(list);
         assertThat(times).as(list).isNotEmpty();
-        return times.get(times.size() - 1);
+        return times.getLast();
     }
 
     /** Returns the source of the call that a list recommends. */

@@ -45,7 +45,7 @@ class CaptureLifecycleNodesTest {
             scenario.diagnose(false);
             KafkaStack kafka = KafkaConnectNodesTest.KAFKA;
             PostgreSqlStack older =
-                    DB.image(RealNodes.get().images("postgresql-older").get(0));
+                    DB.image(RealNodes.get().images("postgresql-older").getFirst());
             var migration = CompletableFuture.runAsync(() -> {
                 scenario.type("until grep -qs 'public.numbers does not exist' apply.log; do sleep 2; done");
                 sql("SET ROLE \"orders:owner\"; CREATE TABLE public.numbers (n int PRIMARY KEY); " + insert(1));

@@ -260,7 +260,7 @@ final class CaptureRun {
                 .toList();
         measured += delays.size();
         scenario.say("%s: from commit to topic, median %d ms, longest %.1f s, %d rows"
-                .formatted(what, delays.get(delays.size() / 2), delays.get(delays.size() - 1) / 1e3, delays.size()));
+                .formatted(what, delays.get(delays.size() / 2), delays.getLast() / 1e3, delays.size()));
     }
 
     /** Returns for each row the milliseconds from its commit until the broker first stored it. */

@@ -185,9 +185,9 @@ final class DailyChecks {
                 () -> type("statefulstack status " + stack + target() + " --format json | tee status.json"));
         MapNode json = Objects.requireNonNull(YamlReader.read("status.json", type("cat status.json"))
                 .documents()
-                .get(0)
+                .getFirst()
                 .root());
-        status = Nodes.maps(json, "stacks").get(0);
+        status = Nodes.maps(json, "stacks").getFirst();
         system = Nodes.text(status, "system");
         typed = Objects.requireNonNull(BY_SYSTEM.get(system), system);
     }

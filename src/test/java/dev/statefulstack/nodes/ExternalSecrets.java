@@ -26,7 +26,7 @@ final class ExternalSecrets {
         for (Field secret : manifests.all("ExternalSecret")) {
             String generator = secret.get("spec", "dataFrom")
                     .items()
-                    .get(0)
+                    .getFirst()
                     .get("sourceRef", "generatorRef", "name")
                     .text();
             Map<String, String> values = new TreeMap<>(

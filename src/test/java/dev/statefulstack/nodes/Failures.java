@@ -218,15 +218,15 @@ final class Failures {
         scenario.saveState("bad-change");
         scenario.within(Budget.LOST_QUORUM).restarting(members).update("a bad change and its revert", good, () -> {
             scenario.killContainer(
-                    pods.get(0), kubectl("get pod " + pods.get(0) + " -o 'jsonpath={.spec.containers[0].name}'"));
+                    pods.getFirst(), kubectl("get pod " + pods.getFirst() + " -o 'jsonpath={.spec.containers[0].name}'"));
             // From 1.37 on, the controller of a Parallel set replaces an old pod as soon as it is not ready.
             scenario.eventually("the old pod is ready again, or replaced", () -> {
-                if (isKept(pods.get(0), before)) {
-                    kubectl("wait --for=condition=Ready --timeout=5s pod/" + pods.get(0));
+                if (isKept(pods.getFirst(), before)) {
+                    kubectl("wait --for=condition=Ready --timeout=5s pod/" + pods.getFirst());
                 }
             });
             scenario.say(
-                    isKept(pods.get(0), before)
+                    isKept(pods.getFirst(), before)
                             ? "the old pod kept its configuration"
                             : "Kubernetes replaced the old pod");
         });

@@ -40,7 +40,7 @@ class GitOpsProceduresNodesTest {
             Scenario scenario = run.scenario;
 
             PostgreSqlStack older =
-                    NEWER.image(RealNodes.get().images("postgresql-older").get(0));
+                    NEWER.image(RealNodes.get().images("postgresql-older").getFirst());
             tool.deliver(older.storage("10Gi").yaml() + NOTES.formatted("a: b, former: c"));
             tool.installBelowParent();
             scenario.stage("the first sync", tool::awaitSynced);

@@ -86,7 +86,7 @@ final class InterruptedRun {
                 List<String> words = List.of(
                         Files.readString(calls.resolve(call + ".arguments")).split("\0", -1));
                 Interrupter.Fate fate = interrupter.decide(
-                        words.subList(words.get(0).equals("--context") ? 2 : 0, words.size() - 1),
+                        words.subList(words.getFirst().equals("--context") ? 2 : 0, words.size() - 1),
                         Files.readString(calls.resolve(call + ".input")));
                 Files.writeString(calls.resolve(call + ".fate"), fate + " " + fate.error + "\n");
             }

@@ -170,13 +170,13 @@ class Ipv6NodesTest {
         StringBuilder commands = new StringBuilder();
         String slices = scenario.type("kubectl -n production get endpointslices -o yaml");
         for (Field slice :
-                Manifests.read(slices).documents().get(0).get("items").items()) {
+                Manifests.read(slices).documents().getFirst().get("items").items()) {
             for (Field endpoint : slice.get("endpoints").items()) {
                 for (Field port : slice.get("ports").items()) {
                     int number = port.get("port").number(0);
                     if (!CLOSED_PORTS.contains(number)) {
                         commands.append(": <>/dev/tcp/"
-                                + endpoint.get("addresses").texts().get(0) + "/" + number + "\n");
+                                + endpoint.get("addresses").texts().getFirst() + "/" + number + "\n");
                     }
                 }
             }

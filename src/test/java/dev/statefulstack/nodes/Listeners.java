@@ -39,7 +39,7 @@ record Listeners(Set<Integer> declaredPorts, List<Listener> all) {
         String objects =
                 scenario.type("kubectl -n production get pods,services -o yaml -l app.kubernetes.io/instance=" + stack);
         for (Field object :
-                Manifests.read(objects).documents().get(0).get("items").items()) {
+                Manifests.read(objects).documents().getFirst().get("items").items()) {
             for (Field port : object.get("spec", "ports").items()) {
                 // A named target is a container's port.
                 String target = String.valueOf(port.get("targetPort").value());
@@ -65,7 +65,7 @@ record Listeners(Set<Integer> declaredPorts, List<Listener> all) {
     private static List<Listener> inPod(Scenario scenario, Field pod) {
         String container = pod.get("status", "containerStatuses")
                 .items()
-                .get(0)
+                .getFirst()
                 .get("containerID")
                 .text();
         return scenario.type(

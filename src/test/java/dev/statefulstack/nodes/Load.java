@@ -41,7 +41,7 @@ final class Load {
     }
 
     static void addContainers(PodSpec pod, LoadProfile profile, String writersImage) {
-        Container application = pod.getContainers().get(0);
+        Container application = pod.getContainers().getFirst();
         pod.getContainers()
                 .add(loop(
                         application,

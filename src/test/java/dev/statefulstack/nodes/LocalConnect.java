@@ -91,7 +91,7 @@ final class LocalConnect {
                 }
             } else if (resource instanceof StatefulSet set
                     && set.getMetadata().getName().equals("connect")) {
-                heap = set.getSpec().getTemplate().getSpec().getContainers().get(0).getEnv().stream()
+                heap = set.getSpec().getTemplate().getSpec().getContainers().getFirst().getEnv().stream()
                         .filter(variable -> variable.getName().equals("KAFKA_HEAP_OPTS"))
                         .findFirst()
                         .orElseThrow()

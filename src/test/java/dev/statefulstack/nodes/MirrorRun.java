@@ -185,7 +185,7 @@ final class MirrorRun {
         assertThat(runbook(scenario, "expand=status")).contains("STOPPED").doesNotContain("RUNNING");
         int next = values(target.ask("all", TARGET, topic))
                 .indexOf(values(target.ask("consume", TARGET, topic, "orders", "1"))
-                        .get(0));
+                        .getFirst());
         assertThat(next).isBetween(1, read);
         scenario.say("the consumer of " + topic + " repeats " + (read - next) + " records");
     }

@@ -236,7 +236,7 @@ final class Mistakes {
                                 .getTemplate()
                                 .getSpec()
                                 .getContainers()
-                                .get(0)
+                                .getFirst()
                                 .setCommand(List.of()))
                 .yaml();
         return new Good("cassandra", "cassandra-0", yaml);

@@ -51,7 +51,7 @@ final class NodesInstallation implements Installation {
         this.scenario = scenario;
         this.stack = stack;
         images = stack.scripts().stream()
-                .map(script -> RealNodes.get().images(script).get(0))
+                .map(script -> RealNodes.get().images(script).getFirst())
                 .toList();
     }
 
@@ -63,7 +63,7 @@ final class NodesInstallation implements Installation {
         scenario.file(
                 "older.yaml",
                 scenario.type(Processes.JAVA.replace("-cp '", "-cp '" + older.library() + ":")
-                        + String.join(" ", SequenceStack.class.getName(), stack.name(), images.get(0))));
+                        + String.join(" ", SequenceStack.class.getName(), stack.name(), images.getFirst())));
         if (stack.protocol().equals(Protocol.ELASTICSEARCH)) {
             scenario.type(older.words() + "secrets --create older.yaml");
             new SharedDirectory(scenario).claim();
@@ -80,7 +80,7 @@ final class NodesInstallation implements Installation {
 
     @Override
     public Result run(Command command, List<Declaration> script, Interruption interruption) {
-        String input = scenario.file("manifests.yaml", manifests(script.get(0)));
+        String input = scenario.file("manifests.yaml", manifests(script.getFirst()));
         String line = command
                 + switch (command.verb()) {
                     // The test's image of Elasticsearch is not the latest patch release.

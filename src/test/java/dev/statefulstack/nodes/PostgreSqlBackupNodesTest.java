@@ -104,7 +104,7 @@ class PostgreSqlBackupNodesTest {
             run.failsItsTest(
                     () -> {
                         List<String> labels = labels(run);
-                        String bundles = labels.get(labels.size() - 1) + "/bundle/";
+                        String bundles = labels.getLast() + "/bundle/";
                         run.damage(run.objects("shop/pgbackrest/backup").stream()
                                 .filter(name -> name.contains(bundles))
                                 .toList());

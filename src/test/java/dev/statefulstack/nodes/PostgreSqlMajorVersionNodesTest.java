@@ -20,7 +20,7 @@ class PostgreSqlMajorVersionNodesTest {
         try (BackupRun run = new BackupRun("postgresql", "postgresql-older")) {
             Scenario scenario = run.scenario;
             PostgreSqlStack newer = SHOP.replicas(2).cpu("300m").memory("512Mi").backup(STORE);
-            String image = RealNodes.get().images("postgresql-older").get(0);
+            String image = RealNodes.get().images("postgresql-older").getFirst();
             String older = newer.image(image).yaml();
             scenario.start(older);
             PostgreSqlMembers members = new PostgreSqlMembers(scenario, "shop");

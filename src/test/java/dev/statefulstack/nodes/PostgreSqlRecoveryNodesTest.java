@@ -20,7 +20,7 @@ class PostgreSqlRecoveryNodesTest {
             "SELECT string_agg(p::text, ' ' ORDER BY p::text) FROM pg_publication_tables p";
 
     private static void script(Scenario scenario, String name, String time) {
-        String image = RealNodes.get().images("postgresql").get(0);
+        String image = RealNodes.get().images("postgresql").getFirst();
         scenario.file(
                 name,
                 Pages.fenced(PAGE, "java title=\"" + name + "\"")

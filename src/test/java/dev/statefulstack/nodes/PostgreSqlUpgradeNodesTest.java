@@ -44,7 +44,7 @@ class PostgreSqlUpgradeNodesTest {
         return stack.image(
                 GivenCluster.isUsed()
                         ? "timescale/timescaledb-ha:pg17.12-ts2.32.1-oss"
-                        : RealNodes.get().images("postgresql-older").get(0));
+                        : RealNodes.get().images("postgresql-older").getFirst());
     }
 
     /** @param scale pgbench's, with 15 MB each */

@@ -50,7 +50,7 @@ class RefusalsNodesTest {
             assertThat(Capture.packetsWithMarker(scenario, marker -> client.ask("write", SERVER, "key", marker), 6379))
                     .isPositive();
             List<Listener> listeners = Listeners.of(scenario, "cache").all();
-            assertThatThrownBy(() -> new Handshakes(scenario, "cache").refusesPlaintext(listeners.get(0)))
+            assertThatThrownBy(() -> new Handshakes(scenario, "cache").refusesPlaintext(listeners.getFirst()))
                     .hasMessageContaining("to plaintext");
             assertThatThrownBy(() -> new Reachability(scenario, listeners).onlyDeclaredPodsReach(Set.copyOf(listeners)))
                     .hasMessageContaining("an undeclared pod");

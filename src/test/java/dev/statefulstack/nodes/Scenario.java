@@ -69,7 +69,7 @@ public final class Scenario extends Workspace {
         type(Namespace.create());
         statefulstack = new Resident(this);
         pods = new PodWatch(this);
-        stages = new Stages(scripts.get(0), verdicts, pods::take, this::say);
+        stages = new Stages(scripts.getFirst(), verdicts, pods::take, this::say);
     }
 
     @Override

@@ -126,7 +126,7 @@ record ServerBenchmark(
         List<ServerBase<?>> servers = stacks();
         ApplicationStack orders = StatefulStack.deployment("orders")
                 .namespace(Namespace.NAME)
-                .image(Settings.imageOf(servers.get(0)))
+                .image(Settings.imageOf(servers.getFirst()))
                 .replicas(1)
                 .cpu("500m")
                 .memory("1Gi")

@@ -71,7 +71,7 @@ public final class SharedDirectory {
                         .withName("snapshots")
                         .withNewPersistentVolumeClaim("snapshots", null)
                         .build());
-        Container server = pod.getContainers().get(0);
+        Container server = pod.getContainers().getFirst();
         server.getVolumeMounts()
                 .add(new VolumeMountBuilder()
                         .withName("snapshots")

@@ -43,7 +43,7 @@ record StageResult(
 
     boolean missesOnlyItsBudget() {
         List<String> problems = problems();
-        return problems.size() == 1 && problems.get(0).startsWith("downtime: ");
+        return problems.size() == 1 && problems.getFirst().startsWith("downtime: ");
     }
 
     /** Returns the figures in the order of the columns of {@code stages.tsv}. */

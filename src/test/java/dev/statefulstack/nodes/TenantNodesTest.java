@@ -45,7 +45,7 @@ class TenantNodesTest {
                 "postgresql", "postgresql-older", "kafka", "valkey", "rabbitmq", "elasticsearch", "client")) {
             scenario = run.scenario;
             String older =
-                    ".image(\"" + RealNodes.get().images("postgresql-older").get(0) + "\")";
+                    ".image(\"" + RealNodes.get().images("postgresql-older").getFirst() + "\")";
             declare(older);
             scenario.type(
                     "kubectl apply -f " + scenario.file("admission.yaml", ADMISSION) + "\npacket-filter -I" + FILTER);

@@ -39,7 +39,7 @@ class TestingPageTest {
 
     @Test
     void thePageHasARowForEachMistakeAndNoOther() throws IOException {
-        assertThat(rows("mistake").stream().map(row -> row.get(0)).toList())
+        assertThat(rows("mistake").stream().map(row -> row.getFirst()).toList())
                 .containsExactlyElementsOf(
                         mistakes().stream().map(Mistake::name).toList());
     }
@@ -48,7 +48,7 @@ class TestingPageTest {
     @MethodSource("mistakes")
     void theRowSaysWhatTheServersSayAndWhatFindsIt(Mistake mistake) throws IOException {
         List<String> row = rows("mistake").stream()
-                .filter(cells -> cells.get(0).equals(mistake.name()))
+                .filter(cells -> cells.getFirst().equals(mistake.name()))
                 .findFirst()
                 .orElseThrow();
         assertThat(row.get(2))

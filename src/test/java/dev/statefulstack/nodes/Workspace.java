@@ -33,7 +33,7 @@ public abstract class Workspace implements AutoCloseable, Application.Host {
     /** @param scripts those in {@code src/nodes/images}; the first names the system */
     Workspace(String namespace, List<String> scripts) throws IOException {
         this.namespace = namespace;
-        system = scripts.get(0);
+        system = scripts.getFirst();
         folder = cluster.newFolder(system);
         images.addAll(cluster.images(scripts.toArray(String[]::new)));
         say((images.isEmpty() ? "unchanged image tags" : String.join(", ", images)) + "; logs in " + folder);

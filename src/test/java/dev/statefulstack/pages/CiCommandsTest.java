@@ -138,7 +138,7 @@ class CiCommandsTest {
         List<Map<String, Object>> repositories =
                 (List<Map<String, Object>>) read(".pre-commit-config.yaml").get("repos");
         for (Map<String, Object> hook :
-                (List<Map<String, Object>>) repositories.get(0).get("hooks")) {
+                (List<Map<String, Object>>) repositories.getFirst().get("hooks")) {
             run(0, Map.of(), "-ec", hook.get("entry").toString());
         }
     }

@@ -52,7 +52,7 @@ final class Javadocs {
         }
 
         ClassTree type() {
-            return (ClassTree) unit.getTypeDecls().get(0);
+            return (ClassTree) unit.getTypeDecls().getFirst();
         }
 
         /** The first paragraph; empty where there is none. */

@@ -195,7 +195,7 @@ final class LiveCommands {
         if (targets.isEmpty()) {
             return;
         }
-        String target = targets.get(0).name();
+        String target = targets.getFirst().name();
         List<MapNode> containers = targets.stream()
                 .flatMap(item -> Nodes.maps(item.source().root(), "spec", "template", "spec", "containers").stream())
                 .toList();

@@ -166,8 +166,8 @@ final class MadeParts {
             List<Field> alerts = MonitoringGoldenTest.alerts(Environment.only(watched, kafka)
                     .backup(Backup.toS3("s3://backups/eu1", "s3-keys"))
                     .stacks()
-                    .get(0));
-            String system = alerts.get(0).get("alert").text().replaceFirst("Down$", "");
+                    .getFirst());
+            String system = alerts.getFirst().get("alert").text().replaceFirst("Down$", "");
             for (Field alert : alerts) {
                 String means = alert.get("annotations", "summary")
                         .text()
@@ -185,7 +185,7 @@ final class MadeParts {
         }
         List<List<String>> rows = new ArrayList<>();
         systems.forEach((row, names) -> rows.add(List.of(
-                "`" + (names.size() > 1 ? "…" : names.get(0)) + row.get(0) + "`", row.get(1), row.get(2), row.get(3))));
+                "`" + (names.size() > 1 ? "…" : names.getFirst()) + row.get(0) + "`", row.get(1), row.get(2), row.get(3))));
         rows.sort(Comparator.comparing(row -> !row.get(0).contains("…")));
         return table(List.of("alert", "severity", "for", "meaning"), rows);
     }
@@ -218,7 +218,7 @@ final class MadeParts {
             List<String> row = new ArrayList<>(List.of(name));
             for (AnyStack stack : systems.values()) {
                 Object value =
-                        fact.apply(Resources.all(stack, StatefulSet.class).get(0));
+                        fact.apply(Resources.all(stack, StatefulSet.class).getFirst());
                 boolean given = value != null && !value.toString().contains("example.com");
                 row.add(given ? "`" + value + "`" : "none");
             }
@@ -270,7 +270,7 @@ final class MadeParts {
         for (Systems.Known system : Systems.WITH_STACKS) {
             Releases known = releases(system);
             String first = known.first().toString();
-            String last = known.series().get(known.series().size() - 1).toString();
+            String last = known.series().getLast().toString();
             StringJoiner maintained = new StringJoiner(", ");
             for (Releases.Series series : known.series()) {
                 if (!series.isOver()) {
@@ -298,7 +298,7 @@ final class MadeParts {
         List<PersistentVolumeClaim> claims = set.getSpec().getVolumeClaimTemplates();
         return claims.isEmpty()
                 ? null
-                : claims.get(0).getSpec().getResources().getRequests().get("storage");
+                : claims.getFirst().getSpec().getResources().getRequests().get("storage");
     }
 
     // ---- plan
@@ -353,7 +353,7 @@ final class MadeParts {
                 String file = page.file().equals(index)
                         ? ""
                         : index.getParent().relativize(page.file()).toString();
-                return file + "#" + anchors.get(anchors.size() - 1);
+                return file + "#" + anchors.getLast();
             }
         }
         throw new IllegalStateException("no page has the table of options of " + type.getName());
@@ -382,7 +382,7 @@ final class MadeParts {
         List<Element> found = children(parent, name);
         return found.isEmpty()
                 ? ""
-                : found.get(0).getTextContent().replaceAll("\\s+", " ").strip();
+                : found.getFirst().getTextContent().replaceAll("\\s+", " ").strip();
     }
 
     private static String goals() throws Exception {
@@ -402,13 +402,13 @@ final class MadeParts {
         Map<String, List<String>> rows = new TreeMap<>();
         Map<String, TreeSet<String>> goals = new TreeMap<>();
         for (Element mojo : mojos()) {
-            Element configuration = children(mojo, "configuration").get(0);
+            Element configuration = children(mojo, "configuration").getFirst();
             for (Element parameter : children(mojo, "parameter")) {
                 String name = text(parameter, "name");
                 List<Element> value = children(configuration, name);
-                String property = value.isEmpty() ? "" : value.get(0).getTextContent();
+                String property = value.isEmpty() ? "" : value.getFirst().getTextContent();
                 if (text(parameter, "editable").equals("true") && property.startsWith("${statefulstack.")) {
-                    String initial = value.get(0)
+                    String initial = value.getFirst()
                             .getAttribute("default-value")
                             .replace("${project.build.directory}", "target")
                             .replace("${project.basedir}/", "");
@@ -432,7 +432,7 @@ final class MadeParts {
 
     /** A file of the project that {@code init} writes. */
     private static String newFile(String name) {
-        Systems.Known kafka = Systems.WITH_STACKS.get(0);
+        Systems.Known kafka = Systems.WITH_STACKS.getFirst();
         String text = new NewProject("kafka", kafka.inStaging(), kafka.inProduction(), "kafka", kafka.defaultImage())
                 .files()
                 .get(name);
@@ -461,7 +461,7 @@ final class MadeParts {
         return new ScriptRunner(System.out, System.err)
                 .stacks(script.toString())
                 .members()
-                .get(0)
+                .getFirst()
                 .stack();
     }
 

@@ -47,7 +47,7 @@ class PackedCommandTest {
             List<Path> found =
                     files.filter(file -> file.toString().endsWith(end)).toList();
             assertThat(found).as("%s/*%s", parent, end).hasSize(1);
-            return found.get(0);
+            return found.getFirst();
         }
     }
 

@@ -84,7 +84,7 @@ public record Page(Path file, String text) {
             if (found.size() != 1) {
                 throw new AssertionError("expected one page " + name + ".md, but found " + found);
             }
-            return of(found.get(0));
+            return of(found.getFirst());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

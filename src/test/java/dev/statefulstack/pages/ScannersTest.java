@@ -97,7 +97,7 @@ class ScannersTest {
     }
 
     private static List<String> commands() {
-        return PAGE.blocks().get(0).text().lines().toList();
+        return PAGE.blocks().getFirst().text().lines().toList();
     }
 
     /** Runs the page's commands without their ignore files. */
@@ -143,7 +143,7 @@ class ScannersTest {
     }
 
     private static String text(Object map, String key) {
-        return all(map, key).get(0).toString();
+        return all(map, key).getFirst().toString();
     }
 
     /** Returns the values at a path of keys, through any lists. */

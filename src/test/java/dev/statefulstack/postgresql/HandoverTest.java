@@ -27,7 +27,7 @@ class HandoverTest {
             .failoverSlots();
     private static final Workload SET = Workload.statefulSetsIn(
                     Snapshot.ofText("db", DB.yaml()).documents())
-            .get(0);
+            .getFirst();
     private static final String ANSWER = """
             {"members": [{"name": "db-0", "role": "leader", "state": "running"}, \
             {"name": "db-1", "role": "%s", "state": "streaming", "lag": 99}, \
@@ -103,7 +103,7 @@ class HandoverTest {
                 .roles(SET, "db-1", List.of(SET))
                 .roles()
                 .apply(answer)
-                .get(0);
+                .getFirst();
     }
 
     private static String shell(String script) throws IOException {

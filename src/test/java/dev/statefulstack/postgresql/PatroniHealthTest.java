@@ -43,7 +43,7 @@ class PatroniHealthTest {
         assumeTrue(Files.exists(ANY_CA), "ca-certificates is not installed");
         Workload set = Workload.statefulSetsIn(
                         Snapshot.ofText("db", stack.yaml()).documents())
-                .get(0);
+                .getFirst();
         List<String> program = new ArrayList<>(PatroniHealth.of(Server.of(set)).program());
         try (ServerSocket patroni = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             program.set(program.indexOf("" + Patroni.API_PORT), "" + patroni.getLocalPort());

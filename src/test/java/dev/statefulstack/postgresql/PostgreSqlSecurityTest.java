@@ -127,7 +127,7 @@ class PostgreSqlSecurityTest {
     void scriptsAndTheHealthCheckAcceptACaWithoutKeyUsage() {
         String yaml = StatefulStack.postgresql("db").namespace("shop").secure().yaml();
         Workload set =
-                Workload.statefulSetsIn(Snapshot.ofText("db", yaml).documents()).get(0);
+                Workload.statefulSetsIn(Snapshot.ofText("db", yaml).documents()).getFirst();
 
         for (String code :
                 List.of(yaml, PatroniHealth.of(Server.of(set)).program().toString())) {

@@ -25,7 +25,7 @@ class SlotHealthTest {
                 .run()
                 .documents();
         HealthCheck question =
-                SlotHealth.lostWithPrimary(Workload.statefulSetsIn(documents).get(0));
+                SlotHealth.lostWithPrimary(Workload.statefulSetsIn(documents).getFirst());
 
         assertThat(question.problem().apply("slots: a b\n")).contains("slot a does not", "slot b does not");
         assertThat(question.problem().apply("slots:\n")).isEmpty();

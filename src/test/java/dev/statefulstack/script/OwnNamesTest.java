@@ -91,7 +91,7 @@ class OwnNamesTest {
                 "import static acme.Types.NAME"
             })
     void noNameThatAScriptDefinesIsImported(String definition) {
-        assertThat(StartupImports.choices(forEveryName(definition)).get(0)).isEmpty();
+        assertThat(StartupImports.choices(forEveryName(definition)).getFirst()).isEmpty();
     }
 
     /** It needs a process, because the user's classes are on the library's class path. */

@@ -35,9 +35,9 @@ public final class Processes {
 
     private static List<String> quick(List<String> command) {
         List<String> quick = new ArrayList<>(command);
-        if (command.get(0).equals(tool("java"))) {
+        if (command.getFirst().equals(tool("java"))) {
             quick.addAll(1, QUICK);
-        } else if (command.get(0).equals(tool("jshell"))) {
+        } else if (command.getFirst().equals(tool("jshell"))) {
             quick.addAll(1, QUICK.stream().map("-J"::concat).toList());
         }
         return quick;

@@ -93,7 +93,7 @@ class ScriptCacheTest {
         try (Stream<Path> files = Files.list(caches.resolve("scripts"))) {
             List<Path> all = files.toList();
             assertThat(all).hasSize(1);
-            return all.get(0);
+            return all.getFirst();
         }
     }
 

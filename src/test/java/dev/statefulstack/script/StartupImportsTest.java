@@ -23,7 +23,7 @@ class StartupImportsTest {
     private static List<String> imports(String script) {
         List<List<String>> choices = StartupImports.choices(script);
         assertThat(choices).hasSize(1);
-        return choices.get(0);
+        return choices.getFirst();
     }
 
     @Test

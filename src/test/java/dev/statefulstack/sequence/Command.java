@@ -16,13 +16,13 @@ public record Command(List<String> words) {
     }
 
     public String verb() {
-        return words.get(0);
+        return words.getFirst();
     }
 
     /** Returns the stack, pod or Secret that it names; empty for none. */
     public String target() {
         return has("--rotate")
-                ? values("--rotate").get(0)
+                ? values("--rotate").getFirst()
                 : words.size() < 2 || words.get(1).startsWith("-") ? "" : words.get(1);
     }
 

@@ -19,7 +19,7 @@ public record Declaration(String name, Map<String, String> values) {
 
     public static Declaration parse(String text) {
         List<String> words = List.of(text.strip().split(" +"));
-        Declaration declared = new Declaration(words.get(0), Map.of());
+        Declaration declared = new Declaration(words.getFirst(), Map.of());
         for (String word : words.subList(1, words.size())) {
             String[] pair = word.split("=", 2);
             declared = declared.with(pair[0], pair[1]);
@@ -39,7 +39,7 @@ public record Declaration(String name, Map<String, String> values) {
     }
 
     public String standard(String setting) {
-        return subject().setting(setting).values().get(0);
+        return subject().setting(setting).values().getFirst();
     }
 
     public String get(String setting) {

@@ -77,7 +77,7 @@ public final class Generator {
         install(first);
         install(pick(Subject.ALL.stream().filter(other -> !other.equals(first)).toList()));
         List<Declaration> installed = List.copyOf(script);
-        if (chance(10) && !script.get(0).isStopped()) {
+        if (chance(10) && !script.getFirst().isStopped()) {
             rollBackBadTemplate();
         } else if (chance(75)) {
             edit(0);

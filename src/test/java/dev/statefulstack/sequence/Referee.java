@@ -60,7 +60,7 @@ final class Referee {
         Map<StackState, List<String>> before =
                 stacks.stream().collect(Collectors.toMap(stack -> stack, StackState::fingerprint));
         if (command.verb().equals("replace") && wasCalm && !command.has("--finish")) {
-            condemned.put(command.target(), stacks.get(0).volume(command.target()));
+            condemned.put(command.target(), stacks.getFirst().volume(command.target()));
         }
         Result result = execute(command, script, interruption);
         installation.harm().forEach(this::report);

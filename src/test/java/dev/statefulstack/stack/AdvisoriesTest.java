@@ -85,7 +85,7 @@ class AdvisoriesTest {
                     .isEqualTo(ids);
             assertThat(warning.fix()).startsWith("upgrade to " + series);
             assertThat(warnings(stack(system)
-                            .image(matches("\\((\\S+)\\)", warning.fix()).get(0))))
+                            .image(matches("\\((\\S+)\\)", warning.fix()).getFirst())))
                     .isEmpty();
         });
         assertThat(warnings(pinned.allow("image-vulnerable", "our build has the patches")))
@@ -195,7 +195,7 @@ class AdvisoriesTest {
     @CsvSource({"1, false", "2, true", "3, true"})
     void rabbitMq44NeedsAtLeast42(int minor, boolean isDirect) {
         String fix =
-                RabbitMq.SPEC.releases().get(0).unsupportedUpgradeFix(Version.of(4, minor, 8), Version.of(4, 4, 1));
+                RabbitMq.SPEC.releases().getFirst().unsupportedUpgradeFix(Version.of(4, minor, 8), Version.of(4, 4, 1));
         assertThat(fix.isEmpty()).isEqualTo(isDirect);
     }
 }

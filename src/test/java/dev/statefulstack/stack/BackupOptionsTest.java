@@ -336,7 +336,7 @@ class BackupOptionsTest {
         EtcdStack five = ETCD.backup(STORE).bootstrapped().replicas(5);
         EtcdStack four = five.replicas(4).allow("quorum-even", "a step");
 
-        assertThat(steps(five, four).get(0).commands())
+        assertThat(steps(five, four).getFirst().commands())
                 .containsExactly(
                         "kubectl -n shop delete job etcd-backup-before-change --ignore-not-found",
                         "kubectl -n shop create job etcd-backup-before-change --from=cronjob/etcd-backup",

@@ -30,7 +30,7 @@ class ConfigContractTest {
         ServerBase<?> stack;
         try {
             stack = (ServerBase<?>)
-                    StatefulStack.class.getMethod(words.get(0), String.class).invoke(null, "x");
+                    StatefulStack.class.getMethod(words.getFirst(), String.class).invoke(null, "x");
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException(description, e);
         }

@@ -88,7 +88,7 @@ class ContentNamesTest {
                     PodSpec pod = set.getSpec().getTemplate().getSpec();
                     pod.getVolumes().add(shared);
                     pod.getInitContainers()
-                            .get(0)
+                            .getFirst()
                             .setEnvFrom(
                                     List.of(new EnvFromSource(new ConfigMapEnvSource("db-config", null), null, null)));
                 });
@@ -98,7 +98,7 @@ class ContentNamesTest {
                     .allSatisfy(pods ->
                             assertThat(ConfigNames.in(pods.template())).containsExactlyElementsOf(configMaps(each)));
             List<HasMetadata> resources = each.resources();
-            assertThat(resources.get(0).getMetadata().getName()).isIn(configMaps(each));
+            assertThat(resources.getFirst().getMetadata().getName()).isIn(configMaps(each));
             assertThat(resources.subList(1, resources.size()).toString()).doesNotContain("name=db-config,");
         }
     }
@@ -143,7 +143,7 @@ class ContentNamesTest {
 
     @Test
     void anEditFindsItByItsFinalNameToo() {
-        assertThat(DB.edit(ConfigMap.class, configMaps(DB).get(0), adding("more"))
+        assertThat(DB.edit(ConfigMap.class, configMaps(DB).getFirst(), adding("more"))
                         .yaml())
                 .isEqualTo(DB.edit(ConfigMap.class, "db-config", adding("more")).yaml());
     }
@@ -167,7 +167,7 @@ class ContentNamesTest {
     @Test
     void anotherStackThatReadsItGetsACopy() {
         DeploymentStack reader = APP.envFromConfigMap("CONF", "db-config", "etc.db.conf");
-        List<String> both = List.of("db-config", configMaps(DB).get(0));
+        List<String> both = List.of("db-config", configMaps(DB).getFirst());
         assertThat(names(Manifests.of(DB, reader), "ConfigMap")).isEqualTo(both);
         assertThat(names(Environment.only(DB, reader).label("team", "a").manifests(), "ConfigMap"))
                 .isEqualTo(both);
@@ -196,7 +196,7 @@ class ContentNamesTest {
                         .getTemplate()
                         .getSpec()
                         .getContainers()
-                        .get(0)
+                        .getFirst()
                         .setEnvFrom(List.of(new EnvFromSource(new ConfigMapEnvSource("db-config", null), null, null))));
         assertThat(Manifests.of(DB, reader).findings()).extracting(Finding::id).contains("config-map-named-by-content");
         assertThat(Manifests.of(DB.keepConfigMap("db-config"), reader).findings())

@@ -227,8 +227,8 @@ class CustomObjectsTest {
 
     @Test
     void itIsThereAsAnObjectToo() {
-        AnyStack own = Environment.only(KAFKA).with(QUOTA).stacks().get(0);
-        HasMetadata object = own.resources().get(0);
+        AnyStack own = Environment.only(KAFKA).with(QUOTA).stacks().getFirst();
+        HasMetadata object = own.resources().getFirst();
 
         assertThat(object.getKind()).isEqualTo("ResourceQuota");
         assertThat(object.getMetadata().getNamespace()).isEqualTo("production");

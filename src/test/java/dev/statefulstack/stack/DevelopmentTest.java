@@ -37,7 +37,7 @@ class DevelopmentTest {
     private static final KafkaStack KAFKA = StatefulStack.kafka("kafka");
 
     private static AnyStack small(AnyStack stack) {
-        return Environment.only(stack).development().stacks().get(0);
+        return Environment.only(stack).development().stacks().getFirst();
     }
 
     /** All systems, including their cases with every option. */

@@ -160,7 +160,7 @@ class ImageListTest {
         Map<String, List<Map<String, List<String>>>> renovate =
                 new Yaml().load(Files.readString(Path.of("examples/images/renovate.json")));
         Pattern pin = Pattern.compile(
-                renovate.get("customManagers").get(0).get("matchStrings").get(0));
+                renovate.get("customManagers").getFirst().get("matchStrings").getFirst());
         assertThat(pin.matcher(result.out()).replaceAll("${depName} ${currentValue} ${currentDigest}"))
                 .startsWith("x.io:5000/apache/kafka 4.4.0 " + DIGEST)
                 .doesNotContain("@");

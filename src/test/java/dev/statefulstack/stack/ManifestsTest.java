@@ -78,7 +78,7 @@ class ManifestsTest {
         List<Finding> findings =
                 findings(KAFKA, EVENTS, StatefulStack.cassandra("kafka").namespace("production"));
         assertThat(findings).hasSize(1);
-        assertThat(findings.get(0).toString())
+        assertThat(findings.getFirst().toString())
                 .containsPattern("error  object-duplicate  kafka  \\(ManifestsTest\\.java:\\d+\\)\n"
                         + "  KafkaStack \\(ManifestsTest\\.java:\\d+\\) and CassandraStack"
                         + " \\(ManifestsTest\\.java:\\d+\\) are both named kafka in the namespace production\n");
@@ -94,7 +94,7 @@ class ManifestsTest {
                                 set -> set.getMetadata().setName("kafka"))
                         .allow("kafka-voter-is-no-node", "shown elsewhere"));
         assertThat(findings).extracting(Finding::id).contains("object-duplicate");
-        assertThat(findings.get(0).toString())
+        assertThat(findings.getFirst().toString())
                 .contains("StatefulSet production/kafka appears twice")
                 .containsPattern("\\(ManifestsTest\\.java:\\d+\\)")
                 .containsPattern("comes from ManifestsTest\\.java:\\d+");
@@ -114,14 +114,14 @@ class ManifestsTest {
     @Test
     void claimsThatTwoSetsWouldShareAreAnError() {
         KafkaStack a = StatefulStack.kafka("b").namespace("production").edit(StatefulSet.class, "b", set -> {
-            set.getSpec().getVolumeClaimTemplates().get(0).getMetadata().setName("data-a");
+            set.getSpec().getVolumeClaimTemplates().getFirst().getMetadata().setName("data-a");
             set.getSpec()
                     .getTemplate()
                     .getSpec()
                     .getContainers()
-                    .get(0)
+                    .getFirst()
                     .getVolumeMounts()
-                    .get(0)
+                    .getFirst()
                     .setName("data-a");
         });
         KafkaStack b = StatefulStack.kafka("a-b").namespace("production");

@@ -93,7 +93,7 @@ class PodOptionsTest {
                         DB.backup(Backup.toS3("s3://backups", "s3-keys"))
                                 .editPods(pod -> pod.getSpec()
                                         .getContainers()
-                                        .get(0)
+                                        .getFirst()
                                         .getEnv()
                                         .add(new EnvVar("HTTPS_PROXY", "http://proxy.example.com", null)))),
                 arguments("cronjob-without-deadline", REPORT),
@@ -153,7 +153,7 @@ class PodOptionsTest {
         assertThat(List.of(KAFKA.cpu("100m"), KAFKA.cpu("100m", "200m"), KAFKA.cpu("3")))
                 .extracting(stack -> pod(stack.defaultCpuLimit("1"), 0)
                         .getContainers()
-                        .get(0)
+                        .getFirst()
                         .getResources()
                         .getLimits()
                         .get("cpu")
@@ -173,7 +173,7 @@ class PodOptionsTest {
                         .requireNodeSpread()
                         .editPods(each -> each.getSpec().setSchedulerName("environment"))
                         .stacks()
-                        .get(0),
+                        .getFirst(),
                 0);
 
         assertThat(pod.getSchedulerName()).isEqualTo("environment-stack");
@@ -183,7 +183,7 @@ class PodOptionsTest {
                         .getNodeAffinity()
                         .getRequiredDuringSchedulingIgnoredDuringExecution()
                         .getNodeSelectorTerms()
-                        .get(0)
+                        .getFirst()
                         .getMatchExpressions())
                 .containsExactly(
                         new NodeSelectorRequirement("pool", "In", List.of("a", "b")),
@@ -204,7 +204,7 @@ class PodOptionsTest {
             assertThat(Resources.all(stack, StatefulSet.class))
                     .extracting(set -> set.getSpec()
                             .getVolumeClaimTemplates()
-                            .get(0)
+                            .getFirst()
                             .getSpec()
                             .getStorageClassName())
                     .containsExactly("slow", "fast");

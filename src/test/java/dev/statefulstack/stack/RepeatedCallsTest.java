@@ -79,7 +79,7 @@ class RepeatedCallsTest {
                                 .monitoring(PROMETHEUS.withoutAlert("Down"))
                                 .monitoring(PROMETHEUS)
                                 .stacks()
-                                .get(0),
+                                .getFirst(),
                         "settings: withoutAlert Down"),
                 new Row(
                         "externalSeeds",

@@ -36,7 +36,7 @@ class RequirementsTest {
     private static Requirement only(AnyStack stack, Kind kind) {
         List<Requirement> found = all(stack, kind).toList();
         assertThat(found).hasSize(1);
-        return found.get(0);
+        return found.getFirst();
     }
 
     private static List<String> names(AnyStack stack, Kind kind) {
@@ -178,10 +178,10 @@ class RequirementsTest {
                     .getTemplate()
                     .getSpec()
                     .getContainers()
-                    .get(0)
+                    .getFirst()
                     .getEnv()
                     .add(new EnvVar("TOKEN", null, source));
-            set.getSpec().getVolumeClaimTemplates().get(0).getSpec().setStorageClassName("slow");
+            set.getSpec().getVolumeClaimTemplates().getFirst().getSpec().setStorageClassName("slow");
         });
 
         assertThat(only(edited, Kind.SECRET).keys()).containsExactly(Map.entry("token", "the variable TOKEN"));

@@ -37,7 +37,7 @@ class StackBaseTest {
         KafkaStack stack = StatefulStack.kafka("kafka").namespace("production");
         String before = stack.yaml();
         List<HasMetadata> resources = stack.resources();
-        resources.get(0).getMetadata().setName("changed");
+        resources.getFirst().getMetadata().setName("changed");
         assertThat(stack.yaml()).isEqualTo(before);
     }
 
@@ -113,10 +113,10 @@ class StackBaseTest {
                             .getTemplate()
                             .getSpec()
                             .getContainers()
-                            .get(0);
+                            .getFirst();
                     container.setImage(null);
-                    container.getPorts().get(0).setContainerPort(null);
-                    container.getVolumeMounts().get(0).setMountPath(null);
+                    container.getPorts().getFirst().setContainerPort(null);
+                    container.getVolumeMounts().getFirst().setMountPath(null);
                 })))
                 .containsExactly("'containerPort' is missing", "'mountPath' is missing", "'image' is missing");
         assertThat(missing(stack.edit(
@@ -132,7 +132,7 @@ class StackBaseTest {
         assertThat(set.getSpec().getTemplate().getMetadata().getLabels()).containsEntry("team", "data");
         assertThat(set.getSpec().getSelector().getMatchLabels())
                 .containsOnlyKeys("app.kubernetes.io/name", "app.kubernetes.io/instance");
-        assertThat(set.getSpec().getVolumeClaimTemplates().get(0).getMetadata().getLabels())
+        assertThat(set.getSpec().getVolumeClaimTemplates().getFirst().getMetadata().getLabels())
                 .isEmpty();
     }
 
@@ -166,7 +166,7 @@ class StackBaseTest {
 
     @Test
     void aFindingAboutADefaultHasTheLineThatMadeTheStack() {
-        assertThat(StatefulStack.kafka("kafka").findings().get(0).origin()).matches("StackBaseTest\\.java:\\d+");
+        assertThat(StatefulStack.kafka("kafka").findings().getFirst().origin()).matches("StackBaseTest\\.java:\\d+");
     }
 
     @Test

@@ -47,7 +47,7 @@ class TenantTest {
     }
 
     private static String warnings(AnyStack stack, String objects) {
-        return Environment.only(stack).with(objects).stacks().get(0).findings().stream()
+        return Environment.only(stack).with(objects).stacks().getFirst().findings().stream()
                 .map(finding -> finding.id() + ": " + finding.what() + "; " + finding.fix())
                 .collect(Collectors.joining("\n"));
     }
@@ -149,14 +149,14 @@ class TenantTest {
     @Test
     void theStatedQuotaIsEnough() {
         PostgreSqlStack limited = DB.defaultCpuLimit("500m");
-        String hard = requirements(limited, Kind.QUOTA).get(0).value();
+        String hard = requirements(limited, Kind.QUOTA).getFirst().value();
 
         // Three members and a command's Job of 2.5 cores each, and three backup Jobs.
         assertThat(hard).contains("limits.cpu=11.5,", "requests.storage=50Gi,persistentvolumeclaims=5,pods=7");
         assertThat(warnings(limited, quota(hard.replace("=", ": ").replace(",", ", "))))
                 .isEmpty();
-        assertThat(requirements(limited.stopped(), Kind.QUOTA).get(0).value()).isEqualTo(hard);
-        assertThat(requirements(DB, Kind.QUOTA).get(0).value()).doesNotContain("limits.cpu");
+        assertThat(requirements(limited.stopped(), Kind.QUOTA).getFirst().value()).isEqualTo(hard);
+        assertThat(requirements(DB, Kind.QUOTA).getFirst().value()).doesNotContain("limits.cpu");
     }
 
     @ParameterizedTest
@@ -167,7 +167,7 @@ class TenantTest {
                 .backup(STORE)
                 .monitoring(Prometheus.operator())
                 .stacks()
-                .get(0);
+                .getFirst();
 
         assertThat(requirements(stack, Kind.EGRESS).stream()
                         .map(Requirement::name)
@@ -205,7 +205,7 @@ class TenantTest {
     void aLoadBalancerNeedsANodePortToo() {
         PostgreSqlStack exposed = DB.secure().external("db.example.com", "192.0.2.0/24");
 
-        assertThat(requirements(exposed, Kind.QUOTA).get(0).value())
+        assertThat(requirements(exposed, Kind.QUOTA).getFirst().value())
                 .endsWith("services.loadbalancers=1,services.nodeports=1");
         assertThat(warnings(exposed, quota("services.nodeports: 0"))).contains("quota-exceeded");
     }
@@ -218,7 +218,7 @@ class TenantTest {
         assertThat(requirements(kafka, Kind.NODES))
                 .extracting(Requirement::value)
                 .containsExactly("5");
-        assertThat(requirements(kafka, Kind.NODE_LABEL).get(0).toString())
+        assertThat(requirements(kafka, Kind.NODE_LABEL).getFirst().toString())
                 .endsWith("kubectl get nodes -l 'pool in (a,b)'");
     }
 

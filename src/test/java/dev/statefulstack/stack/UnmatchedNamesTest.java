@@ -67,7 +67,7 @@ class UnmatchedNamesTest {
                     .registry("quay.io", MIRROR)
                     .monitoring(Prometheus.operator().withoutAlert("EtcdNoLeader"))
                     .stacks()
-                    .get(0);
+                    .getFirst();
             project.put(stack.name(), List.of(new StackGroup.Member(shared, shared.manifests(), "").links()));
         }
 

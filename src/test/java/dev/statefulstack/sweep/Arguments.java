@@ -33,8 +33,8 @@ final class Arguments {
                 words.add(argument);
             }
         }
-        String first = words.remove(0);
-        verb = first.equals("rollout") ? words.remove(0) : first;
+        String first = words.removeFirst();
+        verb = first.equals("rollout") ? words.removeFirst() : first;
     }
 
     String option(String name) {
@@ -49,13 +49,13 @@ final class Arguments {
     /** Returns the keys of the {@link Store} that it names. They need not exist. */
     List<String> keys(Store store) {
         List<String> names = words.stream().filter(word -> !word.contains("=")).toList();
-        if (names.get(0).contains("/")) {
+        if (names.getFirst().contains("/")) {
             return names.stream()
                     .map(name -> kind(name.split("/", 2)[0]) + "/" + name.split("/", 2)[1])
                     .toList();
         }
         List<String> keys = new ArrayList<>();
-        for (String word : names.get(0).split(",", -1)) {
+        for (String word : names.getFirst().split(",", -1)) {
             names.stream().skip(1).forEach(name -> keys.add(kind(word) + "/" + name));
             if (names.size() == 1) {
                 store.all(kind(word)).stream()

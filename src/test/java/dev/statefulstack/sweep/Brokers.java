@@ -56,7 +56,7 @@ final class Brokers {
         }
         List<String> words =
                 List.of(command.substring(command.lastIndexOf(" bash ") + 6).split(" ", -1));
-        return switch (words.get(0)) {
+        return switch (words.getFirst()) {
                     case "kafka-topics" -> describe("logs") + describe("orders");
                     case "kafka-broker-api-versions" ->
                         lines(ids(), id -> "host:9092 (id: " + id + " rack: null isFenced: false) -> (");
@@ -65,7 +65,7 @@ final class Brokers {
                         lines(
                                 replicas.keySet(),
                                 name -> "\"broker\":%d \"partition\":\"%s\",\"size\":4000000000"
-                                        .formatted(replicas.get(name).get(0), name));
+                                        .formatted(replicas.get(name).getFirst(), name));
                     case "kafka-metadata-quorum" -> "1 AAAAAAAAAAAAAAAAAAAAAA 9 0 1 1 Leader";
                     case "kafka-configs" -> configs(words);
                     case "kafka-reassign-partitions" -> reassign(words, Store.JSON.readTree(input));
@@ -95,7 +95,7 @@ final class Brokers {
                             .formatted(
                                     topic,
                                     name.replaceFirst(".*-", ""),
-                                    now.get(0),
+                                    now.getFirst(),
                                     text(Stream.concat(next.stream(), now.stream())
                                             .distinct()),
                                     text(now.stream()),

@@ -256,7 +256,7 @@ class FaultSweepTest {
         System.out.println(procedure + ": " + Math.min(most, all.size()) + " of " + all.size() + " faults");
         assertThat(violations.stream()
                         .map(violation -> violation.lines().limit(2).collect(Collectors.joining(": "))))
-                .as(() -> violations.get(0))
+                .as(() -> violations.getFirst())
                 .isEmpty();
     }
 }

@@ -91,7 +91,7 @@ public final class Interrupter {
             objects = keys.stream()
                     .filter(key -> key.startsWith("statefulset/"))
                     .findFirst()
-                    .orElse(keys.get(0));
+                    .orElse(keys.getFirst());
         }
         String program = tool >= 0 ? command : command.substring(Math.max(0, command.length() - LONGEST));
         String line = String.join(" ", call.verb, objects, call.option("--replicas"), program);

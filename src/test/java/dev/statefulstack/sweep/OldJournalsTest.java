@@ -41,7 +41,7 @@ class OldJournalsTest {
     void itContinuesAtItsStep(String name, boolean namesEnvironment, int step, String rest) throws IOException {
         SimulatedCluster cluster = new SimulatedCluster();
         cluster.store.create(Store.parse("{apiVersion: v1, kind: Namespace, metadata: {name: shop}}")
-                .get(0));
+                .getFirst());
         Store.parse(Files.readString(RECORDED.resolve(name + ".cluster.yaml")))
                 .forEach(object -> cluster.store.objects.put(Store.key(object), object));
         cluster.controllers.tick();

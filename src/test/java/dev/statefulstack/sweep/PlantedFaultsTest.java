@@ -34,7 +34,7 @@ class PlantedFaultsTest {
 
         /** Applies the manifests without any procedure. */
         int appliesBlindly() {
-            kubectl("apply -f -", ParsedManifests.yaml(script.get(0)));
+            kubectl("apply -f -", ParsedManifests.yaml(script.getFirst()));
             return 0;
         }
 

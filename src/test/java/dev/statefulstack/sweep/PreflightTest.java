@@ -57,7 +57,7 @@ class PreflightTest {
         return cluster ->
                 cluster.store.create(Store.parse("{apiVersion: v1, kind: %s, metadata: {name: %s, namespace: shop}, %s}"
                                 .formatted(kind, name, fields))
-                        .get(0));
+                        .getFirst());
     }
 
     private static Consumer<SimulatedCluster> quota(String key, String used, String hard) {
@@ -157,7 +157,7 @@ class PreflightTest {
                                     .get("storageclass/fast")
                                     .setAll(Store.parse(
                                                     "allowedTopologies: [{matchLabelExpressions: [{key: zone, values: [b]}]}]")
-                                            .get(0));
+                                            .getFirst());
                         }),
                         "db-0 needs room in another zone"),
                 row(

@@ -135,13 +135,13 @@ record Procedure(String name, String before, Command command) {
     }
 
     private static LiveStack stack(Cluster cluster) {
-        return LiveStacks.read(cluster.kube(), "shop", Leaders.SYSTEMS).get(0);
+        return LiveStacks.read(cluster.kube(), "shop", Leaders.SYSTEMS).getFirst();
     }
 
     static Procedure backups(String name, String yaml, Function<Backups, Backups.Result> job) {
         List<Document> documents = Snapshot.ofText("shop.yaml", yaml).documents();
         return new Procedure(name, yaml, (cluster, user, out) -> {
-            Backups backups = Backups.in(documents, cluster, YES.timeout(), out).get(0);
+            Backups backups = Backups.in(documents, cluster, YES.timeout(), out).getFirst();
             return job.apply(backups).isSuccess() && backups.list().isSuccess();
         });
     }
@@ -153,7 +153,7 @@ record Procedure(String name, String before, Command command) {
         if (!before.isEmpty()) {
             cluster.store.create(Store.parse(
                             "{apiVersion: v1, kind: Secret, metadata: {name: s3}, data: {access-key-id: YQ==, secret-access-key: Yg==}}")
-                    .get(0));
+                    .getFirst());
             Outcome outcome = apply("", "", before).run(cluster, cluster);
             assertThat(outcome.isSuccess()).as(outcome.output()).isTrue();
         }

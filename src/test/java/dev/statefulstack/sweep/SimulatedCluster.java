@@ -89,12 +89,12 @@ final class SimulatedCluster implements Kube, Timer {
             case "version" -> ok("Server Version: v" + controllers.rollouts().kubernetes + ".0");
             case "get", "describe" -> JobPods.areSelected(call) ? ok(JobPods.printed(store)) : get(call, input);
             case "logs" ->
-                store.objects.containsKey(call.words.get(0)) ? ok(servers.catalog()) : notFound(call.words.get(0));
+                store.objects.containsKey(call.words.getFirst()) ? ok(servers.catalog()) : notFound(call.words.getFirst());
             case "apply" -> apply(call, input);
             case "create" ->
                 call.option("--raw").isEmpty()
                         ? create(call, input)
-                        : evict(Store.parse(input).get(0));
+                        : evict(Store.parse(input).getFirst());
             case "replace" ->
                 Store.parse(input).stream()
                         .map(this::replace)
@@ -196,7 +196,7 @@ final class SimulatedCluster implements Kube, Timer {
             }
             write(null, object);
         }
-        return ok(printed(objects.get(0), call.option("-o")));
+        return ok(printed(objects.getFirst(), call.option("-o")));
     }
 
     /** Evicts a pod as a drain does, if all pods of its stack are ready. */
@@ -315,7 +315,7 @@ final class SimulatedCluster implements Kube, Timer {
     }
 
     private Result exec(Arguments call, String input) {
-        ObjectNode pod = store.objects.get("pod/" + call.words.get(0));
+        ObjectNode pod = store.objects.get("pod/" + call.words.getFirst());
         if (pod == null || !servers.runs(Store.name(pod))) {
             return error("error: unable to upgrade connection: container not found");
         }

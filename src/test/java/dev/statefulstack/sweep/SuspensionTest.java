@@ -87,8 +87,8 @@ class SuspensionTest {
         SimulatedCluster cluster = procedure.start();
         cluster.store.create(
                 Store.parse("{apiVersion: argoproj.io/v1alpha1, kind: ApplicationSet, metadata: {name: a}}")
-                        .get(0));
-        Store.merged(reconciler(cluster), Store.parse(patch).get(0));
+                        .getFirst());
+        Store.merged(reconciler(cluster), Store.parse(patch).getFirst());
         Store before = cluster.store.copy();
 
         assertThat(procedure.run(cluster, cluster).output()).contains("nothing was changed", message);
@@ -107,7 +107,7 @@ class SuspensionTest {
         Procedure.Outcome outcome = procedure.run(
                 (timeout, input, words) -> {
                     if (words.containsAll(List.of("patch", "pvc"))) {
-                        Store.merged(reconciler(cluster), Store.parse(patch).get(0));
+                        Store.merged(reconciler(cluster), Store.parse(patch).getFirst());
                     }
                     return cluster.run(timeout, input, words);
                 },
@@ -126,7 +126,7 @@ class SuspensionTest {
                 "{spec: {suspend: true}, metadata: {annotations: {%ssuspended-for: %s}, managedFields: [{manager: %s, fieldsV1: {'f:spec': {'f:suspend': {}}}}]}}";
         Store.merged(
                 reconciler(cluster),
-                Store.parse(patch.formatted(Labels.PREFIX, mark, manager)).get(0));
+                Store.parse(patch.formatted(Labels.PREFIX, mark, manager)).getFirst());
         return cluster;
     }
 

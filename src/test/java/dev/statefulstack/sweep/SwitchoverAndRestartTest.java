@@ -118,7 +118,7 @@ class SwitchoverAndRestartTest {
         Consumer<SimulatedCluster> applying =
                 cluster -> cluster.store.create(Store.parse("""
                 {apiVersion: v1, kind: ConfigMap, data: {workloads: StatefulSet shop/db},
-                 metadata: {name: statefulstack-apply-1, labels: {statefulstack.dev/apply: progress}}}""").get(0));
+                 metadata: {name: statefulstack-apply-1, labels: {statefulstack.dev/apply: progress}}}""").getFirst());
         String orders = StatefulStack.deployment("orders")
                 .namespace("shop")
                 .image("orders:1.0.0")

@@ -206,7 +206,7 @@ class UnfinishedOperationsTest {
                                             .objects
                                             .get("lease/statefulstack-apply")
                                             .withObject("/metadata/annotations")
-                                            .put(runs.get(0), cluster.now().toString());
+                                            .put(runs.getFirst(), cluster.now().toString());
                                     return cluster.run(limit, text, call);
                                 },
                                 cluster));
@@ -216,7 +216,7 @@ class UnfinishedOperationsTest {
                 cluster);
         assertThat(outer.isSuccess()).as(outer.output()).isTrue();
         assertThat(cluster.store.all("lease")).isEmpty();
-        return inner.get(0);
+        return inner.getFirst();
     }
 
     @Test

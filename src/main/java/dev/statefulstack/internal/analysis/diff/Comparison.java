@@ -109,7 +109,7 @@ public final class Comparison {
     }
 
     private void lists(List<String> path, ListNode before, ListNode after) {
-        String key = path.get(path.size() - 1);
+        String key = path.getLast();
         Map<String, Node> old = byName(key, before);
         Map<String, Node> now = byName(key, after);
         if (old == null || now == null) {
@@ -208,7 +208,7 @@ public final class Comparison {
      */
     private static boolean isKept(List<String> path, @Nullable Node before, @Nullable Node after) {
         return (KindDefaults.isDefaulted(before) && (after == null || KindDefaults.isDefaulted(after)))
-                || (after == null && path.get(path.size() - 1).equals("serviceAccountName"));
+                || (after == null && path.getLast().equals("serviceAccountName"));
     }
 
     private boolean sameScalar(List<String> path, @Nullable Node before, @Nullable Node after) {

@@ -337,7 +337,7 @@ final class Defaults {
     private static MapNode service(MapNode spec) {
         Fields fields = new Fields(spec);
         List<Node> addresses = Nodes.items(spec, "clusterIPs");
-        if (addresses.size() == 1 && Nodes.text(addresses.get(0)).equals(fields.text("clusterIP"))) {
+        if (addresses.size() == 1 && Nodes.text(addresses.getFirst()).equals(fields.text("clusterIP"))) {
             fields.remove("clusterIPs");
         }
         return fields.each("ports", port -> {

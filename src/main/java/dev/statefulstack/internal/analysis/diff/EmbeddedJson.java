@@ -20,7 +20,7 @@ public final class EmbeddedJson {
     /** Returns null unless the text is a JSON object. */
     public static @Nullable MapNode object(String file, String text) {
         List<YamlDocument> read = YamlReader.read(file, text).documents();
-        return read.isEmpty() ? null : read.get(0).root();
+        return read.isEmpty() ? null : read.getFirst().root();
     }
 
     /** Returns the node as JSON in one line. */

@@ -109,7 +109,7 @@ public final class KindDefaults {
         String file = "change/defaults.yaml";
         Node root = YamlReader.read(file, Texts.of(file).getBytes(StandardCharsets.UTF_8))
                 .documents()
-                .get(0)
+                .getFirst()
                 .root();
         for (MapNode.Entry kind : ((MapNode) root).entries()) {
             kinds.put(kind.key().text(), new KindDefaults((MapNode) kind.value()));

@@ -39,7 +39,7 @@ public record StoredObject(Document document, MapNode applied) {
         MapNode root = document.root();
         List<MapNode> last = APPLIED.parse(Nodes.text(root, "metadata", "annotations", LAST_APPLIED));
         if (!last.isEmpty()) {
-            return new StoredObject(document, last.get(0));
+            return new StoredObject(document, last.getFirst());
         }
         MapNode applied = root;
         for (MapNode manager : Nodes.maps(root, "metadata", "managedFields")) {
@@ -180,7 +180,7 @@ public record StoredObject(Document document, MapNode applied) {
         ParsedFile key = YamlReader.read(
                 field, ("item: " + field.substring(Math.min(2, field.length()))).getBytes(StandardCharsets.UTF_8));
         Node wanted =
-                key.documents().isEmpty() ? null : key.documents().get(0).root().get("item");
+                key.documents().isEmpty() ? null : key.documents().getFirst().root().get("item");
         if (wanted instanceof MapNode keys && item instanceof MapNode map) {
             return keys.entries().stream()
                     .allMatch(each -> isSame(each.value(), map.get(each.key().text())));

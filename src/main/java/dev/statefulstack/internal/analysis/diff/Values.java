@@ -191,8 +191,8 @@ public final class Values {
         List<String> fresh = new ArrayList<>(now);
         fresh.removeIf(before::contains);
         // A single flag changed its value.
-        if (gone.size() == 1 && fresh.size() == 1 && key(gone.get(0)).equals(key(fresh.get(0)))) {
-            return both(gone.get(0), fresh.get(0));
+        if (gone.size() == 1 && fresh.size() == 1 && key(gone.getFirst()).equals(key(fresh.getFirst()))) {
+            return both(gone.getFirst(), fresh.getFirst());
         }
         StringJoiner text = new StringJoiner(", ");
         gone.forEach(item -> text.add("without " + cut(item)));

@@ -181,7 +181,7 @@ public final class VersionFiles {
 
     private void skip(Rendering.Incomplete kustomization) {
         String file = relativePath(kustomization.root().name());
-        NotBuilt reason = kustomization.reasons().get(0);
+        NotBuilt reason = kustomization.reasons().getFirst();
         String what = "not built: " + Redactor.text(reason.message()) + "; "
                 + reason.cause().fix();
         StringBuilder inputs = new StringBuilder();
@@ -239,7 +239,7 @@ public final class VersionFiles {
 
     private void refuseProblems() {
         for (Part cluster : parts(List.of(this))) {
-            checkDuplicates(cluster.versions().get(0).documents(), problems);
+            checkDuplicates(cluster.versions().getFirst().documents(), problems);
         }
         if (!problems.isEmpty()) {
             int more = problems.size() - MAX_PROBLEMS;

@@ -126,7 +126,7 @@ final class Build {
         ParsedFile output = YamlReader.read(kustomization.file.name(), yaml);
         if (!output.problems().isEmpty()) {
             String what =
-                    "its output cannot be read: " + output.problems().get(0).what();
+                    "its output cannot be read: " + output.problems().getFirst().what();
             return new NotBuilt(NotBuilt.Cause.FAILED, kustomization.root.position(), what);
         }
         Origins origins = new Origins(kustomization, files, workspace);

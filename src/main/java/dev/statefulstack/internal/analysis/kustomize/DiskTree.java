@@ -37,7 +37,7 @@ public final class DiskTree implements FileTree {
     @Override
     public String name(String path) {
         if (!arguments.isEmpty()
-                && path(arguments.get(0)).equals(arguments.get(0).replaceFirst("(?<=.)/$", ""))) {
+                && path(arguments.getFirst()).equals(arguments.getFirst().replaceFirst("(?<=.)/$", ""))) {
             return path;
         }
         String name = text(Path.of("").toAbsolutePath().relativize(FileNames.path(path)));

@@ -69,7 +69,7 @@ final class Kustomizations {
         ParsedFile parsed = files.parsed(file);
         MapNode root = parsed.documents().isEmpty()
                 ? new MapNode(List.of(), new Position(file.name(), 1, 1))
-                : parsed.documents().get(0).root();
+                : parsed.documents().getFirst().root();
         if (root.get("spec") != null) {
             return null;
         }

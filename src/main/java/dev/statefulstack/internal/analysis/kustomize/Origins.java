@@ -68,7 +68,7 @@ final class Origins {
         byte[] annotation =
                 Nodes.text(object, "metadata", "annotations", ANNOTATION).getBytes(StandardCharsets.UTF_8);
         List<YamlDocument> parsed = YamlReader.read("", annotation).documents();
-        MapNode origin = parsed.isEmpty() ? null : parsed.get(0).root();
+        MapNode origin = parsed.isEmpty() ? null : parsed.getFirst().root();
         Source file = workspace.source(Nodes.text(origin, "path"));
         MapNode source = file == null ? null : source(object, file);
         List<Node> sources = new ArrayList<>();
@@ -111,7 +111,7 @@ final class Origins {
     private Position generator(MapNode object, @Nullable Source file) {
         List<YamlDocument> documents =
                 files.parsed(file == null ? built.file : file).documents();
-        MapNode root = documents.isEmpty() ? built.root : documents.get(0).root();
+        MapNode root = documents.isEmpty() ? built.root : documents.getFirst().root();
         String field = Nodes.text(object, "kind").equals("Secret") ? "secretGenerator" : "configMapGenerator";
         Node best = root;
         for (Node entry : References.values(root, field)) {
@@ -136,7 +136,7 @@ final class Origins {
 
     /** @param sources the same field in the resource file and in the patches, where they have it */
     private static Node traced(Node node, List<Node> sources, Position parent) {
-        Position position = sources.isEmpty() ? parent : sources.get(0).position();
+        Position position = sources.isEmpty() ? parent : sources.getFirst().position();
         if (node instanceof MapNode map) {
             return tracedMap(map, sources, position);
         }

@@ -98,8 +98,8 @@ public final class MarkdownReport {
                     .forEach(step -> out.append("- ").append(text(step.title())).append('\n'));
             out.append('\n');
         } else if (report.steps().size() == 1
-                && report.steps().get(0).commands().isEmpty()) {
-            out.append(text(report.steps().get(0).title())).append("\n\n");
+                && report.steps().getFirst().commands().isEmpty()) {
+            out.append(text(report.steps().getFirst().title())).append("\n\n");
         } else if (!report.steps().isEmpty()) {
             StringBuilder steps = new StringBuilder();
             int number = 0;

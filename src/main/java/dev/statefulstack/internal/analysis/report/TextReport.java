@@ -92,11 +92,11 @@ public final class TextReport {
         }
         Map<List<Object>, List<List<ReportEntry>>> groups = new LinkedHashMap<>();
         objects.forEach((object, entries) -> {
-            ReportEntry first = entries.get(0);
+            ReportEntry first = entries.getFirst();
             List<Object> key = entries.size() == 1 && first.place().path().isEmpty()
                     ? List.of(first.outcome().label(), first.rule(), first.what(), first.allowed(), first.fix())
                     : List.of(object);
-            groups.computeIfAbsent(key, unused -> new ArrayList<>()).add(entries);
+            groups.computeIfAbsent(key, _ -> new ArrayList<>()).add(entries);
         });
         TextReport printer = new TextReport();
         StringBuilder out = new StringBuilder();
@@ -104,11 +104,11 @@ public final class TextReport {
             out.append(out.length() == 0 ? "" : "\n");
             boolean isOne = group.size() == 1;
             for (List<ReportEntry> entries : group) {
-                ReportEntry.Place place = entries.get(0).place();
+                ReportEntry.Place place = entries.getFirst().place();
                 out.append(Printable.line(place.object().title())).append(isOne ? "" : positions(place));
                 out.append('\n');
             }
-            for (ReportEntry entry : group.get(0)) {
+            for (ReportEntry entry : group.getFirst()) {
                 out.append(printer.entry(entry, isOne ? positions(entry.place()) : ""));
             }
         }

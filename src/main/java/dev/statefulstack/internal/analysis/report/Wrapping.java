@@ -44,7 +44,7 @@ public final class Wrapping {
         String previous = "";
         for (String word : sentences.substring(0, end).strip().split(" ", -1)) {
             if (!units.isEmpty() && (word.startsWith("-") || previous.startsWith("-"))) {
-                units.add(units.remove(units.size() - 1) + " " + word);
+                units.add(units.removeLast() + " " + word);
             } else if (!word.isEmpty()) {
                 units.add(word);
             }

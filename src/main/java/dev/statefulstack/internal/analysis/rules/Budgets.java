@@ -219,7 +219,7 @@ final class Budgets implements ManifestCheck {
                             ? "remove the PodDisruptionBudget: it cannot protect a single member"
                             : "set maxUnavailable: 1");
         }
-        Quorum.Voters voters = counted.size() == 1 ? Quorum.votersOf(counted.get(0), all) : null;
+        Quorum.Voters voters = counted.size() == 1 ? Quorum.votersOf(counted.getFirst(), all) : null;
         if (voters != null && pods > 2 && healthy < pods / 2 + 1) {
             document.report(
                     QUORUM,

@@ -97,7 +97,7 @@ public final class CalledServices implements ManifestCheck {
     }
 
     private static void name(MemberAddresses.Token token, String namespace, Known known, boolean full) {
-        String name = token.labels().get(0);
+        String name = token.labels().getFirst();
         if (!Names.isLabel(name)) {
             return;
         }

@@ -124,7 +124,7 @@ final class FieldRelations {
     private static boolean holdsForPatches(Relation relation) {
         return switch (relation.kind()) {
             case "among" -> false;
-            case "needs", "needs-field" -> relation.left().get(0).name().equals("any");
+            case "needs", "needs-field" -> relation.left().getFirst().name().equals("any");
             default -> true;
         };
     }
@@ -142,7 +142,7 @@ final class FieldRelations {
     private record Problem(String what, String fix) {}
 
     private static @Nullable Problem problem(Relation relation, MapNode map) {
-        Term first = relation.left().get(0);
+        Term first = relation.left().getFirst();
         List<Term> right = relation.right();
         Node there = first.in(map);
         switch (relation.kind()) {
@@ -155,8 +155,8 @@ final class FieldRelations {
                 }
             }
             case "without" -> {
-                if (there != null && right.get(0).in(map) != null) {
-                    return new Problem(first + " and " + right.get(0) + " are both set", "keep one of them");
+                if (there != null && right.getFirst().in(map) != null) {
+                    return new Problem(first + " and " + right.getFirst() + " are both set", "keep one of them");
                 }
             }
             case "needs", "needs-field" -> {
@@ -166,7 +166,7 @@ final class FieldRelations {
                             ? new Problem("none of " + joined(right) + " is set", "add one of them")
                             : new Problem(
                                     first + " is set without " + joined(right, " or "),
-                                    "add " + right.get(0) + ", or remove " + first.name());
+                                    "add " + right.getFirst() + ", or remove " + first.name());
                 }
             }
             case "only" -> {
@@ -190,7 +190,7 @@ final class FieldRelations {
                         return new Problem(
                                 first.name() + " is '" + Nodes.text(one) + "', which is not defined",
                                 names.isEmpty()
-                                        ? "add it to " + right.get(0).name()
+                                        ? "add it to " + right.getFirst().name()
                                         : "use " + String.join(" or ", names));
                     }
                 }
@@ -198,22 +198,22 @@ final class FieldRelations {
             case "at-least", "above" -> {
                 boolean above = relation.kind().equals("above");
                 long left = first.number(map, Long.MAX_VALUE);
-                long other = right.get(0).number(map, Long.MIN_VALUE);
+                long other = right.getFirst().number(map, Long.MIN_VALUE);
                 if (above ? left <= other : left < other) {
                     return new Problem(
                             first.name() + " is " + left + ", and "
-                                    + right.get(0).name() + " is " + other,
+                                    + right.getFirst().name() + " is " + other,
                             "raise " + first.name() + (above ? " above " : " to at least ") + other
                                     + ", or lower the other");
                 }
             }
             default -> {
-                if (there instanceof MapNode one && right.get(0).in(map) instanceof MapNode other) {
+                if (there instanceof MapNode one && right.getFirst().in(map) instanceof MapNode other) {
                     for (MapNode.Entry entry : one.entries()) {
                         String key = entry.key().text();
                         if (other.get(key) != null) {
                             return new Problem(
-                                    first + " and " + right.get(0) + " both have " + key, "remove one of them");
+                                    first + " and " + right.getFirst() + " both have " + key, "remove one of them");
                         }
                     }
                 }

@@ -235,7 +235,7 @@ final class FieldValues implements ManifestCheck {
     private static String joined(List<String> words) {
         int last = words.size() - 1;
         return last == 0
-                ? words.get(0) + " only"
+                ? words.getFirst() + " only"
                 : String.join(", ", words.subList(0, last)) + " or " + words.get(last);
     }
 

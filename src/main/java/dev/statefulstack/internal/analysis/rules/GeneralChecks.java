@@ -121,7 +121,7 @@ public final class GeneralChecks {
         } catch (RuntimeException e) {
             if (!all.documents().isEmpty()) {
                 all.documents()
-                        .get(0)
+                        .getFirst()
                         .report(
                                 FAILED,
                                 "",

@@ -99,7 +99,7 @@ final class HeadlessBackends implements ManifestCheck {
             document.report(
                     withSeverity(NOT_READY, service, all),
                     "spec.publishNotReadyAddresses",
-                    "the Service publishes pods of " + deployments.get(0).document() + " that are not ready",
+                    "the Service publishes pods of " + deployments.getFirst().document() + " that are not ready",
                     "remove the field");
         }
         for (Workload deployment : deployments) {

@@ -117,7 +117,7 @@ final class Kinds implements ManifestCheck {
         List<String> inGroup =
                 apis.stream().filter(api -> group(api).equals(group)).toList();
         List<String> candidates = inGroup.isEmpty() ? apis : inGroup;
-        String best = candidates.get(0);
+        String best = candidates.getFirst();
         for (String api : candidates) {
             if (group(api).equals(group(best)) && (isPrerelease(best) || !isPrerelease(api))) {
                 best = api;

@@ -151,12 +151,12 @@ final class MonitorCheck implements ManifestCheck {
             String path = "spec.endpoints[" + i + "].";
             if (lacks(names, port)) {
                 monitor.report(
-                        PORT, path + "port", selected.get(0).document() + " has no port named '" + port + "'", fix);
+                        PORT, path + "port", selected.getFirst().document() + " has no port named '" + port + "'", fix);
             } else if (port.isEmpty() && seesPods && lacks(ofPods, target)) {
                 monitor.report(
                         PORT,
                         path + "targetPort",
-                        "no container behind " + selected.get(0).document() + " declares the port " + target,
+                        "no container behind " + selected.getFirst().document() + " declares the port " + target,
                         fix);
             }
         }

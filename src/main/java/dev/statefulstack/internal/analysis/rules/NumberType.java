@@ -61,7 +61,7 @@ final class NumberType {
     /** The same size or duration as this type spells it; empty where the value is none. */
     String respell(String key, String value) {
         if (!units.isEmpty()) {
-            Measure measure = Measure.parse(value, Measure.isSize(units.get(0)));
+            Measure measure = Measure.parse(value, Measure.isSize(units.getFirst()));
             return measure == null ? "" : measure.spelledWith(units);
         }
         Matcher named = UNIT_IN_NAME.matcher(key);

@@ -77,7 +77,7 @@ final class PeerAddresses implements ManifestCheck {
             }
         }
         for (MemberAddresses.Token token : all.addresses().others()) {
-            if (token.labels().get(0).startsWith("_")) {
+            if (token.labels().getFirst().startsWith("_")) {
                 srv(token, all);
             } else if (isOwnName(token)) {
                 own(token, all);

@@ -82,7 +82,7 @@ final class PolicyCheck implements ManifestCheck {
             }
             if (!closed.isEmpty()) {
                 policies.policies()
-                        .get(0)
+                        .getFirst()
                         .report(
                                 BLOCKS_MEMBERS,
                                 "spec",
@@ -94,7 +94,7 @@ final class PolicyCheck implements ManifestCheck {
         }
         if (!out.allowsDns()) {
             out.policies()
-                    .get(0)
+                    .getFirst()
                     .report(
                             NO_DNS,
                             "spec",

@@ -65,13 +65,13 @@ final class Quotas implements ManifestCheck {
                 .filter(each -> !QuotaUsage.lacking(key, each, defaults).isEmpty())
                 .toList();
         if (!rejected.isEmpty()) {
-            Workload first = rejected.get(0);
+            Workload first = rejected.getFirst();
             quota.report(
                     UNSET,
                     "spec.hard",
                     key + " is missing in " + Counts.of(rejected.size(), "pod template") + ", first in "
                             + Workload.containerName(
-                                    QuotaUsage.lacking(key, first, defaults).get(0)) + " of " + first.document(),
+                                    QuotaUsage.lacking(key, first, defaults).getFirst()) + " of " + first.document(),
                     QuotaUsage.fixOfMissing(key, first));
         }
         return rejected.isEmpty();

@@ -66,7 +66,7 @@ final class ScrapedPorts {
         Policies ingress = Policies.ingress(workload, policies.getOrDefault(workload.document(), List.of()));
         if (!hasOtherPolicies && Names.isDecimal(number, 5) && !ingress.allowsAnyPeer(number)) {
             ingress.policies()
-                    .get(0)
+                    .getFirst()
                     .report(
                             BLOCKED,
                             "spec.ingress",

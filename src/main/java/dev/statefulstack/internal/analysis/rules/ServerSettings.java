@@ -173,7 +173,7 @@ public final class ServerSettings {
 
     /** Like {@link #remark(String, String, Version)}, for a list entry of another kind, such as a plugin. */
     public @Nullable Remark remark(String kind, String key, String written, @Nullable Version version) {
-        if (version != null && version.major() < versions.get(0).major()) {
+        if (version != null && version.major() < versions.getFirst().major()) {
             return null;
         }
         Known known = find(key);
@@ -186,7 +186,7 @@ public final class ServerSettings {
             return new Remark(SettingRules.UNKNOWN, what, "check the name, unless it belongs to a plugin", "");
         }
         // A newer server's own new settings may look like misspelt ones.
-        boolean isNewer = version != null && version.isBeyond(versions.get(versions.size() - 1));
+        boolean isNewer = version != null && version.isBeyond(versions.getLast());
         Rule rule = SettingRules.MISSPELT.as(isNewer ? Severity.WARNING : unknown);
         return new Remark(rule, what, Remark.question(meant), meant);
     }
@@ -204,14 +204,14 @@ public final class ServerSettings {
             return null;
         }
         boolean isCovered = version != null
-                && version.isAtLeast(versions.get(0))
-                && !version.isBeyond(versions.get(versions.size() - 1));
+                && version.isAtLeast(versions.getFirst())
+                && !version.isBeyond(versions.getLast());
         for (ValueType type : possible) {
             if (isCovered ? type.accepts(value) : type.mayAccept(value)) {
                 return null;
             }
         }
-        ValueType type = possible.get(possible.size() - 1);
+        ValueType type = possible.getLast();
         String respelled = type.respell(key, value);
         boolean isListed = isCovered && version != null && atMost(version) == atLeast(version);
         return new Remark(

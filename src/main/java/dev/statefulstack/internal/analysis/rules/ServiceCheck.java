@@ -107,7 +107,7 @@ final class ServiceCheck implements ManifestCheck {
         for (MemberAddresses.Token token : all.addresses().others()) {
             MemberAddress.Use use = token.use();
             if (use.workload().document() == set.document()
-                    && token.labels().get(0).equals(service.name())
+                    && token.labels().getFirst().equals(service.name())
                     && FINDS_MEMBERS.matcher(use.variable()).find()
                     && (token.index() == 0 || Nodes.text(use.value()).charAt(token.index() - 1) != '.')) {
                 return true;
@@ -253,7 +253,7 @@ final class ServiceCheck implements ManifestCheck {
                         // If the Service only provides pod DNS names, additional pods do no harm.
                         isCalled(service, all) ? FOREIGN : FOREIGN.as(Severity.INFO),
                         "spec.selector",
-                        "the headless Service of " + sets.get(0).document() + " also selects the pods of "
+                        "the headless Service of " + sets.getFirst().document() + " also selects the pods of "
                                 + other.document(),
                         "use labels that only the StatefulSet's pods have");
                 return;

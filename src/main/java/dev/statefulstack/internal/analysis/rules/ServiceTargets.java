@@ -80,7 +80,7 @@ final class ServiceTargets implements ManifestCheck {
                                     target,
                                     path,
                                     "targetPort '" + text + "' is not the name of a port of "
-                                            + served.get(0).document(),
+                                            + served.getFirst().document(),
                                     "use the name of a container's port, or its number");
                 }
             } else {
@@ -91,7 +91,7 @@ final class ServiceTargets implements ManifestCheck {
                                     UNDECLARED,
                                     number,
                                     path,
-                                    "no container of " + served.get(0).document() + " declares the port "
+                                    "no container of " + served.getFirst().document() + " declares the port "
                                             + Nodes.text(number),
                                     "declare it in the container, or use one that is declared");
                 }

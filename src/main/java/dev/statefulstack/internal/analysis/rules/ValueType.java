@@ -70,7 +70,7 @@ final class ValueType {
         List<String> all = new ArrayList<>();
         numbers.forEach(number -> all.add(number.describe(number.isWellFormed(value))));
         words.forEach(word -> all.add(word.isEmpty() ? "an empty value" : word));
-        String last = all.remove(all.size() - 1);
+        String last = all.removeLast();
         return (isList ? "a list of " : "") + (all.isEmpty() ? last : String.join(", ", all) + " or " + last);
     }
 

@@ -215,7 +215,7 @@ public final class Commands {
                 ? unmatched.getUnmatched()
                 : command.getUnmatchedArguments();
         if (!unknown.isEmpty()) {
-            UsageHints.of(command.getCommandSpec(), unknown.get(0)).ifPresent(err::println);
+            UsageHints.of(command.getCommandSpec(), unknown.getFirst()).ifPresent(err::println);
         }
         err.print(command.getHelp().fullSynopsis());
         if (command.getParent() == null) {

@@ -64,6 +64,6 @@ final class DiagramCommand implements Callable<Integer> {
         return "note: Mermaid draws up to " + MAX_EDGES + " arrows and " + MAX_TEXT_SIZE
                 + " characters, but this diagram has "
                 + arrows + " and " + diagram.length() + "; pass a smaller directory"
-                + (clusters.isEmpty() ? "" : ", such as " + clusters.get(0)) + "\n";
+                + (clusters.isEmpty() ? "" : ", such as " + clusters.getFirst()) + "\n";
     }
 }

@@ -151,7 +151,7 @@ final class PlanCommand implements Callable<Integer> {
             boolean isIncomplete = false;
             List<VersionOptions.Comparison> comparisons = versions.comparisons(sources, err);
             boolean areClusters =
-                    comparisons.size() > 1 && comparisons.get(0).heading().isEmpty();
+                    comparisons.size() > 1 && comparisons.getFirst().heading().isEmpty();
             for (VersionOptions.Comparison comparison : comparisons) {
                 Change change = comparison
                         .change(was, to, prune)

@@ -63,9 +63,9 @@ final class StackInput {
         Found found = find(err, true, LiveStacks::read);
         if (found.stacks().isEmpty()) {
             throw new UnusableInputException(
-                    "the cluster has no stack " + found.absent().get(0) + "\n  fix: run statefulstack apply");
+                    "the cluster has no stack " + found.absent().getFirst() + "\n  fix: run statefulstack apply");
         }
-        return new Named(found.cluster(), found.stacks().get(0));
+        return new Named(found.cluster(), found.stacks().getFirst());
     }
 
     String name() {

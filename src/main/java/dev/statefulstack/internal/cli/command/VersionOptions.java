@@ -140,7 +140,7 @@ final class VersionOptions {
             return all;
         }
         if (all.size() == 1) {
-            return List.of(all.get(0).inContext(context));
+            return List.of(all.getFirst().inContext(context));
         }
         err.println("warning: --context is not used, because the plan has several environments; select one");
         return all;
@@ -177,9 +177,9 @@ final class VersionOptions {
             }
             return live
                     ? List.of(live(
-                            clusters.get(0).environment(),
+                            clusters.getFirst().environment(),
                             "",
-                            Deployable.of(old, clusters.get(0).now()),
+                            Deployable.of(old, clusters.getFirst().now()),
                             err))
                     : byContext(
                             clusters,
@@ -262,7 +262,7 @@ final class VersionOptions {
                     + KubectlText.word(old));
         }
         if (!environments.isEmpty()) {
-            throw unusable("--environment", environments.get(0), "a script has only one environment");
+            throw unusable("--environment", environments.getFirst(), "a script has only one environment");
         }
         Deployable manifests = ScriptOptions.isScript(input())
                 ? script(input(), sources, err)

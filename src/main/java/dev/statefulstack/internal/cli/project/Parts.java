@@ -104,7 +104,7 @@ record Parts(
             if (group.members().isEmpty()) {
                 return group;
             }
-            StackGroup.Member member = group.members().get(0);
+            StackGroup.Member member = group.members().getFirst();
             Manifests known = first.putIfAbsent(member.stack().getClass(), member.manifests());
             if (known == null) {
                 return group;

@@ -233,7 +233,7 @@ public final class Project {
                             ? "declare one with StatefulStack.externalApplication(name)"
                             : "select one:\n    " + String.join("\n    ", choices)));
         }
-        return PodPatch.of(matching.get(0), tool, container);
+        return PodPatch.of(matching.getFirst(), tool, container);
     }
 
     private Map<String, PlannedEnvironment> planned(List<String> environments) throws Problem, IOException {

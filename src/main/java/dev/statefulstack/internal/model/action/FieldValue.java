@@ -52,12 +52,12 @@ public record FieldValue(List<String> path, @Nullable Object value) {
 
     /** Returns a strategic merge patch. No path may lead through a list. */
     static String mergePatch(List<FieldValue> fields) {
-        if (fields.get(0).path.isEmpty()) {
-            return json(fields.get(0).value);
+        if (fields.getFirst().path.isEmpty()) {
+            return json(fields.getFirst().value);
         }
         Map<String, List<FieldValue>> children = new LinkedHashMap<>();
         for (FieldValue field : fields) {
-            children.computeIfAbsent(field.path.get(0), key -> new ArrayList<>())
+            children.computeIfAbsent(field.path.getFirst(), key -> new ArrayList<>())
                     .add(new FieldValue(field.path.subList(1, field.path.size()), field.value));
         }
         StringJoiner patch = new StringJoiner(",", "{", "}");

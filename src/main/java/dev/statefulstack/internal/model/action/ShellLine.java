@@ -99,7 +99,7 @@ public record ShellLine(String context, UnaryOperator<String> redaction) {
 
     /** Only an object that was applied on the client side has a last applied manifest. */
     private String keepReplicas(Operation.KeepReplicas keep, String namespace) {
-        String name = keep.deployment().paths().get(0);
+        String name = keep.deployment().paths().getFirst();
         return kubectl(namespace, keep.share()) + " && a=$("
                 + kubectl(namespace, List.of("get", name, "-o", "jsonpath={.metadata.annotations}"))
                 + ") && case $a in *last-applied-configuration*) "
@@ -125,7 +125,7 @@ public record ShellLine(String context, UnaryOperator<String> redaction) {
         String source = KubectlText.word(apply.source());
         String only = apply.selector().isEmpty() ? "" : " -l " + KubectlText.word(apply.selector());
         Kustomized kustomized =
-                apply.documents().isEmpty() ? null : apply.documents().get(0).kustomized();
+                apply.documents().isEmpty() ? null : apply.documents().getFirst().kustomized();
         Substitution substitution = apply.substitution();
         String filter = substitution == null ? "" : substitution.filter() + " | ";
         if (kustomized != null) {

@@ -130,7 +130,7 @@ public sealed interface Write extends Operation.Call {
         public List<Permission> permissions(String namespace) {
             return concat(
                     objects.permissions(namespace),
-                    objects.types().get(0).subresource("scale").permissions(namespace, "patch"));
+                    objects.types().getFirst().subresource("scale").permissions(namespace, "patch"));
         }
     }
 

@@ -166,7 +166,7 @@ public final class SecretNeeds {
                     : SecretNeed.Key.manual(
                             "copy from " + original.namespace + "/" + original.name, original.namespace);
         }
-        Credential first = uses.get(0).credential();
+        Credential first = uses.getFirst().credential();
         if (format == Format.MANUAL) {
             return SecretNeed.Key.manual(first.name(), "");
         }
@@ -208,11 +208,11 @@ public final class SecretNeeds {
             if (!other.namespace.equals(copy.namespace)
                     && !uses.isEmpty()
                     && copy.readers.stream()
-                            .allMatch(reader -> services.isCalledBy(uses.get(0).workload(), reader))) {
+                            .allMatch(reader -> services.isCalledBy(uses.getFirst().workload(), reader))) {
                 found.add(other);
             }
         }
-        return found.size() == 1 ? found.get(0) : null;
+        return found.size() == 1 ? found.getFirst() : null;
     }
 
     private SecretNeed.@Nullable ServerCertificate certificate(References secret) {
@@ -250,8 +250,8 @@ public final class SecretNeeds {
         }
         // For tools in the server's own pod, and for kubectl port-forward.
         names.addAll(List.of("localhost", "127.0.0.1"));
-        String stack = uses.get(0).workload().document().stack();
-        Credential first = uses.get(0).credential();
+        String stack = uses.getFirst().workload().document().stack();
+        Credential first = uses.getFirst().credential();
         // No pod may mount the key of the CA.
         boolean isMounted = secrets.containsKey(secret.namespace + "/" + stack + "-" + first.ca());
         String ca = stack + (isMounted ? "-signing-" : "-") + first.ca();

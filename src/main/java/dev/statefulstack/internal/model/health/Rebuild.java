@@ -61,7 +61,7 @@ public interface Rebuild {
     record Scene(Console console, Pod member, boolean isUp, List<Pod> others) {
         /** Returns the member to ask about the cluster. */
         public Pod peer() {
-            return others.get(0);
+            return others.getFirst();
         }
     }
 

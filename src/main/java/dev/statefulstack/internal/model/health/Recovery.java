@@ -31,7 +31,7 @@ public interface Recovery {
     record Loss(Workload set, List<String> survivors, List<String> empty, List<String> gated, List<String> ready) {
         /** The member to rebuild the cluster from. */
         public String survivor() {
-            return survivors.get(0);
+            return survivors.getFirst();
         }
     }
 }

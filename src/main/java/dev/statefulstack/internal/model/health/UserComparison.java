@@ -38,7 +38,7 @@ public interface UserComparison {
      */
     record Users(String login, String old, String next, List<Member> members) {
         public Member server() {
-            return members.get(0);
+            return members.getFirst();
         }
     }
 

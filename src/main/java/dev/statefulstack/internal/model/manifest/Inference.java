@@ -37,7 +37,7 @@ final class Inference {
     static @Nullable MapNode container(Workload workload) {
         List<MapNode> containers = workload.containers();
         if (containers.size() < 2) {
-            return containers.isEmpty() ? null : containers.get(0);
+            return containers.isEmpty() ? null : containers.getFirst();
         }
         Comparator<MapNode> order = Comparator.comparingInt(each -> traits(workload, each));
         if (workload.document().isGenerated()) {
@@ -95,7 +95,7 @@ final class Inference {
                 .toList();
         boolean isOwn =
                 named.isEmpty() || named.stream().anyMatch(each -> each.equals(set.namespace()) || each.contains("$"));
-        return isOwn ? set.namespace() : named.get(0);
+        return isOwn ? set.namespace() : named.getFirst();
     }
 
     /** Returns the full addresses of Services, those in the workload's main container first. */

@@ -55,7 +55,7 @@ public record MemberAddress(
     }
 
     public int ordinal() {
-        return Integer.parseInt(labels.get(0).substring(labels.get(0).lastIndexOf('-') + 1));
+        return Integer.parseInt(labels.getFirst().substring(labels.getFirst().lastIndexOf('-') + 1));
     }
 
     /** Whether the address is in the StatefulSet that it refers to, and not in a client. */

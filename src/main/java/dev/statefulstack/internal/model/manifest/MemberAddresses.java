@@ -284,7 +284,7 @@ public final class MemberAddresses {
         }
         List<String> ports =
                 colon < 0 ? List.of() : Arrays.asList(token.substring(colon + 1).split(":"));
-        boolean address = inUrl || (!ports.isEmpty() && Names.isDecimal(ports.get(0), 5));
+        boolean address = inUrl || (!ports.isEmpty() && Names.isDecimal(ports.getFirst(), 5));
         if (!isFile(labels, address, owner) && !isService(labels, use.workload())) {
             add(new MemberAddress(use, index, owner, labels, domain(host), ports, address));
         }

@@ -40,7 +40,7 @@ public final class PodPatch {
         List<Env> env = new ArrayList<>(tool == Tool.KUSTOMIZE ? references(configMap) : List.of());
         env.addAll(pods.env());
         MapNode template = PodFragment.of(labels, configMap.name(), env, pods.files());
-        MapNode own = Nodes.maps(template, "spec", "containers").get(0);
+        MapNode own = Nodes.maps(template, "spec", "containers").getFirst();
         MapNode patch = switch (tool) {
             case HELM ->
                 own.withEntry("volumes", Nodes.find(template, "spec", "volumes"))
@@ -76,7 +76,7 @@ public final class PodPatch {
     private static MapNode spec(MapNode template, MapNode container, String name) {
         List<MapNode.Entry> named = new ArrayList<>(container.entries());
         if (!name.isEmpty()) {
-            named.add(0, new MapNode.Entry("name", ScalarNode.string(name)));
+            named.addFirst(new MapNode.Entry("name", ScalarNode.string(name)));
         }
         return EMPTY.withEntry(
                 "template", template.withAt(new ListNode(List.of(new MapNode(named))), "spec", "containers"));

@@ -47,7 +47,7 @@ record PodPlacement(ResourceFactory factory, StackModel model) {
         List<NodeSelectorRequirement> expressions = new ArrayList<>();
         for (NodeLabel label : nodes.labels()) {
             if (label.match() == NodeLabel.Match.EQUALS) {
-                pod.getNodeSelector().put(label.key(), label.values().get(0));
+                pod.getNodeSelector().put(label.key(), label.values().getFirst());
             } else {
                 expressions.add(new NodeSelectorRequirement(
                         label.key(),

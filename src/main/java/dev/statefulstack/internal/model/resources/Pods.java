@@ -93,7 +93,7 @@ final class Pods {
         PodTemplateSpec template = template(exporter.pod());
         List<Port> ports = List.of(exporter.port());
         io.fabric8.kubernetes.api.model.Container container =
-                template.getSpec().getContainers().get(0);
+                template.getSpec().getContainers().getFirst();
         container.setPorts(ports(ports));
         container.setReadinessProbe(Probes.of(Probe.tcp(exporter.port().name()), ports));
         return template;
@@ -220,7 +220,7 @@ final class Pods {
             command.add(Storage.SECRETS + "/" + Storage.Files.flat(secret.mountPath()));
         }
         io.fabric8.kubernetes.api.model.Container copy =
-                copy(main, secrets.get(0).name(), main.image(), command.toArray(String[]::new));
+                copy(main, secrets.getFirst().name(), main.image(), command.toArray(String[]::new));
         copy.getVolumeMounts().add(Volumes.secretsMount());
         return copy;
     }

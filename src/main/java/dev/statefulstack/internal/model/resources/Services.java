@@ -74,7 +74,7 @@ final class Services {
         parent.put("namespace", route.gateway().namespace());
         parent.put("port", route.gateway().port());
         Map<String, Object> backend = reference("", "Service", access.name());
-        backend.put("port", access.ports().get(0).number());
+        backend.put("port", access.ports().getFirst().number());
         backend.put("weight", 1);
         Map<String, Object> spec = new LinkedHashMap<>();
         spec.put("parentRefs", List.of(parent));

@@ -107,9 +107,9 @@ public record BootstrapGate(
     }
 
     private String system(List<Group> gated, Predicate<Group> isWitness, Dns dns) {
-        Group first = gated.get(0);
+        Group first = gated.getFirst();
         StringBuilder text = new StringBuilder("volume=")
-                .append(first.storage().claims().get(0).mountPath());
+                .append(first.storage().claims().getFirst().mountPath());
         for (Port port : first.ports()) {
             if (port.name().equals(serverPort)) {
                 text.append(" server_port=").append(port.number());

@@ -64,7 +64,7 @@ public record Certificate(
         String use =
                 needs.contains(Need.CLIENT) ? "a certificate for server and client authentication" : "a certificate";
         String holds = needs.contains(Need.LOGIN)
-                ? "a client certificate for CN=" + names.get(0) + OF_LOGINS
+                ? "a client certificate for CN=" + names.getFirst() + OF_LOGINS
                 : use + (needs.contains(Need.OWN_CA) ? OF_OWN_CA + "," : "") + " with the names "
                         + String.join(", ", names);
         keys.add(new Env.SecretKey(secret, "tls.crt", holds));

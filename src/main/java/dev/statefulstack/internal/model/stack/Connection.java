@@ -188,7 +188,7 @@ public record Connection(
                         "the connection to " + server + " reaches the data of " + login.name() + ", and not that of "
                                 + String.join(" or ", shared),
                         "open a second connection, or redirect this one with .env(\"" + framework.variable(property)
-                                + "\", \"" + value.apply(shared.get(0)) + "\")"));
+                                + "\", \"" + value.apply(shared.getFirst()) + "\")"));
     }
 
     /** Returns the names in the login's grants, without its own. */

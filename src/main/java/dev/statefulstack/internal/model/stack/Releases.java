@@ -92,12 +92,12 @@ public record Releases(
     }
 
     public Version newest() {
-        return series.get(series.size() - 1).newest();
+        return series.getLast().newest();
     }
 
     /** Returns the image with the latest version. */
     public String defaultImage() {
-        return series.get(series.size() - 1).image();
+        return series.getLast().image();
     }
 
     /** The last part of the image's name. */

@@ -197,7 +197,7 @@ public record StackModel(TargetCluster target, Labels labels, Placement placemen
 
     /** Returns a copy whose only group runs as a Job, or as a CronJob if there is a schedule. */
     public StackModel asTask(@Nullable String schedule, @Nullable Integer deadline) {
-        Group group = groups().get(0);
+        Group group = groups().getFirst();
         Task task = new Task(Task.MAIN, group.container(), group.storage(), List.of(), schedule, false, deadline);
         Parts with = new Parts(
                 List.of(),
@@ -237,7 +237,7 @@ public record StackModel(TargetCluster target, Labels labels, Placement placemen
     public StackModel withFirstGroupOn(@Nullable NodeConstraints nodes) {
         return nodes == null
                 ? this
-                : new StackModel(target, labels, placement.withNodes(groups().get(0), nodes), protection, parts);
+                : new StackModel(target, labels, placement.withNodes(groups().getFirst(), nodes), protection, parts);
     }
 
     /** Returns a copy whose NetworkPolicies also let members reach each other on these ports. */

@@ -71,7 +71,7 @@ final class Execution {
     /** @param awaitsAll whether the last turn also awaits unchanged workloads */
     void run(boolean awaitsAll) {
         boolean isLast =
-                schedule.equals(proposal.schedules().get(proposal.schedules().size() - 1));
+                schedule.equals(proposal.schedules().getLast());
         List<Document> awaited = awaited(isLast && awaitsAll);
         int last = schedule.steps().size();
         LastApplied.record(
@@ -264,7 +264,7 @@ final class Execution {
                 if (index > 0 || !(action.operation() instanceof Operation.CheckVolumes)) {
                     progress.save(position);
                 }
-                if (index == schedule.firstApply() && position.equals(pending.get(0))) {
+                if (index == schedule.firstApply() && position.equals(pending.getFirst())) {
                     runner.apply(unplanned());
                 }
                 if (!prunesWanted(step, action) && !deletesRecoveredPods(action)) {

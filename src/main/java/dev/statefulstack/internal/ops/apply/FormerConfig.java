@@ -78,7 +78,7 @@ final class FormerConfig {
 
     /** Returns the target with the source's value at the path. */
     private static MapNode copy(@Nullable Node source, MapNode target, List<String> path) {
-        String key = path.get(0);
+        String key = path.getFirst();
         Node value = Nodes.find(source, key);
         return target.with(
                 key,

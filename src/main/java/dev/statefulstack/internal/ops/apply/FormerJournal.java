@@ -155,7 +155,7 @@ final class FormerJournal {
                 return null;
             }
             if (signed.step() >= present.size()) {
-                return Position.before(present.isEmpty() ? 0 : present.get(present.size() - 1) + 1);
+                return Position.before(present.isEmpty() ? 0 : present.getLast() + 1);
             }
             int step = present.get(signed.step());
             return new Position(
@@ -174,7 +174,7 @@ final class FormerJournal {
         for (int count : choices) {
             counts.add(count);
             Position found = signatures < MOST_SIGNATURES ? search(key, steps, counts) : null;
-            counts.remove(counts.size() - 1);
+            counts.removeLast();
             if (found != null) {
                 return found;
             }

@@ -95,7 +95,7 @@ record Preview(Proposal proposal, SecretPlan secrets, Certificates certificates,
                                     || action.operation() instanceof Operation.RunJob))
                             .forEach(action -> lines.add("     "
                                     + (action.operation() instanceof Operation.Apply apply
-                                            ? "# create " + apply.documents().get(0) + " again"
+                                            ? "# create " + apply.documents().getFirst() + " again"
                                             : RunningStack.line(context, action))));
                 } else if (resolution == null && Cleanup.isOwed(record)) {
                     lines.add("This first ends another operation: " + record.problem() + ".");

@@ -70,7 +70,7 @@ final class Rounds {
         Set<StackName> stacks = new TreeSet<>(alwaysLocked);
         stacks.addAll(proposal.earlier().convertedStacks());
         if (isSingleTurn()) {
-            stacks.addAll(proposal.schedules().get(0).stacks());
+            stacks.addAll(proposal.schedules().getFirst().stacks());
         }
         return stacks;
     }
@@ -78,7 +78,7 @@ final class Rounds {
     /** Runs the preflight check of a single turn now, before Secrets are created or a GitOps tool is suspended. */
     void preflightFirst() {
         if (isSingleTurn()) {
-            preflight(proposal.schedules().get(0));
+            preflight(proposal.schedules().getFirst());
         }
     }
 

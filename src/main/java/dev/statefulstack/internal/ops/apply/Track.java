@@ -69,7 +69,7 @@ record Track(Schedule schedule, List<Position> own) {
         if (rest.isEmpty()) {
             return new StackProgress(List.of(), -1, 0, marks);
         }
-        Position next = rest.get(0);
+        Position next = rest.getFirst();
         List<Position> step = in(next.step());
         boolean hasBegun = next.step() == position.step() && position.action() >= 0;
         return new StackProgress(
@@ -81,7 +81,7 @@ record Track(Schedule schedule, List<Position> own) {
 
     /** Whether the schedule has the step at which the stack has stopped. */
     boolean knows(StackProgress progress) {
-        return progress.steps().isEmpty() || step(progress.steps().get(0)).isPresent();
+        return progress.steps().isEmpty() || step(progress.steps().getFirst()).isPresent();
     }
 
     /**
@@ -101,14 +101,14 @@ record Track(Schedule schedule, List<Position> own) {
         if (applies.isEmpty()) {
             return position;
         }
-        Position last = applies.get(applies.size() - 1);
+        Position last = applies.getLast();
         if (progress.is(Mark.APPLIED)) {
             boolean isFound =
                     knows(progress) || position.step() < schedule.steps().size();
             return isFound && position.isPast(last) ? position : schedule.after(last);
         }
-        boolean skips = position.isPast(knows(progress) ? last : applies.get(0));
-        return skips ? Position.before(applies.get(0).step()) : position;
+        boolean skips = position.isPast(knows(progress) ? last : applies.getFirst());
+        return skips ? Position.before(applies.getFirst().step()) : position;
     }
 
     private Optional<Integer> step(String key) {

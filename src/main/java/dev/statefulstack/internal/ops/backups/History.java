@@ -33,7 +33,7 @@ record History(String name, List<Entry> entries, @Nullable Archive archive) {
         Entry lastBackup() {
             return history.entries.stream()
                     .filter(entry -> entry.time().compareTo(time) <= 0)
-                    .reduce(history.entries.get(0), (older, newer) -> newer);
+                    .reduce(history.entries.getFirst(), (older, newer) -> newer);
         }
 
         /** Returns the backup that the restore starts from. */
@@ -46,7 +46,7 @@ record History(String name, List<Entry> entries, @Nullable Archive archive) {
     }
 
     Entry newest() {
-        return entries.get(entries.size() - 1);
+        return entries.getLast();
     }
 
     /** Returns the backups that have not failed their test, the oldest first. */
@@ -85,7 +85,7 @@ record History(String name, List<Entry> entries, @Nullable Archive archive) {
         if (archive != null && !archive.hasGap()) {
             return new Point(this, reach(), true);
         }
-        String backup = usable.get(usable.size() - 1).time();
+        String backup = usable.getLast().time();
         return archive == null || isArchiveUnknown() || newest().hasFailed()
                 ? at(backup)
                 : at(later(

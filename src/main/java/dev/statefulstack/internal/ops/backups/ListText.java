@@ -52,7 +52,7 @@ final class ListText {
         String[] counts = entry.sample().split("/", -1);
         boolean isPartial = counts.length == 2 && !counts[0].equals(counts[1]) && !entry.hasFailed();
         String plural =
-                list.samples().isEmpty() ? "parts" : list.samples().get(0).plural();
+                list.samples().isEmpty() ? "parts" : list.samples().getFirst().plural();
         return (isPartial ? " for " + counts[0] + " of " + counts[1] + " " + plural : "")
                 + (entry.hasChecksumErrors() ? "; has page checksum errors" : "")
                 + (entry.ref().endsWith("D") ? "; differential" : "");

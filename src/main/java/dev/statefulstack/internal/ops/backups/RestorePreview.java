@@ -96,7 +96,7 @@ public final class RestorePreview {
         if (claims.length == 0) {
             return "";
         }
-        Read read = kube.readAs("name", sets.get(0).namespace(), claims);
+        Read read = kube.readAs("name", sets.getFirst().namespace(), claims);
         return read.isAbsent()
                 ? ""
                 : "  warning: " + (read.isFound() ? "the stack already has PVCs" : "the stack's PVCs cannot be read")

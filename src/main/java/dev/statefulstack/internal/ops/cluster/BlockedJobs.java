@@ -48,7 +48,7 @@ final class BlockedJobs {
                                 job.uid(), uid -> run.attempts().lastStart()))
                 > 0) {
             throw StoppedException.failed(job + " cannot make the servers match the declarations:"
-                    + run.report(sets.get(0).name(), kube).stream()
+                    + run.report(sets.getFirst().name(), kube).stream()
                             .map(each -> "\n" + each.severity() + ": " + each.what() + "\n  fix: " + each.fix())
                             .collect(Collectors.joining()));
         }

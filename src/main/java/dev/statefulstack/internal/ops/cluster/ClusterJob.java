@@ -49,15 +49,15 @@ public record ClusterJob(Kube kube, Timer timer, Waiter waiter, String namespace
             waiter.workOn(read.documents());
             last.clear();
             read.documents().forEach(live -> last.add(new WorkloadStatus(live)));
-            if (last.isEmpty() || last.get(0).isComplete() || last.get(0).hasFailed()) {
+            if (last.isEmpty() || last.getFirst().isComplete() || last.getFirst().hasFailed()) {
                 return Waiter.Poll.DONE;
             }
             if (awaitsStart.get() && timer.hasPassed(START, start)) {
                 awaitsStart.set(!checkStart());
             }
-            return Waiter.Poll.pending(last.get(0) + watch.notes(last));
+            return Waiter.Poll.pending(last.getFirst() + watch.notes(last));
         });
-        return last.isEmpty() ? null : last.get(0);
+        return last.isEmpty() ? null : last.getFirst();
     }
 
     /** Returns whether a pod has started, and throws if it is certain that none has. */
@@ -96,7 +96,7 @@ public record ClusterJob(Kube kube, Timer timer, Waiter waiter, String namespace
             try {
                 delete(awaitsPods);
                 return;
-            } catch (StoppedException | UnusableInputException ignored) {
+            } catch (StoppedException | UnusableInputException _) {
                 // Kubernetes deletes the Job after its TTL.
             }
         }

@@ -54,7 +54,7 @@ record KubectlProcess(String context) implements Kube, Foreground {
             return Subprocess.inForeground(program, variables, readsInput, null);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new UnusableInputException("interrupted while " + program.get(0) + " ran");
+            throw new UnusableInputException("interrupted while " + program.getFirst() + " ran");
         }
     }
 

@@ -93,8 +93,8 @@ public final class RightCluster {
             List<EnvironmentChange.Mismatch> found = EnvironmentChange.mismatches(live.documents(), manifests);
             if (!found.isEmpty()) {
                 throw StoppedException.failed("nothing was changed, because "
-                        + found.get(0).what() + "\n  fix: "
-                        + found.get(0).fix(cluster.context()));
+                        + found.getFirst().what() + "\n  fix: "
+                        + found.getFirst().fix(cluster.context()));
             }
         }
     }

@@ -34,7 +34,7 @@ public final class StoppedException extends RuntimeException {
     /** Combines the stops of several stacks. It is a pause only if each of them is. */
     public static StoppedException all(List<StoppedException> stops) {
         return stops.size() == 1
-                ? stops.get(0)
+                ? stops.getFirst()
                 : new StoppedException(
                         stops.stream().map(StoppedException::getMessage).collect(Collectors.joining("\n")),
                         stops.stream().allMatch(StoppedException::isPause),

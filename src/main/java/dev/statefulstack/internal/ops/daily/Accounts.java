@@ -33,7 +33,7 @@ public final class Accounts {
                     + "', because there is no Secret " + secret + "\n  fix: " + choices(kube, stack)
                     + "declare it with .login or .uses, and run statefulstack apply");
         }
-        Document document = found.get(0);
+        Document document = found.getFirst();
         if (!value(document, Certificate.COMBINED_PEM).isEmpty()) {
             return new Account(
                     login,

@@ -49,7 +49,7 @@ public final class Destination {
             return running.stream()
                     .filter(LiveStack.Member::isReady)
                     .findFirst()
-                    .orElse(running.get(0));
+                    .orElse(running.getFirst());
         }
         Roles roles = Roles.ask(kube, stack, timeout);
         String why = roles.leaders().size() > 1
@@ -66,7 +66,7 @@ public final class Destination {
         if (stack.administration() == null) {
             throw new UnusableInputException("the client and ports of " + stack
                     + " are unknown, because it is not a built-in system\n  fix: use kubectl exec or kubectl port-forward with "
-                    + WorkloadStatus.resource(stack.main().get(0).document()));
+                    + WorkloadStatus.resource(stack.main().getFirst().document()));
         }
         return stack.administration();
     }

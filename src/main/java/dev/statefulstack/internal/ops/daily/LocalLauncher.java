@@ -28,7 +28,7 @@ final class LocalLauncher implements Launcher {
         } catch (IOException e) {
             throw new UnusableInputException(e.getMessage()
                     + "\n  why: with --login, the client runs on this machine, because the one in the pod is always the administrator"
-                    + "\n  fix: install " + program.get(0) + ", and add it to your PATH");
+                    + "\n  fix: install " + program.getFirst() + ", and add it to your PATH");
         }
     }
 }

@@ -79,7 +79,7 @@ public final class PortForward {
         Workload set = stack.sets().stream()
                 .filter(system::servesClients)
                 .findFirst()
-                .orElse(stack.sets().get(0));
+                .orElse(stack.sets().getFirst());
         String refusal = system.forwarding(set, set.firstPod(), account).refusal();
         if (!refusal.isEmpty()) {
             ClientShell client = account == null
@@ -107,7 +107,7 @@ public final class PortForward {
     /** The same, and writes an application's variables for the forwarded port. */
     public int run(int port, Supplier<LiveStack.Member> destination, EnvFile file) {
         return forward(port, destination, (member, forwarding, ca) -> {
-            Forwarding.Endpoint first = forwarding.endpoints().get(0);
+            Forwarding.Endpoint first = forwarding.endpoints().getFirst();
             String host = acceptsLocalhost
                     ? LOCALHOST
                     : certifiedName.apply(Server.of(member.set()).host(member.name()));
@@ -128,7 +128,7 @@ public final class PortForward {
                 () -> {
                     try {
                         forward(0, () -> member, (same, forwarding, ca) -> {
-                            Forwarding.Endpoint first = forwarding.endpoints().get(0);
+                            Forwarding.Endpoint first = forwarding.endpoints().getFirst();
                             Map<String, String> values = new TreeMap<>();
                             values.put(Forwarding.Endpoint.URL, filled(first.url(), first, ca));
                             values.put(Forwarding.CA, ca);
@@ -160,7 +160,7 @@ public final class PortForward {
         Forwarding first = forwarding(member);
         String ca = first.caSecret().isEmpty() ? "" : saveCa(first.caSecret());
         if (port != 0) {
-            localPorts.put(first.endpoints().get(0).port(), Integer.toString(port));
+            localPorts.put(first.endpoints().getFirst().port(), Integer.toString(port));
         }
         String announced = "";
         while (true) {

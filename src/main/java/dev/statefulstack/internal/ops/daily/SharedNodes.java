@@ -27,7 +27,7 @@ final class SharedNodes {
         Map<String, String> byPods = new LinkedHashMap<>();
         for (List<LiveStack.Member> group : groups) {
             for (List<LiveStack.Member> together : groups(group, LiveStack.Member::node)) {
-                String node = together.get(0).node();
+                String node = together.getFirst().node();
                 if (!node.isEmpty() && together.size() > 1 && 2 * together.size() >= group.size()) {
                     String pods = together.stream().map(LiveStack.Member::name).collect(Collectors.joining(", "));
                     byPods.putIfAbsent(

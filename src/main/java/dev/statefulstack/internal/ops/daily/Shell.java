@@ -70,7 +70,7 @@ public final class Shell {
     public int open(BufferedReader in) {
         if (isTerminal) {
             err.println(Printable.line("Connected to " + member.name() + ". Press Ctrl-D to leave."));
-            if (!client.interactive().contains(client.example().get(0))) {
+            if (!client.interactive().contains(client.example().getFirst())) {
                 err.println("Try: " + KubectlText.line(client.example()));
             }
         }
@@ -83,7 +83,7 @@ public final class Shell {
 
     /** Runs each line as a command of the client. Without a terminal, it stops at the first failure. */
     private int prompt(BufferedReader in) throws IOException {
-        String program = client.example().get(0);
+        String program = client.example().getFirst();
         int exitCode = 0;
         while (isTerminal || exitCode == 0) {
             err.print(isTerminal ? program + "> " : "");
@@ -98,8 +98,8 @@ public final class Shell {
                 err.println("a quote is not closed");
                 exitCode = 2;
             } else if (!words.isEmpty()) {
-                if (!words.get(0).equals(program)) {
-                    words.add(0, program);
+                if (!words.getFirst().equals(program)) {
+                    words.addFirst(program);
                 }
                 exitCode = launcher.run(client.command().apply(words), isTerminal);
             }

@@ -141,7 +141,7 @@ public final class Status {
             Runnable pods = () -> checks.addAll(checks(LiveStacks.withPods(kube, live), LiveStack.Member::isRunning));
             if (live.stream().flatMap(stack -> stack.sets().stream()).allMatch(Reader::isReady)) {
                 // The commands need not wait for the list of pods. If that differs after all, the missing ones follow.
-                reads.add(0, pods);
+                reads.addFirst(pods);
                 answers.fetch(queries(checks(live, member -> true)), reads);
                 answers.fetch(queries(checks));
             } else {

@@ -102,7 +102,7 @@ final class BackupProblems {
                 List<String> lines = Nodes.text(exit, "message").strip().lines().toList();
                 return lines.isEmpty()
                         ? "it has exited with code " + code
-                        : lines.get(lines.size() - 1).replaceFirst("^error: ", "");
+                        : lines.getLast().replaceFirst("^error: ", "");
             }
             if (Nodes.text(status, "state", "waiting", "reason").matches(".*ImagePull.*|CreateContainerConfigError")) {
                 return Nodes.text(status, "state", "waiting", "message");

@@ -32,7 +32,7 @@ final class ClusterDns {
         if (servers.isEmpty() || servers.stream().anyMatch(Pod::isReady)) {
             return null;
         }
-        Problem first = Objects.requireNonNull(new PodProblems(live, servers.get(0)).first());
+        Problem first = Objects.requireNonNull(new PodProblems(live, servers.getFirst()).first());
         return new Problem(
                 Kind.CAUSE,
                 "",

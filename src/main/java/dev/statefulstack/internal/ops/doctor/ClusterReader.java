@@ -105,7 +105,7 @@ public final class ClusterReader {
                 results.stream().filter(result -> !result.isSuccess()).toList();
         if (!failures.isEmpty()) {
             problems.add(failures.size() + " of " + Counts.of(texts.size(), "log") + ": "
-                    + failures.get(0).problem().lines().findFirst().orElse(""));
+                    + failures.getFirst().problem().lines().findFirst().orElse(""));
         }
         return texts;
     }

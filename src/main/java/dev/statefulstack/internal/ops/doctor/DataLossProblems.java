@@ -15,7 +15,7 @@ final class DataLossProblems {
         if (copies.survivors().isEmpty()) {
             return hint(members, copies);
         }
-        Pod survivor = copies.survivors().get(0);
+        Pod survivor = copies.survivors().getFirst();
         List<String> survivors = names(copies.survivors());
         List<String> empty = names(copies.empty());
         String note = copies.hasData(survivor) ? copies.note(survivor) : "judging by the age of its PVC";

@@ -20,7 +20,7 @@ record Diagnosis(Members members, List<Problem> problems) {
     /** Root causes first, healthy StatefulSets last. */
     static final Comparator<Diagnosis> ORDER = Comparator.comparing(Diagnosis::isHealthy)
             .thenComparing(each ->
-                    each.isHealthy() ? Kind.UNRELATED : each.problems.get(0).kind());
+                    each.isHealthy() ? Kind.UNRELATED : each.problems.getFirst().kind());
 
     /** The maximum number of pod names in one line. */
     private static final int MAX_PODS = 5;
@@ -38,10 +38,10 @@ record Diagnosis(Members members, List<Problem> problems) {
         if (isHealthy()
                 || worst.isHealthy()
                 || instance().isEmpty()
-                || !problems.get(0).canFollowFrom(worst.problems.get(0))) {
+                || !problems.getFirst().canFollowFrom(worst.problems.getFirst())) {
             return this;
         }
-        Problem cause = worst.problems.get(0);
+        Problem cause = worst.problems.getFirst();
         List<Problem> all = new ArrayList<>(List.of(new Problem(
                 cause.kind(),
                 "",
@@ -67,13 +67,13 @@ record Diagnosis(Members members, List<Problem> problems) {
         if (isHealthy()) {
             return text + notes();
         }
-        Problem cause = problems.get(0);
+        Problem cause = problems.getFirst();
         Map<String, List<Problem>> lines = lines(problems);
         List<String> besides = new ArrayList<>();
         List<String> consequences = new ArrayList<>();
         String first = "";
         for (Map.Entry<String, List<Problem>> line : lines.entrySet()) {
-            Problem reason = line.getValue().get(0);
+            Problem reason = line.getValue().getFirst();
             String told = pods(line.getValue()) + reason.what();
             if (first.isEmpty()) {
                 first = told;
@@ -122,7 +122,7 @@ record Diagnosis(Members members, List<Problem> problems) {
 
     static String pods(List<Problem> reasons) {
         List<String> pods = reasons.stream().map(Problem::pod).distinct().toList();
-        if (pods.get(0).isEmpty()) {
+        if (pods.getFirst().isEmpty()) {
             return "";
         }
         return (pods.size() == 1 ? "pod " : "pods ") + abbreviate(pods) + ": ";

@@ -106,8 +106,8 @@ final class DiskSpaceProblems {
         } else if (noSpace(evidence.justLogged(pod, container)) != null) {
             full(claims, said, "df shows free space, so the volume may be out of inodes or have a quota");
         } else if (running != null && !pod.isReady()) {
-            String what = "the volume " + claims.get(0) + " was full, but has free space again; " + said;
-            reasonByVolume.putIfAbsent(claims.get(0), new Problem(Kind.NOT_READY, pod.name(), what, "", command));
+            String what = "the volume " + claims.getFirst() + " was full, but has free space again; " + said;
+            reasonByVolume.putIfAbsent(claims.getFirst(), new Problem(Kind.NOT_READY, pod.name(), what, "", command));
         }
     }
 
@@ -139,7 +139,7 @@ final class DiskSpaceProblems {
     }
 
     private void full(List<String> claims, String proof, String more) {
-        String claim = claims.get(0);
+        String claim = claims.getFirst();
         DiskSpace space = claims.size() == 1 ? spaceByClaim.get(claim) : null;
         String what = "the volume " + String.join(" or ", claims) + " is full"
                 + (space == null ? "" : " (" + space.text() + ")") + (proof.isEmpty() ? "" : ": " + proof);

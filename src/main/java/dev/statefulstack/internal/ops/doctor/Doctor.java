@@ -182,8 +182,8 @@ public final class Doctor {
             }
         }
         for (List<Problem> line : Diagnosis.lines(missing).values()) {
-            text.append("no answer: " + Diagnosis.pods(line) + line.get(0).what() + "\n  asked: "
-                    + line.get(0).next() + "\n");
+            text.append("no answer: " + Diagnosis.pods(line) + line.getFirst().what() + "\n  asked: "
+                    + line.getFirst().next() + "\n");
         }
         absentTools.forEach((set, tools) -> text.append("not checked: "
                 + tools.stream()
@@ -193,7 +193,7 @@ public final class Doctor {
                 + " of " + set + ", whose image lacks " + String.join(", ", tools) + "\n"));
         if (!unmeasured.isEmpty()) {
             text.append("not checked: disk space of " + Diagnosis.pods(unmeasured)
-                    + unmeasured.get(0).what() + "\n");
+                    + unmeasured.getFirst().what() + "\n");
         }
         return text.toString();
     }

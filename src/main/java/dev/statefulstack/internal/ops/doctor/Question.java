@@ -93,7 +93,7 @@ public final class Question {
         if (!fact.equals(Fact.problem(fact.what())) && !fact.equals(Fact.degraded(fact.what()))) {
             return fact;
         }
-        String what = (health.typed().isEmpty() ? health.program() : health.typed()).get(0) + ": " + fact.what();
+        String what = (health.typed().isEmpty() ? health.program() : health.typed()).getFirst() + ": " + fact.what();
         return topic == Topic.NAMES ? Fact.cause(what) : Fact.problem(what);
     }
 
@@ -113,7 +113,7 @@ public final class Question {
                             && question.topic != Topic.USAGE
                             && text.contains("executable file")
                             && text.contains("not found in $PATH")
-                    ? question.health.program().get(0)
+                    ? question.health.program().getFirst()
                     : "";
         }
 

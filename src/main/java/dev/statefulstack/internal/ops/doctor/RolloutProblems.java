@@ -158,7 +158,7 @@ final class RolloutProblems {
                     "with the update strategy OnDelete, a pod is updated only when you delete it",
                     "delete",
                     "pod",
-                    old.get(old.size() - 1).name()));
+                    old.getLast().name()));
         } else if (waiting.isEmpty()) {
             String partition = members.field("spec", "updateStrategy", "rollingUpdate", "partition");
             if (!partition.isEmpty() && !partition.equals("0")) {

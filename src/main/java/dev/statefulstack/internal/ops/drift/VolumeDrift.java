@@ -69,7 +69,7 @@ final class VolumeDrift {
 
     /** A PVC has its StatefulSet's selector as labels, even after that is gone. Kubernetes itself deletes one that a pod owns. */
     private static boolean wasOfMember(LiveStack stack, Document claim) {
-        Map<String, String> selector = stack.sets().get(0).selector();
+        Map<String, String> selector = stack.sets().getFirst().selector();
         return Stream.of(Labels.NAME, Labels.INSTANCE)
                         .allMatch(key -> Nodes.text(claim.root(), "metadata", "labels", key)
                                 .equals(selector.get(key)))

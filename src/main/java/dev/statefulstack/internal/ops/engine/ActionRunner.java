@@ -156,7 +156,7 @@ public final class ActionRunner {
                 .filter(document -> !WorkloadStatus.hasTtl(document))
                 .toList();
         if (!lacking.isEmpty()) {
-            throw StoppedException.failed("kubectl cannot apply " + lacking.get(0) + ": " + Kube.withoutEffect(result));
+            throw StoppedException.failed("kubectl cannot apply " + lacking.getFirst() + ": " + Kube.withoutEffect(result));
         }
     }
 
@@ -243,7 +243,7 @@ public final class ActionRunner {
     }
 
     private static Poll idle(List<String> jobs) {
-        return jobs.isEmpty() ? Poll.DONE : Poll.pending("job/" + jobs.get(0) + ": running");
+        return jobs.isEmpty() ? Poll.DONE : Poll.pending("job/" + jobs.getFirst() + ": running");
     }
 
     private Poll terminated(Action action, Operation.AwaitTerminated pods) {

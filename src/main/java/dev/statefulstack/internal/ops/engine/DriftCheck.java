@@ -93,7 +93,7 @@ public record DriftCheck(Cluster cluster, List<Document> documents, PrintStream 
                         .map(each -> each.resync() == null
                                 ? each
                                 : each.with(session.servers.failedWork(
-                                        each.stack().sets().get(0))))
+                                        each.stack().sets().getFirst())))
                         .toList(),
                 reported.forbidden());
     }

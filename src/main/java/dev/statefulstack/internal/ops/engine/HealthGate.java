@@ -146,7 +146,7 @@ public final class HealthGate {
         if (disrupted.stream().allMatch(members -> members.ready() == 0)) {
             return "it disrupts no ready pod";
         }
-        Members first = unhealthy.get(0);
+        Members first = unhealthy.getFirst();
         // A rollout begins at the highest ordinal, and reaches the ready pods only if the new template works.
         if (!guard.rolling().isEmpty()
                 && unhealthy.size() == 1

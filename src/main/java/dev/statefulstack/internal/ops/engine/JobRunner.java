@@ -20,7 +20,7 @@ public record JobRunner(Kube kube, Waiter waiter, ProgressLog log, Duration time
         ClusterJob job = waiter.job(manifest.namespace(), manifest.name());
         log.line("running " + job);
         List<Document> earlier = job.get();
-        if (earlier.isEmpty() || !isRunning(earlier.get(0), manifest)) {
+        if (earlier.isEmpty() || !isRunning(earlier.getFirst(), manifest)) {
             // A finished one may be from before a rollback.
             earlier.forEach(each -> job.delete(true));
             Kube.Result created = job.create(manifest.root());

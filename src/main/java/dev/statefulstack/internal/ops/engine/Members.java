@@ -50,7 +50,7 @@ public record Members(Workload set, List<String> names, List<Document> pods) {
             if (found.isEmpty()) {
                 continue;
             }
-            Workload set = new Workload(found.get(0));
+            Workload set = new Workload(found.getFirst());
             List<String> names = set.pods();
             if (guard.scope() != Guard.Scope.ALL) {
                 names.retainAll(new HashSet<>(new Workload(manifest).pods()));
@@ -125,6 +125,6 @@ public record Members(Workload set, List<String> names, List<Document> pods) {
     public String toString() {
         List<String> unavailable = unavailable();
         return WorkloadStatus.resource(set.document()) + ": " + ready() + "/" + names.size() + " ready"
-                + (unavailable.size() == 1 ? ", " + unavailable.get(0) + " is not" : "");
+                + (unavailable.size() == 1 ? ", " + unavailable.getFirst() + " is not" : "");
     }
 }

@@ -31,7 +31,7 @@ record Outcomes(UnaryOperator<String> redaction) {
                     .filter(line -> matches(action.pendingPattern(), line))
                     .toList();
             String first =
-                    lines.isEmpty() ? "not yet" : redaction.apply(lines.get(0).strip());
+                    lines.isEmpty() ? "not yet" : redaction.apply(lines.getFirst().strip());
             return Poll.pending(first + (lines.size() > 1 ? " (and " + (lines.size() - 1) + " more)" : ""));
         }
         if (!result.isSuccess()) {

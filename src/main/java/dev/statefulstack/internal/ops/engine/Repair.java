@@ -54,7 +54,7 @@ final class Repair {
                         .anyMatch(pod -> Workload.revisionOf(pod).equals(update)
                                 && !unavailable.contains(pod.name())
                                 && members.names().indexOf(pod.name())
-                                        < members.names().indexOf(unavailable.get(unavailable.size() - 1)));
+                                        < members.names().indexOf(unavailable.getLast()));
     }
 
     /** @param reportsFullVolume asks the servers */

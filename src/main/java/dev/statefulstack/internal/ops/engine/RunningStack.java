@@ -69,7 +69,7 @@ public record RunningStack(Kube kube, LiveStack found) {
         }
         return roles.failures().isEmpty()
                 ? "no member is the " + leaderTerm()
-                : roles.failures().get(0);
+                : roles.failures().getFirst();
     }
 
     public Guard guard() {

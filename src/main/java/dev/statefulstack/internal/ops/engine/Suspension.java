@@ -267,7 +267,7 @@ public final class Suspension {
                     .map(name -> read(name).commit(kube))
                     .toList();
             return git.difference(commits)
-                    .map(difference -> Poll.pending(commits.get(0) + " " + difference))
+                    .map(difference -> Poll.pending(commits.getFirst() + " " + difference))
                     .orElse(Poll.DONE);
         } catch (UnusableInputException unknown) {
             return Poll.pending(String.valueOf(unknown.getMessage()));

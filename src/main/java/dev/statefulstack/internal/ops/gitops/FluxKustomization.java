@@ -74,7 +74,7 @@ record FluxKustomization(Document live) implements Reconciler {
                         "gitrepositories.source.toolkit.fluxcd.io/" + source.get("name"))
                 : List.of();
         String revision =
-                repositories.isEmpty() ? "" : Nodes.text(repositories.get(0).root(), "status", "artifact", "revision");
+                repositories.isEmpty() ? "" : Nodes.text(repositories.getFirst().root(), "status", "artifact", "revision");
         return new Commit(revision.substring(revision.lastIndexOf(':') + 1), Nodes.text(live.root(), "spec", "path"));
     }
 

@@ -85,7 +85,7 @@ public final class GitOps {
         } catch (UnusableInputException e) {
             why = String.valueOf(e.getMessage());
         }
-        throw refusal(mark.tool() + " manages " + objects.get(0) + ", and cannot be suspended", why);
+        throw refusal(mark.tool() + " manages " + objects.getFirst() + ", and cannot be suspended", why);
     }
 
     private static List<Reconciler.Name> candidates(Kube kube, Reconciler.Name mark) {

@@ -78,7 +78,7 @@ public sealed interface Reconciler permits ArgoApplication, FluxKustomization {
     /** Returns the JSON merge patch that sets the field, or removes it for null. */
     default Map<String, @Nullable Object> patch(@Nullable Boolean value) {
         List<String> path = switchPath();
-        Map<String, @Nullable Object> patch = Json.object(path.get(path.size() - 1), value);
+        Map<String, @Nullable Object> patch = Json.object(path.getLast(), value);
         for (int i = path.size() - 2; i >= 0; i--) {
             patch = Json.object(path.get(i), patch);
         }

@@ -117,7 +117,7 @@ public final class Answers {
             Batch batch = new Batch(
                     queries.stream().map(query -> query.check().program()).toList());
             Kube.Result whole =
-                    kube.runKeepingOutput(timeout, "", queries.get(0).exec(batch.command()));
+                    kube.runKeepingOutput(timeout, "", queries.getFirst().exec(batch.command()));
             // Some images have no shell, such as etcd's.
             if (!HealthCheck.isMissingTool(whole.err())) {
                 Iterator<Kube.Result> each = batch.results(whole).iterator();

@@ -136,7 +136,7 @@ public record LiveStack(
 
     /** Returns what {@link LiveStacks#id} returns for each of its workloads. */
     public String id() {
-        return LiveStacks.id(main().get(0));
+        return LiveStacks.id(main().getFirst());
     }
 
     /** Whether it is scaled to zero. */

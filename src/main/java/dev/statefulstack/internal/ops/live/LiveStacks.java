@@ -76,7 +76,7 @@ public final class LiveStacks {
         List<LiveStack> owners =
                 stacks.stream().filter(stack -> stack.member(pod).isPresent()).toList();
         if (owners.size() == 1) {
-            return owners.get(0);
+            return owners.getFirst();
         }
         String fix = "\n  fix: select the namespace with -n, and name a pod that statefulstack status STACK lists";
         if (pod.isEmpty() || !owners.isEmpty()) {
@@ -161,7 +161,7 @@ public final class LiveStacks {
 
     private static LiveStack stack(
             List<Workload> workloads, Map<String, Document> pods, Map<String, Administration> systems) {
-        Workload first = workloads.get(0);
+        Workload first = workloads.getFirst();
         List<Workload> all = workloads.stream()
                 .filter(Workload::isStatefulSet)
                 .sorted(Comparator.comparing(Workload::name))
@@ -173,7 +173,7 @@ public final class LiveStacks {
         String unknown = sets.isEmpty() ? "deployment" : "custom";
         return new LiveStack(
                 first.namespace(),
-                name(sets.isEmpty() ? first : sets.get(0)),
+                name(sets.isEmpty() ? first : sets.getFirst()),
                 ofSystem.isEmpty() ? unknown : system(first),
                 ofSystem.isEmpty() ? null : known,
                 sets,
@@ -217,13 +217,13 @@ public final class LiveStacks {
                     .toList();
         }
         if (found.size() == 1) {
-            return found.get(0);
+            return found.getFirst();
         }
         if (found.size() > 1) {
             throw new UnusableInputException("several stacks are named '" + name
                     + "'\n  fix: select a namespace with -n, or name a StatefulSet: "
                     + found.stream()
-                            .map(stack -> stack.main().get(0).name() + " -n " + stack.namespace())
+                            .map(stack -> stack.main().getFirst().name() + " -n " + stack.namespace())
                             .collect(Collectors.joining(", ")));
         }
         throw new UnusableInputException("there is no stack '" + name + "' in " + where + "\n  fix: "

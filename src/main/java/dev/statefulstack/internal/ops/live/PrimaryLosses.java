@@ -36,7 +36,7 @@ public final class PrimaryLosses {
         List<LiveStack> stacks = LiveStacks.in(rolling, systems).stream()
                 .filter(stack -> stack.administration() != null
                         && stack.administration()
-                                .mayLoseWithPrimary(stack.sets().get(0), manifests))
+                                .mayLoseWithPrimary(stack.sets().getFirst(), manifests))
                 .toList();
         try {
             return LiveStacks.withPods(kube, stacks).stream()
@@ -85,6 +85,6 @@ public final class PrimaryLosses {
         Administration system = stack.administration();
         return system == null || stack.members().size() < 2
                 ? null
-                : system.lostWithPrimary(stack.sets().get(0));
+                : system.lostWithPrimary(stack.sets().getFirst());
     }
 }

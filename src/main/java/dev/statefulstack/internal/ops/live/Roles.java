@@ -73,7 +73,7 @@ public final class Roles {
     }
 
     private static boolean isClusterWide(List<Question> questions) {
-        return !questions.isEmpty() && questions.get(0).check().isClusterWide();
+        return !questions.isEmpty() && questions.getFirst().check().isClusterWide();
     }
 
     /** Ready members come first, and of those the last, because the first pod has the most health checks. */
@@ -85,7 +85,7 @@ public final class Roles {
                     ? null
                     : system.roles(member.asStarted(), member.name(), stack.sets());
             if (check != null) {
-                questions.add(0, new Question(new Answers.Query(member, check.command()), check));
+                questions.addFirst(new Question(new Answers.Query(member, check.command()), check));
             }
         }
         questions.sort(
@@ -123,7 +123,7 @@ public final class Roles {
     /** Returns the pod of the primary or leader, if exactly one member says so. */
     public Optional<String> leader() {
         List<String> leaders = leaders();
-        return leaders.size() == 1 ? Optional.of(leaders.get(0)) : Optional.empty();
+        return leaders.size() == 1 ? Optional.of(leaders.getFirst()) : Optional.empty();
     }
 
     /** Returns all pods that claim to lead, sorted. There can be two during a failover. */

@@ -182,10 +182,10 @@ record RebuildChecks(Session session, RunningStack stack, String pod) {
     Roles awaitLeader(Predicate<String> test) {
         List<Roles> answers = new ArrayList<>();
         console().await(() -> {
-            answers.add(0, stack.roles(stack.now()));
-            return answers.get(0).leader().filter(test).isPresent() ? "" : "waiting for a " + stack.leaderTerm();
+            answers.addFirst(stack.roles(stack.now()));
+            return answers.getFirst().leader().filter(test).isPresent() ? "" : "waiting for a " + stack.leaderTerm();
         });
-        return answers.get(0);
+        return answers.getFirst();
     }
 
     /** Waits until these members have a role, and all that the leader has now. */

@@ -82,10 +82,10 @@ public final class VolumeMove {
         for (List<String> left = remaining(); !left.isEmpty(); left = remaining()) {
             List<String> leaders = left.size() == 1 || stack.leaderTerm().isEmpty()
                     ? List.of()
-                    : new RebuildChecks(session, stack, left.get(0))
+                    : new RebuildChecks(session, stack, left.getFirst())
                             .awaitLeader(leader -> true)
                             .leaders();
-            String next = left.get(leaders.contains(left.get(0)) ? 1 : 0);
+            String next = left.get(leaders.contains(left.getFirst()) ? 1 : 0);
             if (!rebuilt.add(next)) {
                 throw StoppedException.failed("the new PVCs of " + next + " differ from the volume claim templates"
                         + "\n  fix: look for an admission webhook that changes their class or size");

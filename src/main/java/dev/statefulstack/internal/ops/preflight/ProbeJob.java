@@ -142,7 +142,7 @@ public record ProbeJob(Workload workload, List<String> images, List<NewVolume> v
     private static MapNode tree(Object... keysAndValues) {
         return YamlReader.read("probe", Json.write(Json.object(keysAndValues)))
                 .documents()
-                .get(0)
+                .getFirst()
                 .root();
     }
 }

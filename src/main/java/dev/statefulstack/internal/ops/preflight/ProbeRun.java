@@ -102,10 +102,10 @@ final class ProbeRun {
             return new Delay("you may not list pods", Duration.ZERO, "");
         }
         if (!pods.documents().isEmpty()) {
-            return look(pods.documents().get(0).root());
+            return look(pods.documents().getFirst().root());
         }
         Read live = kube.read(job.namespace(), job.toString());
-        return live.isFound() && new WorkloadStatus(live.documents().get(0)).isComplete()
+        return live.isFound() && new WorkloadStatus(live.documents().getFirst()).isComplete()
                 ? null
                 : new Delay(job + " has no pod, as when a quota or a policy rejects it", PATIENCE, "");
     }
@@ -164,7 +164,7 @@ final class ProbeRun {
         return awaitsVolume
                 ? new Delay(
                         "a pod like those of " + probe.workload().document() + " gets no volume of the class "
-                                + probe.volumes().get(0).storageClass() + why,
+                                + probe.volumes().getFirst().storageClass() + why,
                         PROVISIONING,
                         "check the class's provisioner and zones with "
                                 + ShellLine.PLAIN.kubectl(

@@ -217,7 +217,7 @@ public final class Roller {
         }
         Optional<Switchover> switchover = Switchover.of(new RunningStack(session.kube, now));
         if (stack.leaderTerm().isEmpty() || now.members().size() == 1 || (left.size() == 1 && switchover.isEmpty())) {
-            return replaceIfUnchanged(now, left.get(0));
+            return replaceIfUnchanged(now, left.getFirst());
         }
         Roles roles = stack.roles(now);
         String leader = roles.leader().orElse("");
@@ -227,7 +227,7 @@ public final class Roller {
         Optional<Member> follower =
                 left.stream().filter(member -> !member.name().equals(leader)).findFirst();
         if (follower.isPresent() || switchover.isEmpty()) {
-            return replaceIfUnchanged(now, follower.orElse(left.get(0)));
+            return replaceIfUnchanged(now, follower.orElse(left.getFirst()));
         }
         Optional<String> successor = switchover.get().successor(now, roles, "");
         String obstacles = Switchover.obstacles(now, roles);
@@ -235,7 +235,7 @@ public final class Roller {
             return leader + " has no successor" + obstacles;
         }
         if (successor.isEmpty() || switchover.get().isOnStop() || !mayHandOver || scope == Guard.Scope.STAYING_PODS) {
-            return replaceIfUnchanged(now, left.get(0));
+            return replaceIfUnchanged(now, left.getFirst());
         }
         handOver(switchover.get(), now, leader, successor.get());
         return "checking the members after the switchover";

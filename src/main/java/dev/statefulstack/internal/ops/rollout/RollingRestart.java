@@ -66,7 +66,7 @@ public final class RollingRestart {
         if (found.sets().isEmpty()) {
             throw new UnusableInputException(found + " has no StatefulSet, and a Deployment needs no order\n  fix: run "
                     + Actions.printed(
-                            List.of(Actions.restart(found.main().get(0).document()))));
+                            List.of(Actions.restart(found.main().getFirst().document()))));
         }
         out.println(cluster.contextLine());
         RunningStack stack = new RunningStack(cluster.kube(), found);

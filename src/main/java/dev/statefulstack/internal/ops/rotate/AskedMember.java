@@ -55,7 +55,7 @@ record AskedMember(Kube kube, Duration timeout, Administration system, LiveStack
         if (parsed.documents().size() != 1) {
             throw unreadable("its answer is not JSON");
         }
-        return Objects.requireNonNull(parsed.documents().get(0).root().get("answer"));
+        return Objects.requireNonNull(parsed.documents().getFirst().root().get("answer"));
     }
 
     @Override

@@ -113,7 +113,7 @@ final class Deliveries {
                 all.add(update);
                 cronJobs.addAll(reloadJobs(set, update.reload()));
             } else if (needsFullStop(set, changed)) {
-                stopping.add(changed.get(0));
+                stopping.add(changed.getFirst());
             } else if (changed.stream().anyMatch(Deliveries::needsRestart)) {
                 all.add(rollingUpdate(set, changed));
             }
@@ -163,7 +163,7 @@ final class Deliveries {
         if (use == null || uses.stream().anyMatch(other -> !other.secret().equals(use.secret()))) {
             return null;
         }
-        String key = stage.keys().get(0);
+        String key = stage.keys().getFirst();
         String file = updatedFile(use, key);
         return file == null ? null : new FileUpdate(use, key, file, mustLoad ? use.reload() : null);
     }

@@ -85,7 +85,7 @@ public final class RenewalRun {
                 .toList();
         Deliveries all = new Deliveries(plan, workloads, running);
         Route found = new Route(new ArrayList<>(), new ArrayList<>());
-        for (Delivery delivery : all.of(plan.stages().get(0))) {
+        for (Delivery delivery : all.of(plan.stages().getFirst())) {
             Workload reader = reader(delivery);
             // Without pods/exec, nothing shows when the file has reached the pods.
             if (!(delivery instanceof Restart) && !options.skipsHealthChecks()) {
@@ -110,7 +110,7 @@ public final class RenewalRun {
         if (delivery instanceof FileUpdate update) {
             return update.use().workload();
         }
-        return delivery instanceof Restart restart ? restart.workloads().get(0) : null;
+        return delivery instanceof Restart restart ? restart.workloads().getFirst() : null;
     }
 
     /**

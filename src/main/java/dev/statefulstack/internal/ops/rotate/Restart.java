@@ -42,9 +42,9 @@ record Restart(List<Workload> workloads, List<Document> system, Guard.Scope scop
             return "Stop and start all pods of " + names
                     + ". This is downtime: members with different values reject each other.";
         }
-        boolean isSingle = workloads.get(0).isStatefulSet()
+        boolean isSingle = workloads.getFirst().isStatefulSet()
                 && system.size() <= 1
-                && workloads.get(0).replicas() == 1;
+                && workloads.getFirst().replicas() == 1;
         return "Restart " + names + (isSingle ? ". It has one pod, so this is downtime." : ".");
     }
 
@@ -80,7 +80,7 @@ record Restart(List<Workload> workloads, List<Document> system, Guard.Scope scop
         List<Workload> pending = workloads.stream()
                 .filter(workload -> !isStamped(context.session().kube, workload, context))
                 .toList();
-        if (!pending.isEmpty() && !isFullStop && roll(pending.get(0), context)) {
+        if (!pending.isEmpty() && !isFullStop && roll(pending.getFirst(), context)) {
             return;
         }
         // A full stop was checked before its Secret changed. Members that have restarted since are out of the cluster.

@@ -361,7 +361,7 @@ public final class Rotate {
         session.log.line("Compare the new user with the old one.");
         String obstacles = userChange(session.kube, session.options).obstacles(values.userNames(), true);
         if (!obstacles.isEmpty()) {
-            record(session, deliveries, plan.stages().get(0), true);
+            record(session, deliveries, plan.stages().getFirst(), true);
             throw StoppedException.failed("stopped before step 2, because " + obstacles
                     + "\nClients still use the old user. Run the same command to continue from there.");
         }
@@ -370,7 +370,7 @@ public final class Rotate {
     /** Whether the stage has changed what clients read, while the servers accept the former value too. */
     private boolean bothWork(Stage stage) {
         return stage.readers().contains(Stage.Reader.CLIENTS)
-                && plan.stages().get(0).readers().contains(Stage.Reader.SERVERS);
+                && plan.stages().getFirst().readers().contains(Stage.Reader.SERVERS);
     }
 
     private Progress begin(Session session, RotationValues values, Deliveries deliveries, int index) {

@@ -134,7 +134,7 @@ record UserChange(
                 .sorted(Comparator.comparing(member -> !(member.isReady() && system.servesClients(member.set()))))
                 .<UserComparison.Member>map(member -> new AskedMember(kube, options.timeout(), system, member))
                 .toList();
-        if (members.isEmpty() || !system.servesClients(members.get(0).set())) {
+        if (members.isEmpty() || !system.servesClients(members.getFirst().set())) {
             throw new UnusableInputException("no server is ready");
         }
         UserComparison.Users users =

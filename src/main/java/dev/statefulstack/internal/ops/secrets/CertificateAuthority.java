@@ -80,14 +80,14 @@ final class CertificateAuthority {
     /** @throws UnusableInputException if the Secret holds no CA with its key */
     static CertificateAuthority of(Secret secret) {
         List<X509Certificate> chain = Pem.certificates(secret.text(SecretNeed.CERTIFICATE));
-        if (chain.isEmpty() || chain.get(0).getBasicConstraints() < 0) {
+        if (chain.isEmpty() || chain.getFirst().getBasicConstraints() < 0) {
             throw unusable(secret, "tls.crt is not the certificate of a CA");
         }
         PrivateKey key = privateKey(secret.text(SecretNeed.PRIVATE_KEY));
         if (key == null) {
             throw unusable(secret, "tls.key is not an unencrypted RSA or ECDSA key in PEM");
         }
-        return new CertificateAuthority(secret, chain.get(0), key);
+        return new CertificateAuthority(secret, chain.getFirst(), key);
     }
 
     private static UnusableInputException unusable(Secret secret, String why) {
@@ -194,7 +194,7 @@ final class CertificateAuthority {
         } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
             throw unusable(secret, e.toString());
         }
-        if (!Pem.isSignedBy(Pem.certificates(pem).get(0), certificate)) {
+        if (!Pem.isSignedBy(Pem.certificates(pem).getFirst(), certificate)) {
             throw unusable(secret, "tls.key does not belong to tls.crt");
         }
         boolean isRoot = Pem.isSignedBy(certificate, certificate);

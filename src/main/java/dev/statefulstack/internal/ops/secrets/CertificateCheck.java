@@ -149,7 +149,7 @@ final class CertificateCheck {
                     ? expiry.fix()
                     : "add the names to cert-manager's Certificate: "
                             + KubectlText.call(
-                                    need.readers().get(0).document(), "edit", "certificate", secret.certManager());
+                                    need.readers().getFirst().document(), "edit", "certificate", secret.certManager());
         }
         return new CertificateStatus(
                 need, Renewer.USER, problems, required(), !lacking.isEmpty(), hasExpired(expiry), controller, fix);
@@ -223,7 +223,7 @@ final class CertificateCheck {
 
     private boolean isGenerated(String chain) {
         List<X509Certificate> certificates = Pem.certificates(chain);
-        return !certificates.isEmpty() && Pem.isOfGeneratedCa(certificates.get(0), wanted.ca());
+        return !certificates.isEmpty() && Pem.isOfGeneratedCa(certificates.getFirst(), wanted.ca());
     }
 
     /** Without a namespace, the manifests do not show the names. */
@@ -247,7 +247,7 @@ final class CertificateCheck {
 
     private List<String> lacking(Secret secret, List<String> names) {
         List<X509Certificate> chain = Pem.certificates(secret.text(SecretNeed.CERTIFICATE));
-        return chain.isEmpty() ? List.of() : new CertificateNames(Pem.names(chain.get(0))).lacking(names, need);
+        return chain.isEmpty() ? List.of() : new CertificateNames(Pem.names(chain.getFirst())).lacking(names, need);
     }
 
     @Nullable

@@ -88,7 +88,7 @@ public record CertificateExpiry(String secret, String what, boolean hasExpired, 
                         ? "run statefulstack secrets --renew with your manifests, or renew it where it was issued"
                         : "see why cert-manager does not renew it: "
                                 + KubectlText.call(
-                                        need.readers().get(0).document(), "describe", "certificate", certManager));
+                                        need.readers().getFirst().document(), "describe", "certificate", certManager));
     }
 
     /** Empty if the chain has no certificate. */

@@ -89,7 +89,7 @@ public final class CertificatePlan {
         List<String> keys = new ArrayList<>(RotationPlanner.KEY_PAIR);
         // A bundle that the user has extended stays as it is.
         if (!Pem.certificates(copy.text(SecretNeed.CA)).containsAll(Pem.certificates(original.text(SecretNeed.CA)))) {
-            keys.add(0, SecretNeed.CA);
+            keys.addFirst(SecretNeed.CA);
         }
         keys.removeIf(
                 key -> !copy.has(key) || !original.has(key) || copy.text(key).equals(original.text(key)));

@@ -53,7 +53,7 @@ final class Generation {
                                             "keep a copy of the passphrase outside the cluster: no backup can be restored without it");
                             write.notes()
                                     .add(KubectlText.call(
-                                                    need.readers().get(0).document(),
+                                                    need.readers().getFirst().document(),
                                                     "get",
                                                     "secret",
                                                     need.name(),
@@ -141,7 +141,7 @@ final class Generation {
             String bundle = secret.text(SecretNeed.CA);
             if (!Pem.certificates(bundle).containsAll(Pem.certificates(ca.trusted()))) {
                 secret = secret.with(SecretNeed.CA, ca.trusted() + withoutPredecessors(bundle, ca.trusted()));
-                keys.add(0, SecretNeed.CA);
+                keys.addFirst(SecretNeed.CA);
             }
             if (need.keys().containsKey(SecretNeed.COMBINED) || secret.has(SecretNeed.COMBINED)) {
                 secret = combined(secret);

@@ -34,7 +34,7 @@ final class ManualSteps {
         for (SecretStatus status : manual) {
             SecretNeed need = status.secret();
             List<String> details = status.details();
-            String fix = details.get(details.size() - 1).substring(FIX.length());
+            String fix = details.getLast().substring(FIX.length());
             if (!fix.startsWith("kubectl ")) {
                 others.append(
                         Wrapping.lines("  ", 4, need + " lacks " + String.join(", ", status.keys()) + ": " + fix));
@@ -80,7 +80,7 @@ final class ManualSteps {
             areCopies &= key != null && !key.original().isEmpty();
         }
         if (keys.isEmpty()) {
-            lines.add("all keys: read by " + title(need.readers().get(0)));
+            lines.add("all keys: read by " + title(need.readers().getFirst()));
         }
         lines.add(FIX + fix(need, keys, secret, areCopies));
         return lines;
@@ -104,7 +104,7 @@ final class ManualSteps {
                 return "file of " + title(reader);
             }
         }
-        return "read by " + title(need.readers().get(0));
+        return "read by " + title(need.readers().getFirst());
     }
 
     private static String title(Workload workload) {
@@ -112,7 +112,7 @@ final class ManualSteps {
     }
 
     private static String fix(SecretNeed need, List<String> keys, @Nullable Secret secret, boolean areCopies) {
-        Document reader = need.readers().get(0).document();
+        Document reader = need.readers().getFirst().document();
         if (secret != null && secret.isImmutable()) {
             return "the Secret is immutable; refer to another Secret for new keys";
         }

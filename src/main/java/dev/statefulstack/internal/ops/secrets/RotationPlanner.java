@@ -64,7 +64,7 @@ final class RotationPlanner {
             offered.forEach(each -> text.append("\n    ").append(each));
             throw new UnusableInputException(text.toString());
         }
-        Candidate found = named.get(0);
+        Candidate found = named.getFirst();
         SecretNeed.ServerCertificate certificate = found.need().certificate();
         if (!found.key().isEmpty() || certificate == null) {
             return password(found.need(), found.key());

@@ -89,7 +89,7 @@ public final class RotationValues {
     public void check() {
         String byHand = "\n  fix: add --print-steps, and change the values where they come from";
         List<Secret> all = new ArrayList<>();
-        for (SecretNeed need : plan.stages().get(0).secrets()) {
+        for (SecretNeed need : plan.stages().getFirst().secrets()) {
             if (!need.provider().isEmpty()) {
                 throw new UnusableInputException("the manifests provide " + need + " as a " + need.provider() + byHand);
             }
@@ -116,9 +116,9 @@ public final class RotationValues {
             List<Secret> ca = store.read(need.namespace(), List.of(wanted(need).ca()));
             boolean isOurs = !ca.isEmpty()
                     && (plan.subject() != Subject.CA
-                            || CertificateAuthority.of(ca.get(0)).isOurs())
+                            || CertificateAuthority.of(ca.getFirst()).isOurs())
                     && Stream.of("", SPARE)
-                            .anyMatch(prefix -> isSigned(read(need.namespace(), need.name()), ca.get(0), prefix));
+                            .anyMatch(prefix -> isSigned(read(need.namespace(), need.name()), ca.getFirst(), prefix));
             if (!isOurs) {
                 throw new UnusableInputException(
                         "the certificate in " + need + " is not from a CA that statefulstack created" + byHand);
@@ -131,7 +131,7 @@ public final class RotationValues {
         Stage stage = plan.stages().get(index);
         Secret secret = switch (plan.subject()) {
             case PASSWORD, LOGIN -> password(anchor(), stage);
-            case CERTIFICATE -> issued(plan.originals().get(0), anchor(), now);
+            case CERTIFICATE -> issued(plan.originals().getFirst(), anchor(), now);
             case CA -> authority(anchor(), stage, now);
         };
         store.write(secret.withProgress(plan + " " + stage.kind() + " " + now));
@@ -145,7 +145,7 @@ public final class RotationValues {
                 case ADD ->
                     changed.with(
                             SPARE + key,
-                            key.equals(stage.keys().get(0)) ? RandomValues.password() : nextUser(secret.text(key)));
+                            key.equals(stage.keys().getFirst()) ? RandomValues.password() : nextUser(secret.text(key)));
                 case SWITCH -> changed.swapping(key, SPARE + key);
                 case REVOKE -> changed.without(SPARE + key);
             };
@@ -213,7 +213,7 @@ public final class RotationValues {
         }
         // The spare CA is the new one in the first stage, and the old one in the last.
         X509Certificate spare =
-                Pem.certificates(ca.text(SPARE + SecretNeed.CERTIFICATE)).get(0);
+                Pem.certificates(ca.text(SPARE + SecretNeed.CERTIFICATE)).getFirst();
         StringBuilder bundle = new StringBuilder();
         for (X509Certificate trusted : Pem.certificates(secret.text(SecretNeed.CA))) {
             bundle.append(trusted.getPublicKey().equals(spare.getPublicKey()) ? "" : Pem.write(trusted));
@@ -225,7 +225,7 @@ public final class RotationValues {
     private Secret issued(SecretNeed need, Secret secret, Instant now) {
         SecretNeed.ServerCertificate wanted = wanted(need);
         X509Certificate previous =
-                Pem.certificates(secret.text(SecretNeed.CERTIFICATE)).get(0);
+                Pem.certificates(secret.text(SecretNeed.CERTIFICATE)).getFirst();
         Set<String> names = Pem.names(previous);
         wanted.names().forEach(name -> names.add(Pem.canonical(name)));
         Secret fresh = CertificateAuthority.of(read(need.namespace(), wanted.ca()))
@@ -258,7 +258,7 @@ public final class RotationValues {
     private static boolean isSigned(Secret secret, Secret ca, String prefix) {
         List<X509Certificate> own = Pem.certificates(secret.text(SecretNeed.CERTIFICATE));
         List<X509Certificate> issuer = Pem.certificates(ca.text(prefix + SecretNeed.CERTIFICATE));
-        return !own.isEmpty() && !issuer.isEmpty() && Pem.isSignedBy(own.get(0), issuer.get(0));
+        return !own.isEmpty() && !issuer.isEmpty() && Pem.isSignedBy(own.getFirst(), issuer.getFirst());
     }
 
     private static SecretNeed.ServerCertificate wanted(SecretNeed need) {
@@ -275,6 +275,6 @@ public final class RotationValues {
             throw new UnusableInputException("the Secret " + Secret.id(namespace, name)
                     + " does not exist\n  fix: check the context, or run statefulstack apply first");
         }
-        return found.get(0);
+        return found.getFirst();
     }
 }

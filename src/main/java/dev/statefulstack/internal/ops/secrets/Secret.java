@@ -161,7 +161,7 @@ final class Secret {
         Map<String, String> marks = Nodes.strings(stored, "metadata", "annotations");
         marks.putAll(Nodes.strings(stored, "metadata", "labels"));
         if (!owners.isEmpty()) {
-            return Nodes.text(owners.get(0), "kind") + " " + Nodes.text(owners.get(0), "name");
+            return Nodes.text(owners.getFirst(), "kind") + " " + Nodes.text(owners.getFirst(), "name");
         }
         if (!certManager().isEmpty()) {
             return "cert-manager";

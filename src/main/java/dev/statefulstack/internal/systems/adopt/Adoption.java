@@ -99,10 +99,10 @@ public final class Adoption {
     }
 
     private static Calls calls(List<Member> sets, Input input) {
-        ImportBase<?> system = sets.get(0).system();
+        ImportBase<?> system = sets.getFirst().system();
         return system != null && system.supports(sets)
                 ? system.calls(sets, input)
-                : AnySystem.calls(sets.get(0), input);
+                : AnySystem.calls(sets.getFirst(), input);
     }
 
     private static String missing(List<String> unread) {

@@ -48,7 +48,7 @@ public final class Calls {
 
     /** Appends a short call to the previous line. */
     public void join(String method, Object... arguments) {
-        lines.add(lines.remove(lines.size() - 1) + call(method, arguments));
+        lines.add(lines.removeLast() + call(method, arguments));
     }
 
     static String call(String method, Object... arguments) {

@@ -212,7 +212,7 @@ public abstract class ImportBase<S extends StackBase<S>> {
     }
 
     boolean supports(List<Member> sets) {
-        return fits(sets.get(0)) && new KnownCluster<>(this, sets).fits();
+        return fits(sets.getFirst()) && new KnownCluster<>(this, sets).fits();
     }
 
     boolean runs(Workload set) {
@@ -280,6 +280,6 @@ public abstract class ImportBase<S extends StackBase<S>> {
     static Member generated(StackBase<?> stack) {
         List<Workload> made = Workload.statefulSetsIn(
                 Lint.of().text("usual", stack.yaml()).run().documents());
-        return Member.of(made.get(made.size() - 1), List.of());
+        return Member.of(made.getLast(), List.of());
     }
 }

@@ -22,7 +22,7 @@ public final class KnownCluster<S extends StackBase<S>> {
         this.sets = sets;
         Member data = set("broker") == null ? set("data") : set("broker");
         Member first = sets.stream().filter(system::isFirst).findFirst().orElse(data);
-        main = first == null ? sets.get(0) : first;
+        main = first == null ? sets.getFirst() : first;
         boolean inParts = main.isBitnami() || sets.size() > 1;
         name = main.set().name().replaceFirst(inParts ? "-(controller|broker|master|data)$" : "$", "");
     }

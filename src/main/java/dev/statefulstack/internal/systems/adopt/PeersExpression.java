@@ -42,8 +42,8 @@ record PeersExpression(String before, String peers, String after) {
 
     /** Parses a list of these members, or returns null if {@code Peers} cannot compute it. */
     static @Nullable PeersExpression of(String text, List<Mention> mentions, Workload set) {
-        Mention first = mentions.get(0);
-        Mention last = mentions.get(mentions.size() - 1);
+        Mention first = mentions.getFirst();
+        Mention last = mentions.getLast();
         int count = last.ordinal() - first.ordinal() + 1;
         boolean hasHosts = mentions.stream().anyMatch(Mention::host);
         boolean isKnown = set.hasOrdinal(first.ordinal()) && set.hasOrdinal(last.ordinal());
@@ -55,7 +55,7 @@ record PeersExpression(String before, String peers, String after) {
         List<Part> parts = parts(text, mentions);
         for (int base : BASES) {
             PeersExpression list = count == 1
-                    ? one(before, parts.get(0), first.ordinal(), mentions.size() > 1 && set.replicas() == 1)
+                    ? one(before, parts.getFirst(), first.ordinal(), mentions.size() > 1 && set.replicas() == 1)
                     : several(before, parts, first.ordinal(), base, count == set.replicas());
             if (list != null) {
                 return list;
@@ -124,8 +124,8 @@ record PeersExpression(String before, String peers, String after) {
             tail = commonBeginning(tail, rest);
         }
         tail = tail.replaceFirst("[\\s,;\\\\]+$", "");
-        String separator = rests.get(0).substring(tail.length());
-        String about = parts.get(0).about();
+        String separator = rests.getFirst().substring(tail.length());
+        String about = parts.getFirst().about();
         for (int i = 0; i <= last; i++) {
             if ((i < last && !rests.get(i).substring(tail.length()).equals(separator))
                     || !parts.get(i).about().equals(about)) {

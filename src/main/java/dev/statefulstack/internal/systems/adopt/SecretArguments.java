@@ -62,7 +62,7 @@ final class SecretArguments {
         for (Object argument : arguments) {
             words.add(argument instanceof String text ? text : "");
         }
-        previous = isCommand ? words.get(words.size() - 1) : previous;
+        previous = isCommand ? words.getLast() : previous;
         List<List<Span>> secrets = Redactor.secrets(words);
         Object[] shown = arguments.clone();
         for (int i = 0; i < shown.length; i++) {

@@ -90,8 +90,8 @@ public final class ImageCompatibility implements SystemComparison {
             come.removeAll(both);
             if (!gone.isEmpty()
                     && !come.isEmpty()
-                    && !gone.get(0).name().equals(come.get(0).name())) {
-                other(set, gone.get(0), come.get(0), verdicts);
+                    && !gone.getFirst().name().equals(come.getFirst().name())) {
+                other(set, gone.getFirst(), come.getFirst(), verdicts);
             }
             for (SystemSpec system : systems) {
                 List<Server> old = system.servers(set.before());
@@ -104,7 +104,7 @@ public final class ImageCompatibility implements SystemComparison {
                 if (was != null && is != null && !was.number().equals(is.number())) {
                     settings(set, system, versions, verdicts);
                 } else if (system.administration() != null) {
-                    checkVersionIsKnown(set, old.get(0), now.get(0), was, is, verdicts);
+                    checkVersionIsKnown(set, old.getFirst(), now.getFirst(), was, is, verdicts);
                 }
             }
         }

@@ -512,7 +512,7 @@ public final class SystemSpec implements ServerFacts {
     }
 
     public String defaultImage() {
-        return releases.get(0).defaultImage();
+        return releases.getFirst().defaultImage();
     }
 
     @Override
@@ -600,7 +600,7 @@ public final class SystemSpec implements ServerFacts {
 
     private List<HealthCheck> allHealthChecks(Workload set, String pod) {
         List<Server> servers = servers(set);
-        HealthCheck first = servers.isEmpty() ? null : health.apply(servers.get(0));
+        HealthCheck first = servers.isEmpty() ? null : health.apply(servers.getFirst());
         List<HealthCheck> all = new ArrayList<>(first == null ? List.of() : List.of(first));
         all.addAll(healthChecks.apply(set, pod));
         // Third-party manifests may configure the server in ways that no check knows.
@@ -825,7 +825,7 @@ public final class SystemSpec implements ServerFacts {
         }
         return images.contains(workload.document().system())
                 ? workload.document().system()
-                : images.get(0);
+                : images.getFirst();
     }
 
     private static boolean isKnownStep(Version was, Version is) {
@@ -864,7 +864,7 @@ public final class SystemSpec implements ServerFacts {
             String title = titles.stream()
                     .filter(image.lastSegment()::equalsIgnoreCase)
                     .findFirst()
-                    .orElse(known == null ? "" : titles.get(0));
+                    .orElse(known == null ? "" : titles.getFirst());
             Version version = version(workload);
             if (!title.isEmpty() && version != null) {
                 Releases.Series series = known == null ? null : known.of(version);

@@ -90,6 +90,6 @@ public final class FileNames {
             throw new InvalidPathException(
                     name, "the locale cannot encode this name, so the file cannot be identified; set LC_ALL=C.UTF-8");
         }
-        return meant.get(0);
+        return meant.getFirst();
     }
 }

@@ -59,7 +59,7 @@ public final class Redactor {
                 // The ACL rules of Redis are the arguments of this directive.
                 name.equals("user") ? secrets(List.of(name, value)).get(1) : TextScanner.scan(value));
         if (isSecret(name, value)) {
-            spans.add(0, new Span(0, value.length(), name, isCredential(name, value)));
+            spans.addFirst(new Span(0, value.length(), name, isCredential(name, value)));
         }
         return sorted(spans);
     }

@@ -84,8 +84,8 @@ final class SecretNames {
             return Level.PUBLIC;
         }
         List<String> words = words(name);
-        while (words.size() > 1 && NEUTRAL.contains(words.get(words.size() - 1))) {
-            words.remove(words.size() - 1);
+        while (words.size() > 1 && NEUTRAL.contains(words.getLast())) {
+            words.removeLast();
         }
         if (words.isEmpty() || words.contains("checksum") || words.contains("allow")) {
             return Level.PUBLIC;

@@ -47,7 +47,7 @@ public final class CronSchedule {
         }
         List<String> words =
                 WORD.matcher(schedule).results().map(word -> word.group()).toList();
-        if (!words.isEmpty() && words.get(0).startsWith("@")) {
+        if (!words.isEmpty() && words.getFirst().startsWith("@")) {
             return macro(schedule, String.join(" ", words));
         }
         if (words.size() != FIELDS.size()) {
@@ -142,7 +142,7 @@ public final class CronSchedule {
                 return new Mistake(
                         "the " + name + " cannot be '" + item + "'",
                         "use " + min + " to " + max
-                                + (names.isEmpty() ? "" : ", or " + names.get(0) + " to " + names.get(names.size() - 1))
+                                + (names.isEmpty() ? "" : ", or " + names.getFirst() + " to " + names.getLast())
                                 + ", for the " + name);
             }
             return first <= last

@@ -21,7 +21,7 @@ class StoredObjectTest {
                   labels: {team: data, kustomize.toolkit.fluxcd.io/name: shop}
                   managedFields:
                   - {manager: kustomize-controller, operation: Apply, fieldsV1: {"f:metadata": {"f:labels": {}}}}
-                """).documents().get(0);
+                """).documents().getFirst();
 
         Document removed = StoredObject.of(live).over(null);
 

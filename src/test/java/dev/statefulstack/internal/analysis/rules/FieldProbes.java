@@ -245,7 +245,7 @@ final class FieldProbes {
 
     /** Whether it is about the value at the path, or about the list or map that holds it. */
     private static boolean isAt(String error, List<Object> path) {
-        Object last = path.get(path.size() - 1);
+        Object last = path.getLast();
         return isAbout(error, last) || (path.size() > 1 && isAbout(error, path.get(path.size() - 2)));
     }
 
@@ -254,7 +254,7 @@ final class FieldProbes {
         if (name.equals("selector") || name.equals("accessModes")) {
             return false;
         }
-        for (String error : errors(place, Collections.singletonList(null)).get(0)) {
+        for (String error : errors(place, Collections.singletonList(null)).getFirst()) {
             if (isAbout(error, name)) {
                 return true;
             }
@@ -392,7 +392,7 @@ final class FieldProbes {
         }
         asked.removeIf(number -> number > Integer.MAX_VALUE);
         field.asked.addAll(asked);
-        Object name = full.path().get(full.path().size() - 1);
+        Object name = full.path().getLast();
         for (Place place : List.of(full, small)) {
             List<Long> numbers = new ArrayList<>(asked);
             List<Set<String>> answers = errors(place, numbers);
@@ -407,11 +407,11 @@ final class FieldProbes {
     /** Fields of which no two items of the list may have the same value. */
     private static void unique(Place list, Seen field) {
         List<Object> items = new ArrayList<>((List<?>) list.value());
-        Object copied = items.get(0);
+        Object copied = items.getFirst();
         items.add(copied);
         Set<String> unique = new TreeSet<>();
         String last = "[" + (items.size() - 1) + "]";
-        for (String error : errors(list, List.of(items)).get(0)) {
+        for (String error : errors(list, List.of(items)).getFirst()) {
             int end = error.indexOf(last);
             if (error.matches(".*(Duplicate value|must be unique).*") && end >= 0) {
                 String rest = error.substring(end + last.length(), error.indexOf(": "));
@@ -440,7 +440,7 @@ final class FieldProbes {
     }
 
     private static boolean refuses(String object) {
-        return ask(List.of(object)).get(0).isRejected();
+        return ask(List.of(object)).getFirst().isRejected();
     }
 
     private static List<ApiServer.Answer> ask(List<String> objects) {
@@ -456,7 +456,7 @@ final class FieldProbes {
             answers.add(
                     EveryField.breaksTheServer(object)
                             ? new ApiServer.Answer("", ApiServer.Effect.REJECTED, "", List.of(), "")
-                            : ApiServer.NEWEST.create(object).get(0));
+                            : ApiServer.NEWEST.create(object).getFirst());
         }
         return answers;
     }

@@ -159,13 +159,13 @@ class ServerSettingsTest {
                 .forEach(name ->
                         having.computeIfAbsent(name, key -> new ArrayList<>()).add(version)));
         having.forEach((name, in) -> {
-            String first = in.get(0);
-            String last = in.get(in.size() - 1);
+            String first = in.getFirst();
+            String last = in.getLast();
             list.append(name);
-            if (!first.equals(versions.get(0))) {
+            if (!first.equals(versions.getFirst())) {
                 list.append(" since ").append(first);
             }
-            if (!last.equals(versions.get(versions.size() - 1))) {
+            if (!last.equals(versions.getLast())) {
                 list.append(" until ").append(last);
             }
             String words = all.get(last).get(name);
@@ -180,7 +180,7 @@ class ServerSettingsTest {
         settings.forEach((version, names) -> names.keySet().forEach(name -> {
             String type = types.get(version).getOrDefault(name, JarTypes.ANY);
             List<String> fields = lines.computeIfAbsent(name, first -> new ArrayList<>(List.of(type)));
-            if (!fields.get(fields.size() - 1).equals(type)) {
+            if (!fields.getLast().equals(type)) {
                 fields.addAll(List.of(version, type));
             }
         }));
@@ -200,13 +200,13 @@ class ServerSettingsTest {
         }
         List<String> lines = Files.readAllLines(file(system));
         List<String> versions =
-                List.of(lines.get(0).substring("versions ".length()).split(" "));
+                List.of(lines.getFirst().substring("versions ".length()).split(" "));
         versions.forEach(version -> all.put(version, new TreeMap<>()));
         for (String line : lines.subList(1, lines.size())) {
             List<String> words = new ArrayList<>(List.of(line.split(" ")));
-            String name = words.remove(0);
-            int first = versions.indexOf(take(words, "since", versions.get(0)));
-            int last = versions.indexOf(take(words, "until", versions.get(versions.size() - 1)));
+            String name = words.removeFirst();
+            int first = versions.indexOf(take(words, "since", versions.getFirst()));
+            int last = versions.indexOf(take(words, "until", versions.getLast()));
             for (String version : versions.subList(first, last + 1)) {
                 all.get(version).put(name, String.join(" ", words));
             }
@@ -215,10 +215,10 @@ class ServerSettingsTest {
     }
 
     private static String take(List<String> words, String word, String otherwise) {
-        if (words.isEmpty() || !words.get(0).equals(word)) {
+        if (words.isEmpty() || !words.getFirst().equals(word)) {
             return otherwise;
         }
-        words.remove(0);
-        return words.remove(0);
+        words.removeFirst();
+        return words.removeFirst();
     }
 }

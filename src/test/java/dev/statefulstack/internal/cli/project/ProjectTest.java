@@ -741,7 +741,7 @@ public class ProjectTest {
                         .print(List.of()))
                 .isInstanceOfSatisfying(Problem.class, problem -> said.add(problem.getMessage()));
 
-        assertThat(said.get(0))
+        assertThat(said.getFirst())
                 .contains("ProjectTest$Failing: the provider throws java.io.UncheckedIOException: no inventory")
                 .contains("caused by java.io.IOException: inventory.csv is not there")
                 .contains("ProjectTest$WithoutConstructor: the provider cannot be instantiated")

@@ -90,7 +90,7 @@ class ProvidersTest {
 
         assertThat(found()).isEmpty();
         assertThat(problems).hasSize(1);
-        assertThat(problems.get(0)).hasMessageContaining("run this with the JDK that compiles the project");
+        assertThat(problems.getFirst()).hasMessageContaining("run this with the JDK that compiles the project");
     }
 
     @Test

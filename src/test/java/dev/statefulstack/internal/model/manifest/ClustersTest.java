@@ -31,7 +31,7 @@ class ClustersTest {
         List<File> manifests = new ArrayList<>();
         for (int i = 0; i < files.length; i += 2) {
             byte[] text = files[i + 1].getBytes(StandardCharsets.UTF_8);
-            MapNode root = YamlReader.read(files[i], text).documents().get(0).root();
+            MapNode root = YamlReader.read(files[i], text).documents().getFirst().root();
             manifests.add(new File(files[i], root));
         }
         clusters.add(manifests);
@@ -41,7 +41,7 @@ class ClustersTest {
     private Map<String, List<String>> found() {
         Map<String, List<String>> found = new TreeMap<>();
         for (Clusters.Cluster<File> cluster : clusters.all()) {
-            List<File> last = cluster.versions().get(cluster.versions().size() - 1);
+            List<File> last = cluster.versions().getLast();
             found.put(cluster.name(), last.stream().map(File::name).toList());
         }
         return found;
@@ -156,6 +156,6 @@ class ClustersTest {
         List<Clusters.Cluster<File>> all = clusters.all();
         assertThat(all).extracting(Clusters.Cluster::name).containsExactly("eu", "us");
         assertThat(all.get(0).versions()).allSatisfy(files -> assertThat(files).hasSize(1));
-        assertThat(all.get(1).versions().get(0)).isEmpty();
+        assertThat(all.get(1).versions().getFirst()).isEmpty();
     }
 }

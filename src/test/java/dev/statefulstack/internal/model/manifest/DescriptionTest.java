@@ -37,7 +37,7 @@ class DescriptionTest {
     }
 
     private static Workload server(String yaml) {
-        return Workload.statefulSetsIn(documents(yaml)).get(0);
+        return Workload.statefulSetsIn(documents(yaml)).getFirst();
     }
 
     private static Change plan(String before, String after) {
@@ -102,7 +102,7 @@ class DescriptionTest {
     void itFollowsEdits() {
         String yaml = DB.edit(StatefulSet.class, "db", set -> {
                     set.getMetadata().setAnnotations(Map.of("team", "data"));
-                    set.getSpec().getTemplate().getSpec().getContainers().get(0).setName("server");
+                    set.getSpec().getTemplate().getSpec().getContainers().getFirst().setName("server");
                 })
                 .yaml();
 

@@ -40,7 +40,7 @@ class StackModelTest {
     void anExternalServiceNeedsItsExposure() {
         ServiceModel.ExternalExposure outside =
                 new ServiceModel.ExternalExposure("zk-0", 31090, false, new TreeMap<>(), null, List.of(), null);
-        assertThat(ServiceModel.external("zk-0", PodRole.ALL, PORTS.get(0), outside)
+        assertThat(ServiceModel.external("zk-0", PodRole.ALL, PORTS.getFirst(), outside)
                         .external())
                 .isEqualTo(outside);
         assertThatThrownBy(() -> new ServiceModel("zk", ServiceModel.Kind.EXTERNAL, PodRole.ALL, PORTS))

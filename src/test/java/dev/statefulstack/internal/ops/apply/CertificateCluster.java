@@ -56,8 +56,8 @@ final class CertificateCluster implements Kube {
 
     @Override
     public Result run(Duration timeout, String input, List<String> arguments) {
-        boolean hasNamespace = arguments.get(0).startsWith("--namespace=");
-        String namespace = hasNamespace ? arguments.get(0).substring("--namespace=".length()) : "";
+        boolean hasNamespace = arguments.getFirst().startsWith("--namespace=");
+        String namespace = hasNamespace ? arguments.getFirst().substring("--namespace=".length()) : "";
         String out = answer(namespace, input, arguments.subList(hasNamespace ? 1 : 0, arguments.size()));
         if (!arguments.contains("get")
                 && !arguments.contains("cat")
@@ -69,7 +69,7 @@ final class CertificateCluster implements Kube {
     }
 
     private String answer(String namespace, String input, List<String> words) {
-        String last = words.get(words.size() - 1);
+        String last = words.getLast();
         switch (words.get(0)) {
             case "get" -> {
                 if (words.contains("-f")) {

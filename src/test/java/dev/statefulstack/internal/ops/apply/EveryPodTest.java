@@ -205,7 +205,7 @@ class EveryPodTest {
         List<Workload> all = new ArrayList<>(Workload.in(documents));
         List<MapNode> jobs = new ArrayList<>(ListJobs.of(documents));
         all.forEach(each ->
-                jobs.add(new ProbeJob(each, List.of(Nodes.text(each.containers().get(0), "image")), List.of())
+                jobs.add(new ProbeJob(each, List.of(Nodes.text(each.containers().getFirst(), "image")), List.of())
                         .manifest()));
         for (Step step : Changes.between(
                         manifests(List.of(db.image("example/patroni:17.9"))),
@@ -261,7 +261,7 @@ class EveryPodTest {
                     Map<String, String> selector = Nodes.strings(Nodes.all(
                                     set.template(),
                                     "spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution.labelSelector.matchLabels")
-                            .get(0));
+                            .getFirst());
                     assertThat(WORKLOADS)
                             .filteredOn(each -> Workload.selects(selector, each.podLabels()))
                             .extracting(Workload::name)

@@ -84,7 +84,7 @@ class RestorePreviewTest {
                 .contains(
                         "later data, until 2026-12-27T02:00:00Z. To restore that: .restoredFrom(store.of(\"production\", \"old\")")
                 .doesNotContain("PVC");
-        Workload job = new Workload(created.get(0));
+        Workload job = new Workload(created.getFirst());
         assertThat(job.volumes())
                 .extracting(volume -> Nodes.text(volume, "name"))
                 .containsExactlyInAnyOrder(

@@ -74,7 +74,7 @@ class AdministrationTest {
                                 stack.system().equals(system) || stack.system().equals("redis"))
                         .toList();
                 assertThat(stacks).as(name).hasSize(1);
-                check(name, stacks.get(0), TABLE.get(system));
+                check(name, stacks.getFirst(), TABLE.get(system));
             }
         });
     }
@@ -104,7 +104,7 @@ class AdministrationTest {
                 .as(name)
                 .isEqualTo(!cell(row.url()).isEmpty());
         if (forwarding.refusal().isEmpty()) {
-            assertThat(forwarding.endpoints().get(0).url())
+            assertThat(forwarding.endpoints().getFirst().url())
                     .as(name)
                     .matches(row.url() + ".*")
                     .contains(Forwarding.PORT);
@@ -138,7 +138,7 @@ class AdministrationTest {
         cluster.answering(second == null ? "exec " : "exec \\S+-0 ", first.replace('~', '\n') + "\n")
                 .answering("exec \\S+-1 ", second == null ? "" : second.replace('~', '\n') + "\n");
 
-        Roles roles = Roles.ask(cluster, cluster.stacks().get(0), Kube.QUICK);
+        Roles roles = Roles.ask(cluster, cluster.stacks().getFirst(), Kube.QUICK);
 
         assertThat(roles.leader()).contains(leader);
         assertThat(roles.role(pod).orElseThrow().name()).isEqualTo(role);

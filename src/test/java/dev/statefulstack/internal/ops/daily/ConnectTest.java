@@ -116,7 +116,7 @@ class ConnectTest implements Foreground {
     @Test
     void etcdRunsEachLineAndStopsAtAFailure() throws IOException {
         LiveStack etcd = new RunningShop(Golden.read("etcd", "secure")).stack("etcd");
-        Shell shell = shell(etcd, etcd.members().get(0), false);
+        Shell shell = shell(etcd, etcd.members().getFirst(), false);
         exitCodes.addAll(List.of(0, 5));
 
         assertThat(shell.open(new BufferedReader(new StringReader("put k 'a \"b'c \"\"\n\netcdctl get k\nnever\n"))))

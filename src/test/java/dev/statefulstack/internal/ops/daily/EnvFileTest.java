@@ -65,7 +65,7 @@ class EnvFileTest {
         }
         List<AnyStack> stacks = new ArrayList<>(List.of(wired));
         stacks.addAll(servers);
-        String yaml = Environment.only(stacks).secure().stacks().get(0).yaml();
+        String yaml = Environment.only(stacks).secure().stacks().getFirst().yaml();
         return (timeout, input, words) -> new Kube.Result(0, yaml, "");
     }
 
@@ -101,7 +101,7 @@ class EnvFileTest {
         for (ServerBase<?> server : SERVERS) {
             Workload alone = Workload.in(
                             applied(deployment, List.of(server.replicas(1))).get("shop"))
-                    .get(0);
+                    .getFirst();
             Map<String, String> values = local(generated, server);
 
             assertThat(values)

@@ -75,7 +75,7 @@ class LoginTest implements Foreground {
     public int follow(List<String> words, Consumer<String> lines) {
         if (listens) {
             lines.accept("Forwarding from 127.0.0.1:4000 -> "
-                    + words.get(words.size() - 1).substring(1));
+                    + words.getLast().substring(1));
         }
         return 0;
     }
@@ -112,7 +112,7 @@ class LoginTest implements Foreground {
     @ParameterizedTest
     @MethodSource("systems")
     void everySystemUsesTheLoginAndHasNoSecretInAnArgument(String system) throws IOException {
-        LiveStack stack = secure(system).stacks().get(0);
+        LiveStack stack = secure(system).stacks().getFirst();
         LoginShell shell = shell(stack);
         String programs = shell.client().interactive() + " "
                 + shell.client().command().apply(shell.client().example());
@@ -171,7 +171,7 @@ class LoginTest implements Foreground {
     void kafkaReadsThePasswordBack() throws IOException {
         Properties properties = new Properties();
         String line =
-                "jaas=" + shell(secure("kafka").stacks().get(0)).variables().get("LOGIN_JAAS");
+                "jaas=" + shell(secure("kafka").stacks().getFirst()).variables().get("LOGIN_JAAS");
         properties.load(new ByteArrayInputStream(line.getBytes(StandardCharsets.UTF_8)));
         StreamTokenizer tokens = new StreamTokenizer(
                 new StringReader(properties.getProperty("jaas").replaceFirst(".* password=", "")));
@@ -206,7 +206,7 @@ class LoginTest implements Foreground {
                         .formatted(
                                 base64.encodeToString(user.getBytes(StandardCharsets.UTF_8)),
                                 base64.encodeToString(password.getBytes(StandardCharsets.UTF_8)));
-        Kube kube = (timeout, input, words) -> switch (words.get(words.size() - 1)) {
+        Kube kube = (timeout, input, words) -> switch (words.getLast()) {
             case "secret/etcd-login-orders" -> new Kube.Result(0, secret, "");
             case "secret/etcd-login-hidden" -> new Kube.Result(1, "", "Error from server (Forbidden): no");
             case "secrets" -> new Kube.Result(0, "secret/etcd-tls\nsecret/etcd-login-orders\n", "");

@@ -100,7 +100,7 @@ final class RunningShop implements Kube {
         StringBuilder all = new StringBuilder(manifests);
         for (Workload set : Workload.statefulSetsIn(Snapshot.ofText("manifests", requested(manifests, "statefulsets"))
                 .documents())) {
-            String container = Nodes.text(set.containers().get(0), "name");
+            String container = Nodes.text(set.containers().getFirst(), "name");
             String labels = set.podLabels().toString().replace("=", ": ");
             set.pods()
                     .forEach(pod -> all.append(

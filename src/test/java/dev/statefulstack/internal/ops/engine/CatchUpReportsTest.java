@@ -19,13 +19,13 @@ class CatchUpReportsTest {
         Workload set = Workload.statefulSetsIn(Snapshot.ofText(
                                 "db.yaml", StatefulStack.kafka("db").replicas(3).yaml())
                         .documents())
-                .get(0);
+                .getFirst();
         Document pod = Snapshot.ofText(
                         "pod.yaml",
                         "{apiVersion: v1, kind: Pod, metadata: {name: db-0}, status: {containerStatuses: [{name: %s, state: {running: {}}}]}}"
                                 .formatted(Nodes.text(set.mainContainer(), "name")))
                 .documents()
-                .get(0);
+                .getFirst();
         List<String> lines = List.of(
                 "it is fenced",
                 "9 partitions",

@@ -23,7 +23,7 @@ class GitOpsTest {
         Document object = Snapshot.ofText(
                         "live", "{apiVersion: v1, kind: Service, metadata: {name: a, " + metadata + "}}")
                 .documents()
-                .get(0);
+                .getFirst();
         assertThat(String.valueOf(GitOps.manager(object))).isEqualTo(tool);
     }
 }

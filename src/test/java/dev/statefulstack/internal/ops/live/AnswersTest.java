@@ -26,9 +26,9 @@ class AnswersTest {
                                     StatefulStack.etcd("etcd").namespace("shop").yaml())
                             .documents(),
                     Map.of())
-            .get(0)
+            .getFirst()
             .members()
-            .get(0);
+            .getFirst();
 
     private final List<List<String>> calls = new CopyOnWriteArrayList<>();
 
@@ -44,7 +44,7 @@ class AnswersTest {
                     Subprocess run = assertDoesNotThrow(() -> Subprocess.run(program, 600, ""));
                     Kube.Result result =
                             new Kube.Result(run.exitCode(), new String(run.out(), StandardCharsets.UTF_8), run.err());
-                    return program.get(0).equals("sh") ? ofShell.apply(result) : result;
+                    return program.getFirst().equals("sh") ? ofShell.apply(result) : result;
                 },
                 Kube.QUICK);
         List<Answers.Query> queries =
@@ -64,7 +64,7 @@ class AnswersTest {
                 check("echo", "the", "last"));
 
         assertThat(calls).hasSize(1);
-        assertThat(HealthCheck.isMissingTool(answers.get(0).text())).isTrue();
+        assertThat(HealthCheck.isMissingTool(answers.getFirst().text())).isTrue();
         assertThat(answers)
                 .extracting(Answers.Answer::text)
                 .endsWith(text + "|", "no\ncommand terminated with exit code 3", "the last\n");

@@ -33,7 +33,7 @@ public final class DatedSecrets {
     }
 
     public static Set<String> names(String pem) {
-        return Pem.names(Pem.certificates(pem).get(0));
+        return Pem.names(Pem.certificates(pem).getFirst());
     }
 
     private static Instant ago(int days) {

@@ -38,7 +38,7 @@ final class MemoryStore implements SecretStore {
         beforeWrite.run();
         Document stored = Snapshot.ofText("test", YamlWriter.write(List.of(secret.manifest())))
                 .documents()
-                .get(0);
+                .getFirst();
         secrets.put(secret.toString(), Secret.stored(secret.namespace(), stored).withProgress(secret.progress()));
         return "";
     }

@@ -102,7 +102,7 @@ class RotationValuesTest {
 
     private boolean trusts(String truster, String presenter, String key) {
         X509Certificate presented =
-                Pem.certificates(secrets.get(presenter).text(key)).get(0);
+                Pem.certificates(secrets.get(presenter).text(key)).getFirst();
         return Pem.certificates(secrets.get(truster).text("ca.crt")).stream()
                 .anyMatch(ca -> Pem.isSignedBy(presented, ca));
     }

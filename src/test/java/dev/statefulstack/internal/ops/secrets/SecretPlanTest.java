@@ -71,7 +71,7 @@ class SecretPlanTest {
     }
 
     private X509Certificate certificate(String secret) {
-        return Pem.certificates(secrets.get(secret).text("tls.crt")).get(0);
+        return Pem.certificates(secrets.get(secret).text("tls.crt")).getFirst();
     }
 
     @Test
@@ -218,7 +218,7 @@ class SecretPlanTest {
         create(yaml);
         assertThat(secrets).containsOnlyKeys("shop/kafka-id");
         assertThat(secrets.get("shop/kafka-id").text("id")).matches("\\w[\\w-]{20}[AQgw]");
-        assertThat(plan(yaml, 0).in(State.MANUAL).get(0)).hasToString("""
+        assertThat(plan(yaml, 0).in(State.MANUAL).getFirst()).hasToString("""
                 manual   shop/backup: key
                   key: variable AWS_KEY of StatefulSet kafka
                   fix: kubectl -n shop create secret generic backup --from-file=backup/key""");
@@ -366,7 +366,7 @@ class SecretPlanTest {
         KeyStore trusted = KeyStore.getInstance("JKS");
         trusted.load(null, null);
         trusted.setCertificateEntry(
-                "ca", Pem.certificates(secret.text("ca.crt")).get(0));
+                "ca", Pem.certificates(secret.text("ca.crt")).getFirst());
         KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
         keys.init(own, new char[0]);
         TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");

@@ -525,7 +525,7 @@ class ImportTest {
                         .filter(document -> document.kind().equals("StatefulSet"))
                         .map(document -> new dev.statefulstack.internal.model.manifest.Workload(document)
                                 .containers()
-                                .get(0))
+                                .getFirst())
                         .flatMap(container ->
                                 dev.statefulstack.internal.model.manifest.Nodes.items(container, "args").stream())
                         .map(dev.statefulstack.internal.model.manifest.Nodes::text))

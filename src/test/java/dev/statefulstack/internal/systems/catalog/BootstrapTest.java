@@ -103,7 +103,7 @@ class BootstrapTest {
                 .extracting(Verdict::effect, Verdict::id)
                 .containsExactly(org.assertj.core.groups.Tuple.tuple(Effect.AT_RISK, "config-only-at-founding"));
         List<String> commands = commands(change);
-        assertThat(commands.get(0))
+        assertThat(commands.getFirst())
                 .startsWith("kubectl -n shop exec -it db-0 -c db -- ")
                 .contains(command);
         assertThat(commands.subList(1, commands.size()))

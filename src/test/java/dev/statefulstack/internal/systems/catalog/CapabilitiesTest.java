@@ -277,7 +277,7 @@ class CapabilitiesTest {
             assertThat(documents(open.secure(phase).yaml()))
                     .filteredOn(document -> document.kind().equals("NetworkPolicy"))
                     .anyMatch(policy ->
-                            Nodes.maps(policy.root(), "spec", "ingress").get(0).get("from") == null);
+                            Nodes.maps(policy.root(), "spec", "ingress").getFirst().get("from") == null);
         }
     }
 

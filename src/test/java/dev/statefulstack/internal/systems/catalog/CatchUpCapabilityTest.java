@@ -54,7 +54,7 @@ class CatchUpCapabilityTest {
                         .getTemplate()
                         .getSpec()
                         .getContainers()
-                        .get(0))
+                        .getFirst())
                 .findFirst()
                 .orElseThrow();
     }

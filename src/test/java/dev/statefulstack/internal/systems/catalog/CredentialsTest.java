@@ -220,7 +220,7 @@ class CredentialsTest {
                 .forEach(verdict -> verdicts.add(verdict.effect().id() + " " + verdict.id()));
         List<String> steps = new ArrayList<>();
         for (Step step : change.steps()) {
-            if (step.commands().isEmpty() || step.commands().get(0).startsWith("sleep ")) {
+            if (step.commands().isEmpty() || step.commands().getFirst().startsWith("sleep ")) {
                 steps.add(change.isApplicable() ? "by hand" : "refused");
             }
             for (String command : step.commands()) {

@@ -77,7 +77,7 @@ class ExplainCommandTest {
 
     @Test
     void explainsARetiredId() {
-        Result result = explain(Rule.RETIRED.get(0));
+        Result result = explain(Rule.RETIRED.getFirst());
         assertThat(result.exitCode()).isZero();
         assertThat(result.out()).contains("retired:", "remove the .allow calls");
     }

@@ -105,15 +105,15 @@ class HealthChecksTest {
     void postgreSqlLag(String recorded, String changed, String expected) throws IOException {
         String answer = Files.readString(Path.of("src/test/resources/doctor/postgresql-replica-lags.txt"));
         HealthCheck check = checks(
-                        sets(THIRD_PARTY.formatted("patroni").replace("3", "2")).get(0), "db-1")
-                .get(0);
+                        sets(THIRD_PARTY.formatted("patroni").replace("3", "2")).getFirst(), "db-1")
+                .getFirst();
         assertThat(verdict(check, answer.replaceAll(recorded, changed))).startsWith(expected);
     }
 
     @Test
     void aMongoDbRouterHasNoCheck() {
         assertThat(checks(
-                        sets(THIRD_PARTY.formatted("mongo, command: [mongos]")).get(0), "db-0"))
+                        sets(THIRD_PARTY.formatted("mongo, command: [mongos]")).getFirst(), "db-0"))
                 .isEmpty();
     }
 
@@ -185,7 +185,7 @@ class HealthChecksTest {
         Workload set = sets(source.contains(":")
                         ? THIRD_PARTY.formatted('"' + source + '"')
                         : Golden.read(golden[0], golden[1]))
-                .get(0);
+                .getFirst();
         return checks(set, set.firstPod()).stream()
                 .filter(check -> String.join(" ", check.program()).contains(command))
                 .findFirst()

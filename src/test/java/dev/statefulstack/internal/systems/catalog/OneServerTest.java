@@ -51,7 +51,7 @@ class OneServerTest {
     void twoVotersAreFoundWithoutMajority() {
         List<Finding> findings = ETCD.replicas(2).findings();
         assertThat(ids(findings)).containsExactly("error quorum-too-small");
-        assertThat(findings.get(0).toString())
+        assertThat(findings.getFirst().toString())
                 .startsWith("error  quorum-too-small  etcd: .replicas(2)  (OneServerTest.java:");
 
         String two =
@@ -64,7 +64,7 @@ class OneServerTest {
     void rulesOfASystemHoldInAnyStack() {
         CustomStack twice = ETCD.arg("--name=a").env("ETCD_NAME", "b");
         assertThat(ids(twice.findings())).containsExactly("error etcd-flag-and-variable");
-        assertThat(twice.findings().get(0).toString())
+        assertThat(twice.findings().getFirst().toString())
                 .contains("etcd: .env(\"ETCD_NAME\", \"b\")  (OneServerTest.java:");
         assertThat(ids(twice.allow("etcd-flag-and-variable", "tried").findings()))
                 .isEmpty();
@@ -156,7 +156,7 @@ class OneServerTest {
     }
 
     private static void enlargeHeap(StatefulSet set) {
-        set.getSpec().getTemplate().getSpec().getContainers().get(0).getEnv().stream()
+        set.getSpec().getTemplate().getSpec().getContainers().getFirst().getEnv().stream()
                 .filter(variable -> variable.getName().equals("KAFKA_HEAP_OPTS"))
                 .forEach(variable -> variable.setValue("-Xms3072m -Xmx3072m"));
     }

@@ -344,7 +344,7 @@ class OtherServersTest {
             """, quoteCharacter = '`')
     void aRunningMemberSaysWhetherAllIsWell(String image, String answer, String problem) {
         Workload set = Workload.statefulSetsIn(List.of(new Document(read(set(image, "args: []", "")), "")))
-                .get(0);
+                .getFirst();
         HealthCheck health = Systems.diagnostics().stream()
                 .filter(system -> system.owns().test(set))
                 .flatMap(system -> system.healthChecks().apply(set, "db-0").stream())
@@ -358,6 +358,6 @@ class OtherServersTest {
     }
 
     private static MapNode read(String manifest) {
-        return Snapshot.ofText("x.yaml", manifest).documents().get(0).root();
+        return Snapshot.ofText("x.yaml", manifest).documents().getFirst().root();
     }
 }

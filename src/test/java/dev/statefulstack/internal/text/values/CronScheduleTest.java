@@ -93,7 +93,7 @@ class CronScheduleTest {
         for (int i = 0; i < 2000; i++) {
             String schedule = random.nextInt(5) == 0 ? macro(random) : fields(random);
             ApiServer.Answer answer =
-                    ApiServer.NEWEST.create(manifest(schedule)).get(0);
+                    ApiServer.NEWEST.create(manifest(schedule)).getFirst();
             assertThat(CronSchedule.mistakeIn(schedule) != null)
                     .as("'%s' is rejected: %s", schedule, answer.why())
                     .isEqualTo(answer.isRejected());

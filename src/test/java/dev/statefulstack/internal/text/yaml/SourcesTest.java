@@ -88,20 +88,20 @@ class SourcesTest {
     void utf16WithAMarkIsRead() {
         for (String mark : List.of("UTF-16LE", "UTF-16BE")) {
             byte[] bytes = "\uFEFFa: ü\n".getBytes(java.nio.charset.Charset.forName(mark));
-            assertThat(Nodes.text(documents(bytes).get(0).root(), "a")).as(mark).isEqualTo("ü");
+            assertThat(Nodes.text(documents(bytes).getFirst().root(), "a")).as(mark).isEqualTo("ü");
         }
     }
 
     @Test
     void tabsBetweenThePartsOfALineAreSpacesAndThoseInTextsStay() {
         List<YamlDocument> documents = documents("a:\t\n  b:\t'x\ty'\t# c\n  c: {d: 1}\t\ns: |\n  e:\tf\n");
-        assertThat(Nodes.text(documents.get(0).root(), "a", "b")).isEqualTo("x\ty");
-        assertThat(Nodes.text(documents.get(0).root(), "s")).isEqualTo("e:\tf\n");
+        assertThat(Nodes.text(documents.getFirst().root(), "a", "b")).isEqualTo("x\ty");
+        assertThat(Nodes.text(documents.getFirst().root(), "s")).isEqualTo("e:\tf\n");
         assertThat(YamlReader.read("x.yaml", "a:\n\tb: 1\n").problems()).hasSize(1);
     }
 
     @Test
     void theLastLineEndsWhereTheFileDoesNotEndIt() {
-        assertThat(Nodes.text(documents("a: |\n  run").get(0).root(), "a")).isEqualTo("run\n");
+        assertThat(Nodes.text(documents("a: |\n  run").getFirst().root(), "a")).isEqualTo("run\n");
     }
 }

@@ -100,13 +100,13 @@ class StrictnessTest {
     }
 
     private static String value(ParsedFile text) {
-        return Nodes.text(text.documents().get(0).root(), "k");
+        return Nodes.text(text.documents().getFirst().root(), "k");
     }
 
     @ParameterizedTest
     @MethodSource("refused")
     void whatKubectlRefusesIsRefusedForItsCause(Map.Entry<String, String> sample) {
-        assertThat(YamlReader.read("f", sample.getKey()).problems().get(0)).satisfies(problem -> {
+        assertThat(YamlReader.read("f", sample.getKey()).problems().getFirst()).satisfies(problem -> {
             assertThat(problem.kind()).isEqualTo(YamlProblem.Kind.SYNTAX);
             assertThat(problem).hasToString("f:" + sample.getValue());
         });

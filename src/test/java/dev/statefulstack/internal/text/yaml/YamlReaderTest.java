@@ -147,15 +147,15 @@ class YamlReaderTest {
         assertThat(spec.position()).isEqualTo(at(4, 3));
         ListNode list = (ListNode) spec.entries().get(0).value();
         assertThat(list.position()).isEqualTo(at(5, 3));
-        MapNode item = (MapNode) list.items().get(0);
+        MapNode item = (MapNode) list.items().getFirst();
         assertThat(item.position()).isEqualTo(at(5, 5));
         assertThat(item.entries().get(1).value().position()).isEqualTo(at(6, 12));
         MapNode flow = (MapNode) spec.entries().get(1).value();
         assertThat(flow.position()).isEqualTo(at(7, 9));
-        assertThat(((ListNode) flow.entries().get(0).value()).items().get(1).position())
+        assertThat(((ListNode) flow.entries().getFirst().value()).items().get(1).position())
                 .isEqualTo(at(7, 17));
         assertThat(read.documents().get(1).root().position()).isEqualTo(at(9, 1));
-        assertThat(read.documents().get(1).root().entries().get(0).value().position())
+        assertThat(read.documents().get(1).root().entries().getFirst().value().position())
                 .hasToString("f.yaml:9:7");
     }
 
@@ -310,17 +310,17 @@ class YamlReaderTest {
         ParsedFile read = read(text);
         assertThat(read.documents()).isEmpty();
         assertThat(read.problems()).hasSize(1);
-        return read.problems().get(0).toString();
+        return read.problems().getFirst().toString();
     }
 
     private static MapNode only(ParsedFile read) {
         assertThat(read.documents()).hasSize(1);
-        return read.documents().get(0).root();
+        return read.documents().getFirst().root();
     }
 
     private static Node valueOf(String text) {
-        Node value = only(read(text + "\n")).entries().get(0).value();
-        return value instanceof ListNode list ? list.items().get(0) : value;
+        Node value = only(read(text + "\n")).entries().getFirst().value();
+        return value instanceof ListNode list ? list.items().getFirst() : value;
     }
 
     private static List<String> texts(ParsedFile read) {
