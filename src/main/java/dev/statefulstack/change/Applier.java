@@ -137,20 +137,14 @@ public record Applier(Tool tool, boolean prunes) {
 
     /** Whether the operation can run while the tool reconciles. */
     private static boolean isHarmless(Operation operation, boolean followsManifests) {
-        if (operation instanceof Write.Delete || operation instanceof Write.CreateJob) {
-            // Objects that are deleted afterwards are no longer in the manifests, and Jobs from CronJobs never were.
-            return followsManifests;
-        } else if (operation instanceof Write.Annotate annotate) {
-            // With a comma it extends a list of options that the manifests set.
-            return annotate.annotations().values().stream().noneMatch(value -> value.contains(","));
-        } else if (operation instanceof Operation.Text text) {
-            return text.line().isEmpty();
-        }
-        return operation instanceof Operation.Apply
-                || operation instanceof Operation.InPod
-                || operation instanceof Operation.Routine
-                || operation instanceof Operation.CheckSecrets
-                || operation instanceof Operation.Sleep
-                || operation instanceof Wait;
+        return switch (operation) {
+// Objects that are deleted afterwards are no longer in the manifests, and Jobs from CronJobs never were.
+case Write.Delete _, Write.CreateJob _ -> followsManifests;
+// With a comma it extends a list of options that the manifests set.
+case Write.Annotate annotate -> annotate.annotations().values().stream().noneMatch(value -> value.contains(","));
+case Operation.Text text -> text.line().isEmpty();
+case Operation.Apply _, Operation.InPod _, Operation.Routine _, Operation.CheckSecrets _, Operation.Sleep _, Wait _ -> true;
+default -> false;
+};
     }
 }

@@ -69,10 +69,8 @@ final class Recreation {
         pods.retainAll(before.pods());
         if (!addedClaims().isEmpty()) {
             // The controller stops at the lowest ordinal whose volumes differ from the templates (FailedUpdate events),
-            // which
-            // blocks the rollout and all higher pods until that one is replaced. Tested on 1.34.1.
-            Collections.reverse(pods);
-            remedy.then(Actions.replace(after, pods));
+            // which blocks the rollout and all higher pods until that one is replaced. Tested on 1.34.1.
+            remedy.then(Actions.replace(after, pods.reversed()));
         } else if (service && subject.below("spec", "template").isEmpty()) {
             // Running pods keep their names under the old Service.
             remedy.then(Actions.replace(after, pods));

@@ -136,17 +136,16 @@ public final class StackContent {
 
     /** Records each value below a JSON node as a setting, named by its path. */
     public void setsAll(String owner, String path, @Nullable Node node) {
-        if (node instanceof MapNode map) {
-            map.entries()
+        switch (node) {
+case MapNode map -> map.entries()
                     .forEach(entry -> setsAll(
                             owner,
                             (path.isEmpty() ? "" : path + ".") + entry.key().text(),
                             entry.value()));
-        } else if (node instanceof ListNode list && !list.items().isEmpty()) {
-            sets(owner, path, EmbeddedJson.line(list));
-        } else if (node instanceof ScalarNode scalar && scalar.kind() != ScalarNode.Kind.NULL) {
-            sets(owner, path, scalar.text());
-        }
+case ListNode list when !list.items().isEmpty() -> sets(owner, path, EmbeddedJson.line(list));
+case ScalarNode scalar when scalar.kind() != ScalarNode.Kind.NULL -> sets(owner, path, scalar.text());
+case null, default -> {}
+}
     }
 
     /** Reads a file whose lines are {@code name = value} or {@code name value}. */

@@ -22,9 +22,7 @@ public record StatefulSetPair(Pair pair, Workload before, Workload after) {
 
     /** The pods that scaling up creates, the lowest ordinal first. */
     public List<String> addedPods() {
-        List<String> added = without(after, before);
-        Collections.reverse(added);
-        return added;
+        return without(after, before).reversed();
     }
 
     /** Whether it is scaled to zero, which removes no member. */

@@ -115,8 +115,7 @@ final class TurnOrder {
             own.forEach(each -> later.computeIfAbsent(Procedure.file(each), file -> new TreeSet<>())
                     .add(instance(each)));
         });
-        Collections.reverse(turns);
-        return turns;
+        return turns.reversed();
     }
 
     private Turn turn(List<Verdict> verdicts, List<Document> applied, Map<String, Set<String>> later) {

@@ -50,24 +50,11 @@ final class VoterList {
     }
 
     private static boolean namesAll(Node node, Workload set) {
-        if (node instanceof MapNode map) {
-            for (MapNode.Entry entry : map.entries()) {
-                if (namesAll(entry.value(), set)) {
-                    return true;
-                }
-            }
-        } else if (node instanceof ListNode list) {
-            for (Node item : list.items()) {
-                if (namesAll(item, set)) {
-                    return true;
-                }
-            }
-        } else if (node instanceof ScalarNode scalar && scalar.text().contains(set.name() + "-")) {
-            TreeSet<String> missing = new TreeSet<>(set.pods());
-            missing.removeAll(named(scalar.text(), set));
-            return missing.isEmpty();
-        }
-        return false;
+        return switch (node) {
+            case MapNode map -> map.entries().stream().anyMatch(entry -> namesAll(entry.value(), set));
+            case ListNode list -> list.items().stream().anyMatch(item -> namesAll(item, set));
+            case ScalarNode scalar -> scalar.text().contains(set.name() + "-") && named(scalar.text(), set).containsAll(set.pods());
+        };
     }
 
     /** The members that a string names one by one, or as {@code minio-{0...3}}. */
@@ -123,15 +110,16 @@ final class VoterList {
     }
 
     private static void peers(Node node, Workload set, int shortest, Set<String> peers) {
-        if (node instanceof MapNode map) {
-            map.entries().forEach(entry -> peers(entry.value(), set, shortest, peers));
-        } else if (node instanceof ListNode list) {
-            list.items().forEach(item -> peers(item, set, shortest, peers));
-        } else if (node instanceof ScalarNode scalar && scalar.text().contains(set.name() + "-")) {
-            Set<String> named = named(scalar.text(), set);
+        switch (node) {
+case MapNode map -> map.entries().forEach(entry -> peers(entry.value(), set, shortest, peers));
+case ListNode list -> list.items().forEach(item -> peers(item, set, shortest, peers));
+case ScalarNode scalar when scalar.text().contains(set.name() + "-") -> {
+Set<String> named = named(scalar.text(), set);
             if (named.size() >= shortest) {
                 peers.addAll(named);
             }
-        }
+}
+case ScalarNode _ -> {}
+}
     }
 }

@@ -22,7 +22,7 @@ record EtcdSizing(Settings settings) implements Sizing {
 
     /** Returns at most the default of etcd 3.6. */
     long snapshotCount() {
-        return Math.max(1, Math.min(10_000, MemoryUse.limit(settings) / 4 / ENTRY_BYTES));
+        return Math.clamp(MemoryUse.limit(settings) / 4 / ENTRY_BYTES, 1, 10_000);
     }
 
     /** Returns at most etcd's default. */

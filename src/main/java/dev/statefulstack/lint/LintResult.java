@@ -216,7 +216,7 @@ public final class LintResult {
         int at = text.before(line - 1, finding.position().column() - 1).length();
         // The caret points at the start of a mask.
         at -= content.startsWith(Redactor.MASK, at - Redactor.MASK.length()) ? Redactor.MASK.length() : 0;
-        int start = content.length() <= LINE ? 0 : Math.max(0, Math.min(at - LINE / 2, content.length() - LINE));
+        int start = content.length() <= LINE ? 0 : Math.clamp(at - LINE / 2, 0, content.length() - LINE);
         int end = Math.min(content.length(), start + LINE);
         String number = String.valueOf(line);
         out.append("  ")

@@ -52,14 +52,11 @@ final class ValueKeys {
     }
 
     private void collect(Node node) {
-        if (node instanceof MapNode map) {
-            map.entries().forEach(entry -> collect(entry.value()));
-        } else if (node instanceof ListNode list) {
-            list.items().forEach(this::collect);
-        } else if (node instanceof ScalarNode scalar
-                && wanted.contains(scalar.position())
-                && scalar.text().indexOf('\n') < 0) {
-            values.put(scalar.position(), scalar.text());
-        }
+        switch (node) {
+case MapNode map -> map.entries().forEach(entry -> collect(entry.value()));
+case ListNode list -> list.items().forEach(this::collect);
+case ScalarNode scalar when wanted.contains(scalar.position()) && scalar.text().indexOf('\n') < 0 -> values.put(scalar.position(), scalar.text());
+case ScalarNode _ -> {}
+}
     }
 }

@@ -23,7 +23,7 @@ record PostgreSqlSizing(Settings settings) implements Sizing {
 
     /** Returns how many files a backup or a restore copies at once. */
     long backupProcesses() {
-        return Math.max(1, Math.min(settings.wholeCores(), 8));
+        return Math.clamp(settings.wholeCores(), 1, 8);
     }
 
     String agentMemory() {
@@ -32,8 +32,8 @@ record PostgreSqlSizing(Settings settings) implements Sizing {
 
     /** Returns how many WAL files are pushed or fetched at once. Workers mostly wait for the store, so there can be more than cores. */
     long archivers() {
-        long wanted = Math.max(4, Math.min(settings.wholeCores(), 16));
-        return Math.max(1, Math.min(wanted, MemoryUse.limit(settings) / MIB / 512));
+        long wanted = Math.clamp(settings.wholeCores(), 4, 16);
+        return Math.clamp(MemoryUse.limit(settings) / MIB / 512, 1, wanted);
     }
 
     /** Returns the computed parameters, in megabytes. */
@@ -43,7 +43,7 @@ record PostgreSqlSizing(Settings settings) implements Sizing {
         all.put(SHARED_BUFFERS, memory / 4);
         all.put("effective_cache_size", memory * 3 / 4);
         all.put(MAINTENANCE, Math.min(memory / 16, 1024));
-        all.put(WORK, Math.max(1, Math.min(memory / 4 / connections(), 1024)));
+        all.put(WORK, Math.clamp(memory / 4 / connections(), 1L, 1024L));
         return all;
     }
 

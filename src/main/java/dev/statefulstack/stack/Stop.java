@@ -35,19 +35,21 @@ final class Stop extends ChecksBase {
     }
 
     private void stop(HasMetadata object) {
-        if (object instanceof StatefulSet set && set.getSpec() != null) {
-            checkRetention(set);
+        switch (object) {
+case StatefulSet set when set.getSpec() != null -> {
+checkRetention(set);
             remember(set, set.getSpec().getReplicas());
             set.getSpec().setReplicas(0);
-        } else if (object instanceof Deployment deployment && deployment.getSpec() != null) {
-            remember(deployment, deployment.getSpec().getReplicas());
+}
+case Deployment deployment when deployment.getSpec() != null -> {
+remember(deployment, deployment.getSpec().getReplicas());
             deployment.getSpec().setReplicas(0);
-        } else if (object instanceof CronJob cronJob && cronJob.getSpec() != null) {
-            cronJob.getSpec().setSuspend(true);
-        } else if (object instanceof Job job && job.getSpec() != null) {
-            // A Job that is created during the stop would use up its retries. One that has completed is not affected.
-            job.getSpec().setSuspend(true);
-        }
+}
+case CronJob cronJob when cronJob.getSpec() != null -> cronJob.getSpec().setSuspend(true);
+// A Job that is created during the stop would use up its retries. One that has completed is not affected.
+case Job job when job.getSpec() != null -> job.getSpec().setSuspend(true);
+default -> {}
+}
     }
 
     private static void remember(HasMetadata workload, @Nullable Integer replicas) {

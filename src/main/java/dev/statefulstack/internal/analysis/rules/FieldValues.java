@@ -126,10 +126,10 @@ final class FieldValues implements ManifestCheck {
         }
 
         private void value(Node value, Field field, FieldPath way) {
-            if (value instanceof ScalarNode scalar) {
-                scalar(scalar, field, way);
-            } else if (value instanceof ListNode list) {
-                for (int i = 0; i < list.items().size(); i++) {
+            switch (value) {
+case ScalarNode scalar -> scalar(scalar, field, way);
+case ListNode list -> {
+for (int i = 0; i < list.items().size(); i++) {
                     Node item = list.items().get(i);
                     if (!field.allowedValues().isEmpty() && item instanceof ScalarNode && isEmpty(item)) {
                         illegal(item, way, "an item is empty", "give it a value, or remove it");
@@ -143,10 +143,10 @@ final class FieldValues implements ManifestCheck {
                 for (String unique : field.unique()) {
                     different(list.items(), unique, way);
                 }
-            } else if (value instanceof MapNode map && !field.type().isEmpty()) {
-                object(map, field.type(), table.fields(field.type()), way);
-            } else if (value instanceof MapNode map) {
-                for (MapNode.Entry entry : map.entries()) {
+}
+case MapNode map when !field.type().isEmpty() -> object(map, field.type(), table.fields(field.type()), way);
+case MapNode map -> {
+for (MapNode.Entry entry : map.entries()) {
                     String key = entry.key().text();
                     if (field.keys() != null && !field.keys().accepts(key)) {
                         illegal(
@@ -159,7 +159,8 @@ final class FieldValues implements ManifestCheck {
                         scalar(scalar, field, new FieldPath(way, key));
                     }
                 }
-            }
+}
+}
         }
 
         private void scalar(ScalarNode value, Field field, FieldPath way) {

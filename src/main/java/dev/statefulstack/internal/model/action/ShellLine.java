@@ -38,63 +38,48 @@ public record ShellLine(String context, UnaryOperator<String> redaction) {
 
     @SuppressWarnings("OrphanedFormatString") // It is for the shell.
     private String line(Operation operation, String namespace) {
-        if (operation instanceof Wait.PodReady wait) {
-            return "until " + kubectl(namespace, wait.arguments()) + "; do sleep 1; done";
-        } else if (operation instanceof Operation.Call call) {
-            return kubectl(namespace, call.arguments()).replace(Actions.NOW, "'\"$(date -u +%FT%TZ)\"'");
-        } else if (operation instanceof Operation.ExecInTerminal exec) {
-            return kubectl(namespace, exec.arguments());
-        } else if (operation instanceof Operation.Exec exec) {
-            String input = exec.input().isEmpty() ? "" : "printf '%s\\n' " + words(exec.input()) + " | ";
-            return input + kubectl(namespace, exec.arguments());
-        } else if (operation instanceof Operation.ExecWithId exec) {
-            return line(exec.command(), namespace) + " \"$(" + line(exec.list(), namespace) + " | grep "
+        return switch (operation) {
+case Wait.PodReady wait -> "until " + kubectl(namespace, wait.arguments()) + "; do sleep 1; done";
+case Operation.Call call -> kubectl(namespace, call.arguments()).replace(Actions.NOW, "'\"$(date -u +%FT%TZ)\"'");
+case Operation.ExecInTerminal exec -> kubectl(namespace, exec.arguments());
+case Operation.Exec exec -> {
+String input = exec.input().isEmpty() ? "" : "printf '%s\\n' " + words(exec.input()) + " | ";
+            yield input + kubectl(namespace, exec.arguments());
+}
+case Operation.ExecWithId exec -> line(exec.command(), namespace) + " \"$(" + line(exec.list(), namespace) + " | grep "
                     + KubectlText.word(exec.row()) + " | cut -d, -f1)\"";
-        } else if (operation instanceof Operation.ExecInShell exec) {
-            return line(exec.exec(), namespace) + " " + exec.rest();
-        } else if (operation instanceof Operation.AwaitCapacity capacity) {
-            return capacity(capacity, namespace);
-        } else if (operation instanceof Operation.ExecWithSecret exec) {
-            return "printf " + KubectlText.word(exec.format() + "\\n") + " " + value(exec.value(), namespace) + " | "
+case Operation.ExecInShell exec -> line(exec.exec(), namespace) + " " + exec.rest();
+case Operation.AwaitCapacity capacity -> capacity(capacity, namespace);
+case Operation.ExecWithSecret exec -> "printf " + KubectlText.word(exec.format() + "\\n") + " " + value(exec.value(), namespace) + " | "
                     + kubectl(namespace, exec.exec().withInput("").arguments());
-        } else if (operation instanceof Operation.AwaitValue await) {
-            return "until [ \"$(" + line(await.exec(), namespace) + ")\" = " + value(await.value(), namespace)
+case Operation.AwaitValue await -> "until [ \"$(" + line(await.exec(), namespace) + ")\" = " + value(await.value(), namespace)
                     + " ]; do sleep 3; done";
-        } else if (operation instanceof Operation.DeleteRuns runs) {
-            return kubectl(namespace, runs.arguments()) + " $("
+case Operation.DeleteRuns runs -> kubectl(namespace, runs.arguments()) + " $("
                     + kubectl(
                             namespace,
                             List.of("get", "cronjob", runs.cronJob(), "-o", "jsonpath={.status.active[*].name}"))
                     + ")";
-        } else if (operation instanceof Operation.AwaitRuns runs) {
-            return "while "
+case Operation.AwaitRuns runs -> "while "
                     + kubectl(namespace, List.of("get", "cronjob", runs.cronJob(), "-o", "jsonpath={.status.active}"))
                     + " | grep -q .; do sleep 3; done";
-        } else if (operation instanceof Operation.AwaitTerminated pods) {
-            return "while "
+case Operation.AwaitTerminated pods -> "while "
                     + kubectl(
                             namespace, List.of("get", "pods", pods.selector(), "-o", "jsonpath={..deletionTimestamp}"))
                     + " | grep -q .; do sleep 3; done";
-        } else if (operation instanceof Operation.KeepReplicas keep) {
-            return keepReplicas(keep, namespace);
-        } else if (operation instanceof Operation.RunJob run) {
-            return "(echo "
+case Operation.KeepReplicas keep -> keepReplicas(keep, namespace);
+case Operation.RunJob run -> "(echo "
                     + KubectlText.word(
                             "only statefulstack apply runs job/" + run.job().name()) + "; false)";
-        } else if (operation instanceof Operation.Routine routine) {
-            return statefulstack(namespace, routine.command());
-        } else if (operation instanceof Operation.CheckVolumes) {
-            return kubectl("", List.of("get", "storageclasses"));
-        } else if (operation instanceof Operation.MoveVolumes move) {
-            return move.set().pods().stream()
+case Operation.Routine routine -> statefulstack(namespace, routine.command());
+case Operation.CheckVolumes _ -> kubectl("", List.of("get", "storageclasses"));
+case Operation.MoveVolumes move -> move.set().pods().stream()
                     .map(pod -> line(new Operation.ReplaceMember(move.set(), pod), namespace))
                     .collect(Collectors.joining(" && "));
-        } else if (operation instanceof Operation.ReplaceMember replace) {
-            return statefulstack(namespace, List.of("replace", replace.pod(), "--delete-data"));
-        } else if (operation instanceof Operation.Sleep sleep) {
-            return "sleep " + sleep.seconds();
-        }
-        return KubectlText.inContext(context, ((Operation.Text) operation).line());
+case Operation.ReplaceMember replace -> statefulstack(namespace, List.of("replace", replace.pod(), "--delete-data"));
+case Operation.Sleep sleep -> "sleep " + sleep.seconds();
+case Operation.Apply apply -> apply(apply);
+case Operation.Text(String line) -> KubectlText.inContext(context, line);
+};
     }
 
     /** Only an object that was applied on the client side has a last applied manifest. */

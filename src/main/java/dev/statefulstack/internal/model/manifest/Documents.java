@@ -145,16 +145,16 @@ public final class Documents {
     }
 
     private static void names(Node node, Document document, Map<String, Set<Document>> found) {
-        if (node instanceof MapNode map) {
-            map.entries().forEach(entry -> names(entry.value(), document, found));
-        } else if (node instanceof ListNode list) {
-            list.items().forEach(item -> names(item, document, found));
-        } else if (node instanceof ScalarNode scalar) {
-            for (String name : names(scalar.text())) {
+        switch (node) {
+case MapNode map -> map.entries().forEach(entry -> names(entry.value(), document, found));
+case ListNode list -> list.items().forEach(item -> names(item, document, found));
+case ScalarNode scalar -> {
+for (String name : names(scalar.text())) {
                 found.computeIfAbsent(document.namespace() + "/" + name, key -> new LinkedHashSet<>())
                         .add(document);
             }
-        }
+}
+}
     }
 
     /** The possible object names in a string: its words, each up to its first dot. */

@@ -90,14 +90,13 @@ public record ExternalPods(Map<String, String> selector, List<Env> env, List<Sto
     }
 
     private static String lineOf(Env variable) {
-        if (variable.source() instanceof Env.SecretKey key) {
-            return line("secret", variable.name(), key.secret(), key.key());
-        } else if (variable.source() instanceof Env.ConfigKey key) {
-            return line("config", variable.name(), key.configMap(), key.key(), Boolean.toString(key.optional()));
-        } else if (variable.source() instanceof Env.Self self) {
-            return line("pod", variable.name(), self.name());
-        }
-        return line("value", variable.name(), ((Env.Text) variable.source()).text());
+        return switch (variable.source()) {
+            case Env.SecretKey key -> line("secret", variable.name(), key.secret(), key.key());
+            case Env.ConfigKey key -> line("config", variable.name(), key.configMap(), key.key(), Boolean.toString(key.optional()));
+            case Env.Self self -> line("pod", variable.name(), self.name());
+            case Env.Text text -> line("value", variable.name(), text.text());
+            default -> throw new IllegalStateException(variable.source() + " was not resolved to a string");
+        };
     }
 
     private static String line(String... fields) {

@@ -124,16 +124,17 @@ public final class Placeholders {
 
     /** @param isForPod whether it is in one of {@link #FOR_THE_POD} */
     private void add(Node node, String field, boolean isForPod) {
-        if (node instanceof MapNode map) {
-            for (MapNode.Entry entry : map.entries()) {
+        switch (node) {
+case MapNode map -> {
+for (MapNode.Entry entry : map.entries()) {
                 String key = entry.key().text();
                 add(entry.key(), "", isForPod);
                 add(entry.value(), key, isForPod || FOR_THE_POD.contains(key));
             }
-        } else if (node instanceof ListNode list) {
-            list.items().forEach(item -> add(item, field, isForPod));
-        } else if (node instanceof ScalarNode scalar) {
-            Matcher found = pattern.matcher(scalar.text());
+}
+case ListNode list -> list.items().forEach(item -> add(item, field, isForPod));
+case ScalarNode scalar -> {
+Matcher found = pattern.matcher(scalar.text());
             while (found.find()) {
                 boolean isWhole = found.group().equals(scalar.text().strip());
                 if (isPlaceholder(found, field, isForPod, isWhole)) {
@@ -144,7 +145,8 @@ public final class Placeholders {
                     }
                 }
             }
-        }
+}
+}
     }
 
     private boolean isPlaceholder(Matcher found, String field, boolean isForPod, boolean isWhole) {

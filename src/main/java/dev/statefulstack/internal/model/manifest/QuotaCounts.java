@@ -85,7 +85,7 @@ final class QuotaCounts {
 
     private static int limit(@Nullable Node spec, String field, int otherwise) {
         return spec instanceof MapNode map
-                ? Math.max(0, Math.min(Workload.MAX_PODS, Nodes.integer(map, otherwise, field)))
+                ? Math.clamp(Nodes.integer(map, otherwise, field), 0, Workload.MAX_PODS)
                 : otherwise;
     }
 

@@ -278,7 +278,7 @@ public record Workload(Document document, MapNode template) {
 
     /** Defaults to 1, as in the API server. The value is capped, so that loops over the replicas stay fast. */
     public int replicas() {
-        return Math.max(0, Math.min(Identity.MAX_REPLICAS, Nodes.integer(document.root(), 1, "spec", "replicas")));
+        return Math.clamp(Nodes.integer(document.root(), 1, "spec", "replicas"), 0, Identity.MAX_REPLICAS);
     }
 
     /** Whether it is the manifest of a generated Deployment that leaves its size to an autoscaler. */

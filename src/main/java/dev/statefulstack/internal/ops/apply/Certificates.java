@@ -234,8 +234,7 @@ final class Certificates {
                     .filter(each -> !found.contains(each) && needs(user, each))
                     .forEach(found::add);
         }
-        Collections.reverse(found);
-        return found;
+        return found.reversed();
     }
 
     private static boolean needs(Document user, Document other) {

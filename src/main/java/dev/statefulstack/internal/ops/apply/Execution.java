@@ -370,14 +370,13 @@ final class Execution {
     private void perform(Step step, Action action) {
         if (RequiredSecrets.isCheck(step)) {
             runner.check(action);
-        } else if (action.operation() instanceof Operation.Routine routine) {
-            SessionConsole.run(session, action, routine);
-        } else if (action.operation() instanceof Operation.CheckVolumes check) {
-            volumeMove(check.set()).check();
-        } else if (action.operation() instanceof Operation.MoveVolumes move) {
-            volumeMove(move.set()).run();
-        } else {
-            runner.run(action, step.command(action));
+            return;
+        }
+        switch (action.operation()) {
+            case Operation.Routine routine -> SessionConsole.run(session, action, routine);
+            case Operation.CheckVolumes(var set) -> volumeMove(set).check();
+            case Operation.MoveVolumes(var set) -> volumeMove(set).run();
+            default -> runner.run(action, step.command(action));
         }
     }
 

@@ -81,53 +81,36 @@ public final class ActionRunner {
     /** Runs the action. The line is how {@code plan} prints it. */
     public void run(Action action, String line) {
         waiter.workOn(Stream.ofNullable(action.target()).toList());
-        Operation operation = action.operation();
-        if (operation instanceof Operation.Apply apply) {
-            apply(apply.documents());
-            return;
+        switch (action.operation()) {
+            case Operation.Apply apply -> apply(apply.documents());
+            case Operation.AwaitCapacity capacity -> until(action, () -> capacity(action, capacity));
+            case Operation.RunJob(Document job) -> jobs().run(job);
+            case Operation.KeepReplicas keep -> new ReplicaCount(cluster, Objects.requireNonNull(action.target())).keep(keep);
+            default -> {
+                // Without a line it is a notice: the step's title was all.
+                if (!line.isEmpty()) {
+                    logAndRun(action, line);
+                }
+            }
         }
-        if (operation instanceof Operation.AwaitCapacity capacity) {
-            until(action, () -> capacity(action, capacity));
-            return;
-        }
-        if (operation instanceof Operation.RunJob run) {
-            jobs().run(run.job());
-            return;
-        }
-        if (operation instanceof Operation.KeepReplicas keep) {
-            new ReplicaCount(cluster, Objects.requireNonNull(action.target())).keep(keep);
-            return;
-        }
-        if (line.isEmpty()) {
-            // A notice: the step's title was all.
-            return;
-        }
+    }
+
+    private void logAndRun(Action action, String line) {
         log.line(line);
-        if (operation instanceof Write write) {
-            write(action, write);
-        } else if (operation instanceof Operation.CheckSecrets) {
-            check(action);
-        } else if (operation instanceof Operation.Exec exec) {
-            execs.run(action, exec);
-        } else if (operation instanceof Operation.ExecWithId exec) {
-            execs.runWithId(action, exec);
-        } else if (operation instanceof Operation.ExecWithSecret exec) {
-            execs.runWithSecret(action, exec);
-        } else if (operation instanceof Operation.AwaitValue value) {
-            execs.await(action, value);
-        } else if (operation instanceof Operation.DeleteRuns runs) {
-            write(action, runs.with(activeJobs(action, runs.cronJob())));
-        } else if (operation instanceof Operation.AwaitRuns runs) {
-            until(action, () -> idle(activeJobs(action, runs.cronJob())));
-        } else if (operation instanceof Operation.AwaitTerminated pods) {
-            until(action, () -> terminated(action, pods));
-        } else if (operation instanceof Wait wait) {
-            until(action, () -> await(action, wait));
-        } else if (operation instanceof Operation.Sleep sleep) {
-            timer.sleep(Duration.ofSeconds(sleep.seconds()));
-        } else {
-            throw new IllegalArgumentException("only a person runs " + line);
-        }
+        switch (action.operation()) {
+case Write write -> write(action, write);
+case Operation.CheckSecrets _ -> check(action);
+case Operation.Exec exec -> execs.run(action, exec);
+case Operation.ExecWithId exec -> execs.runWithId(action, exec);
+case Operation.ExecWithSecret exec -> execs.runWithSecret(action, exec);
+case Operation.AwaitValue value -> execs.await(action, value);
+case Operation.DeleteRuns runs -> write(action, runs.with(activeJobs(action, runs.cronJob())));
+case Operation.AwaitRuns runs -> until(action, () -> idle(activeJobs(action, runs.cronJob())));
+case Operation.AwaitTerminated pods -> until(action, () -> terminated(action, pods));
+case Wait wait -> until(action, () -> await(action, wait));
+case Operation.Sleep sleep -> timer.sleep(Duration.ofSeconds(sleep.seconds()));
+default -> throw new IllegalArgumentException("only a person runs " + line);
+}
     }
 
     public JobRunner jobs() {

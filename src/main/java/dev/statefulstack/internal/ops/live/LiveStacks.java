@@ -184,9 +184,7 @@ public final class LiveStacks {
     private static List<LiveStack.Member> members(List<Workload> sets, Map<String, Document> pods) {
         List<LiveStack.Member> members = new ArrayList<>();
         for (Workload set : sets) {
-            List<String> names = set.pods();
-            Collections.reverse(names);
-            for (String pod : names) {
+            for (String pod : set.pods().reversed()) {
                 members.add(new LiveStack.Member(set, pod, pods.get(set.namespace() + "/" + pod)));
             }
         }

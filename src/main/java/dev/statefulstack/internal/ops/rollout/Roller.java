@@ -139,9 +139,8 @@ public final class Roller {
         old.observe(now);
         failures.newRestarts(now).forEach(session.log::line);
         unready.update(now);
-        List<Member> left = new ArrayList<>(now.members());
+        List<Member> left = new ArrayList<>(now.members().reversed());
         left.removeIf(member -> !old.has(member));
-        Collections.reverse(left);
         left.sort(Comparator.comparing(member -> !member.isOfAbandonedRollout()));
         String status = unready.replaceable().map(this::replace).orElseGet(() -> advance(now, left));
         return new Poll(status.isEmpty(), now.name() + ", " + Counts.of(left.size(), "old pod") + ": " + status);

@@ -148,13 +148,11 @@ public final class Redactor {
     /** The secret parts of a node of the input, to tell whether two versions differ in them. Never print them. */
     public List<String> secretsOf(Node node) {
         List<String> secrets = new ArrayList<>();
-        if (node instanceof MapNode map) {
-            map.entries().forEach(entry -> secrets.addAll(secretsOf(entry.value())));
-        } else if (node instanceof ListNode list) {
-            list.items().forEach(item -> secrets.addAll(secretsOf(item)));
-        } else if (node instanceof ScalarNode scalar) {
-            spans(scalar).forEach(span -> secrets.add(scalar.text().substring(span.start(), span.end())));
-        }
+        switch (node) {
+case MapNode map -> map.entries().forEach(entry -> secrets.addAll(secretsOf(entry.value())));
+case ListNode list -> list.items().forEach(item -> secrets.addAll(secretsOf(item)));
+case ScalarNode scalar -> spans(scalar).forEach(span -> secrets.add(scalar.text().substring(span.start(), span.end())));
+}
         return secrets;
     }
 

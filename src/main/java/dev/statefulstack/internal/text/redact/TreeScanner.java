@@ -43,13 +43,10 @@ final class TreeScanner {
     private String lastKey = "";
 
     void scan(Node node) {
-        if (node instanceof MapNode map) {
-            map(map);
-        } else if (node instanceof ListNode list) {
-            list(list);
-        } else {
-            ScalarNode scalar = (ScalarNode) node;
-            add(scalar, byText.computeIfAbsent(scalar.text(), TextScanner::scan));
+        switch (node) {
+            case MapNode map -> map(map);
+            case ListNode list -> list(list);
+            case ScalarNode scalar -> add(scalar, byText.computeIfAbsent(scalar.text(), TextScanner::scan));
         }
     }
 
@@ -142,24 +139,25 @@ final class TreeScanner {
     }
 
     private void data(Node node, String key, boolean isBase64) {
-        if (node instanceof MapNode map) {
-            map.entries().forEach(entry -> {
+        switch (node) {
+case MapNode map -> {
+map.entries().forEach(entry -> {
                 known.addIdentifier(entry.key().text());
                 data(entry.value(), entry.key().text(), isBase64);
             });
-        } else if (node instanceof ListNode list) {
-            list.items().forEach(item -> data(item, key, isBase64));
-        } else if (node instanceof ScalarNode scalar
-                && !scalar.text().isEmpty()
-                && !SecretNames.isReference(scalar.text())) {
-            mark(scalar, List.of(new Span(0, scalar.text().length(), key, true)));
+}
+case ListNode list -> list.items().forEach(item -> data(item, key, isBase64));
+case ScalarNode scalar when !scalar.text().isEmpty() && !SecretNames.isReference(scalar.text()) -> {
+mark(scalar, List.of(new Span(0, scalar.text().length(), key, true)));
             for (String value : List.of(scalar.text(), scalar.spelling(), isBase64 ? decoded(scalar.text()) : "")) {
                 known.add(value, Redactor.secrets(key, value));
                 if (looksGenerated(value.strip())) {
                     known.addWhole(value.strip());
                 }
             }
-        }
+}
+case ScalarNode _ -> {}
+}
     }
 
     /** Secrets also hold hosts, ports and user names, which other messages and commands need to show. */
