@@ -14,17 +14,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The build records the commit for {@code --version} only in the project's own clone, and succeeds everywhere. */
 @Tag("exhaustive")
 class BuildCommitTest {
-    private static final String BUILD = """
-            unset "${!GIT_@}"
-            export GIT_CONFIG_GLOBAL=/dev/null GIT_CEILING_DIRECTORIES=${PWD%%/*}
-            repository() { git init -q "$1" && git -C "$1" -c user.name=a -c user.email=a@example.com commit -qm a --allow-empty; }
-            %s
-            mkdir -p project/src/main/{build,java/dev/statefulstack} && cd project
-            touch src/main/build/statefulstack.jsh src/main/java/dev/statefulstack/StatefulStack.java
-            echo outdated >commit.txt
-            PATH=${path:-$PATH} "$1" -XX:TieredStopAtLevel=1 -Dcommit.file=./commit.txt "$2" ./Texts.java ./startup.jsh
-            """;
-
     @TempDir
     Path folder;
 
@@ -38,7 +27,16 @@ class BuildCommitTest {
         "true, false"
     })
     void onlyTheProjectsOwnCommitIsRecorded(String setUp, boolean isKnown) throws Exception {
-        String script = BUILD.formatted(setUp) + (isKnown ? "git rev-parse HEAD" : "");
+        String script = """
+                unset "${!GIT_@}"
+                export GIT_CONFIG_GLOBAL=/dev/null GIT_CEILING_DIRECTORIES=${PWD%%/*}
+                repository() { git init -q "$1" && git -C "$1" -c user.name=a -c user.email=a@example.com commit -qm a --allow-empty; }
+                %s
+                mkdir -p project/src/main/{build,java/dev/statefulstack} && cd project
+                touch src/main/build/statefulstack.jsh src/main/java/dev/statefulstack/StatefulStack.java
+                echo outdated >commit.txt
+                PATH=${path:-$PATH} "$1" -XX:TieredStopAtLevel=1 -Dcommit.file=./commit.txt "$2" ./Texts.java ./startup.jsh
+                """.formatted(setUp) + (isKnown ? "git rev-parse HEAD" : "");
         String program =
                 Path.of("src/main/build/MakeSources.java").toAbsolutePath().toString();
 

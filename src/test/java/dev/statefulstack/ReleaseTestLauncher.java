@@ -27,7 +27,7 @@ final class ReleaseTestLauncher implements TestExecutionListener {
     /** Takes the method's selector, and the file for the outcome. */
     public static void main(String[] arguments) throws IOException {
         // The test's cluster ends with this JVM, which must not outlive a killed runner.
-        var unused = ProcessHandle.current().parent().orElseThrow().onExit().thenRun(() -> System.exit(1));
+        var _ = ProcessHandle.current().parent().orElseThrow().onExit().thenRun(() -> System.exit(1));
         Files.writeString(Path.of(arguments[1]), run(arguments[0], System.out));
         System.exit(0);
     }

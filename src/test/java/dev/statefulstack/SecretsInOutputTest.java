@@ -131,7 +131,8 @@ class SecretsInOutputTest {
     private static String block(List<String> manifests) {
         StringBuilder yaml = new StringBuilder();
         for (String json : manifests) {
-            YamlWriter.write(YamlReader.read("", json).documents().getFirst().root(), yaml.append(YamlWriter.SEPARATOR));
+            YamlWriter.write(
+                    YamlReader.read("", json).documents().getFirst().root(), yaml.append(YamlWriter.SEPARATOR));
         }
         return yaml.toString();
     }

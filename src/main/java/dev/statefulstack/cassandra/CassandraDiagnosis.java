@@ -129,7 +129,7 @@ final class CassandraDiagnosis {
         for (String survivor : loss.survivors()) {
             lines.add(KubectlText.exec(set, survivor, container, "nodetool", "repair", "-full"));
         }
-        return lines;
+        return List.copyOf(lines);
     }
 
     private static Node node(Workload set) {

@@ -85,10 +85,7 @@ record Layout(List<Center> centers) {
             Setting<?> about = racks.isEmpty()
                     ? settings.options().setting(CassandraOptions.DATA_CENTER_NAME)
                     : settings.options()
-                            .setting(
-                                    racks.getLast().initial()
-                                            ? CassandraOptions.RACKS
-                                            : CassandraOptions.LATER_RACKS);
+                            .setting(racks.getLast().initial() ? CassandraOptions.RACKS : CassandraOptions.LATER_RACKS);
             centers.add(center(settings, only, about, !racks.isEmpty()));
         }
         return new Layout(List.copyOf(centers));

@@ -240,8 +240,8 @@ final class AddedAndRemoved {
         for (String claim : Recreation.claims(set).keySet()) {
             List<String> pods = set.pods();
             if (!pods.isEmpty()) {
-                claims.add(claim + "-" + pods.getLast()
-                        + (pods.size() > 1 ? " to " + claim + "-" + pods.getFirst() : ""));
+                claims.add(
+                        claim + "-" + pods.getLast() + (pods.size() > 1 ? " to " + claim + "-" + pods.getFirst() : ""));
             }
         }
         return claims.toString();

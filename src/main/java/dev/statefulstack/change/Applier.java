@@ -138,13 +138,19 @@ public record Applier(Tool tool, boolean prunes) {
     /** Whether the operation can run while the tool reconciles. */
     private static boolean isHarmless(Operation operation, boolean followsManifests) {
         return switch (operation) {
-// Objects that are deleted afterwards are no longer in the manifests, and Jobs from CronJobs never were.
-case Write.Delete _, Write.CreateJob _ -> followsManifests;
-// With a comma it extends a list of options that the manifests set.
-case Write.Annotate annotate -> annotate.annotations().values().stream().noneMatch(value -> value.contains(","));
-case Operation.Text text -> text.line().isEmpty();
-case Operation.Apply _, Operation.InPod _, Operation.Routine _, Operation.CheckSecrets _, Operation.Sleep _, Wait _ -> true;
-default -> false;
-};
+            // Objects that are deleted afterwards are no longer in the manifests, and Jobs from CronJobs never were.
+            case Write.Delete _, Write.CreateJob _ -> followsManifests;
+            // With a comma it extends a list of options that the manifests set.
+            case Write.Annotate annotate ->
+                annotate.annotations().values().stream().noneMatch(value -> value.contains(","));
+            case Operation.Text text -> text.line().isEmpty();
+            case Operation.Apply _,
+                    Operation.InPod _,
+                    Operation.Routine _,
+                    Operation.CheckSecrets _,
+                    Operation.Sleep _,
+                    Wait _ -> true;
+            default -> false;
+        };
     }
 }

@@ -45,8 +45,8 @@ public final class EnvironmentChange {
         /** Says what to do, with commands for this kubectl context; an empty one is the current one. */
         public String fix(String context) {
             String wanted = environment(manifest);
-            String fix = "select the right cluster with --context, or use the manifests of '" + environment(live.getFirst())
-                    + "'";
+            String fix = "select the right cluster with --context, or use the manifests of '"
+                    + environment(live.getFirst()) + "'";
             if (wanted.isEmpty()) {
                 return fix;
             }

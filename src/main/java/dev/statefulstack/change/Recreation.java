@@ -16,7 +16,6 @@ import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.tree.MapNode;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

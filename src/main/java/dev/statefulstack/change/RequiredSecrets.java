@@ -35,8 +35,8 @@ public final class RequiredSecrets {
     }
 
     private static String hasKeys(Operation.CheckSecrets check) {
-        return "the Secret " + check.names().getFirst() + " has " + (check.keys().size() == 1 ? "the key " : "the keys ")
-                + String.join(", ", check.keys()) + ".";
+        return "the Secret " + check.names().getFirst() + " has "
+                + (check.keys().size() == 1 ? "the key " : "the keys ") + String.join(", ", check.keys()) + ".";
     }
 
     /** The steps that check the Secrets and keys that are new in a workload, unless the manifests provide them. */

@@ -398,7 +398,7 @@ public final class Snapshot {
             throw new UnusableInputException(after.name + " has manifests of several clusters; name the folder of one: "
                     + String.join(" or ", clusters.stream().map(InCluster::name).toList()));
         }
-        return clusters;
+        return List.copyOf(clusters);
     }
 
     /** One plan covers one Kubernetes cluster. */

@@ -137,15 +137,16 @@ public final class StackContent {
     /** Records each value below a JSON node as a setting, named by its path. */
     public void setsAll(String owner, String path, @Nullable Node node) {
         switch (node) {
-case MapNode map -> map.entries()
-                    .forEach(entry -> setsAll(
-                            owner,
-                            (path.isEmpty() ? "" : path + ".") + entry.key().text(),
-                            entry.value()));
-case ListNode list when !list.items().isEmpty() -> sets(owner, path, EmbeddedJson.line(list));
-case ScalarNode scalar when scalar.kind() != ScalarNode.Kind.NULL -> sets(owner, path, scalar.text());
-case null, default -> {}
-}
+            case MapNode map ->
+                map.entries()
+                        .forEach(entry -> setsAll(
+                                owner,
+                                (path.isEmpty() ? "" : path + ".") + entry.key().text(),
+                                entry.value()));
+            case ListNode list when !list.items().isEmpty() -> sets(owner, path, EmbeddedJson.line(list));
+            case ScalarNode scalar when scalar.kind() != ScalarNode.Kind.NULL -> sets(owner, path, scalar.text());
+            case null, default -> {}
+        }
     }
 
     /** Reads a file whose lines are {@code name = value} or {@code name value}. */

@@ -9,7 +9,6 @@ import dev.statefulstack.internal.model.manifest.ServerContainer;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.model.stack.Labels;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /** A StatefulSet in both versions. */

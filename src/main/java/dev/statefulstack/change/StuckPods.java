@@ -65,7 +65,8 @@ public final class StuckPods {
         }
         List<Document> stuck = pods.stream().filter(this::isStuck).toList();
         // Every Kubernetes version starts with the highest ordinal.
-        boolean isNext = stored.isParallel() && getsNewTemplate && stuck.size() == 1 && pods.indexOf(stuck.getFirst()) == 0;
+        boolean isNext =
+                stored.isParallel() && getsNewTemplate && stuck.size() == 1 && pods.indexOf(stuck.getFirst()) == 0;
         if (stuck.isEmpty() || isNext) {
             return;
         }

@@ -52,7 +52,7 @@ final class TurnOrder {
 
     /** Sorts the turns. The group is empty for the plain changes of a level. */
     private record Place(int level, boolean isProcedure, String group) {
-        static final Comparator<Place> ORDER = Comparator.comparing(Place::level)
+        static final Comparator<Place> ORDER = Comparator.comparingInt(Place::level)
                 .thenComparing(Place::isProcedure)
                 .thenComparing(Place::group);
     }
@@ -115,7 +115,7 @@ final class TurnOrder {
             own.forEach(each -> later.computeIfAbsent(Procedure.file(each), file -> new TreeSet<>())
                     .add(instance(each)));
         });
-        return turns.reversed();
+        return List.copyOf(turns.reversed());
     }
 
     private Turn turn(List<Verdict> verdicts, List<Document> applied, Map<String, Set<String>> later) {

@@ -53,7 +53,9 @@ final class VoterList {
         return switch (node) {
             case MapNode map -> map.entries().stream().anyMatch(entry -> namesAll(entry.value(), set));
             case ListNode list -> list.items().stream().anyMatch(item -> namesAll(item, set));
-            case ScalarNode scalar -> scalar.text().contains(set.name() + "-") && named(scalar.text(), set).containsAll(set.pods());
+            case ScalarNode scalar ->
+                scalar.text().contains(set.name() + "-")
+                        && named(scalar.text(), set).containsAll(set.pods());
         };
     }
 
@@ -111,15 +113,16 @@ final class VoterList {
 
     private static void peers(Node node, Workload set, int shortest, Set<String> peers) {
         switch (node) {
-case MapNode map -> map.entries().forEach(entry -> peers(entry.value(), set, shortest, peers));
-case ListNode list -> list.items().forEach(item -> peers(item, set, shortest, peers));
-case ScalarNode scalar when scalar.text().contains(set.name() + "-") -> {
-Set<String> named = named(scalar.text(), set);
-            if (named.size() >= shortest) {
-                peers.addAll(named);
+            case MapNode map -> map.entries().forEach(entry -> peers(entry.value(), set, shortest, peers));
+            case ListNode list -> list.items().forEach(item -> peers(item, set, shortest, peers));
+            case ScalarNode scalar
+            when scalar.text().contains(set.name() + "-") -> {
+                Set<String> named = named(scalar.text(), set);
+                if (named.size() >= shortest) {
+                    peers.addAll(named);
+                }
             }
-}
-case ScalarNode _ -> {}
-}
+            case ScalarNode _ -> {}
+        }
     }
 }

@@ -57,9 +57,9 @@ final class WithheldSettings {
             boolean isSelectable =
                     parts.stream().noneMatch(part -> part.source().isEmpty());
             parts.addFirst(new Operation.Apply(
-                            isSelectable ? file.source() : "", narrowed(file, " notin (" + instances + ")"), rest));
+                    isSelectable ? file.source() : "", narrowed(file, " notin (" + instances + ")"), rest));
         }
-        return parts;
+        return List.copyOf(parts);
     }
 
     /** A label selector cannot exclude another stack with the same instance label, so no command is printed then. */

@@ -82,6 +82,6 @@ public final class Report {
                 left.add(finding);
             }
         }
-        return left;
+        return List.copyOf(left);
     }
 }

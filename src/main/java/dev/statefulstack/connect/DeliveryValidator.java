@@ -303,6 +303,7 @@ final class DeliveryValidator extends ChecksBase {
     }
 
     /** Whether the pattern can match a name that begins so. */
+    @SuppressWarnings("JdkObsolete") // only hitEnd tells whether more input could match
     private static boolean mayMatch(Pattern pattern, String prefix) {
         Matcher matcher = pattern.matcher(prefix);
         return matcher.matches() || matcher.hitEnd();

@@ -169,7 +169,8 @@ public abstract class SystemStackBase<S extends SystemStackBase<S>> extends Serv
             }
             if (!system.releases().isEmpty()) {
                 // An image with another name, such as patroni, has the same server as the default one.
-                new Advisories(known == null ? system.releases().getFirst() : known, version).check(last, settings, report);
+                new Advisories(known == null ? system.releases().getFirst() : known, version)
+                        .check(last, settings, report);
             }
         }
     }

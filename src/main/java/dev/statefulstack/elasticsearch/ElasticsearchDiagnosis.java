@@ -186,7 +186,7 @@ final class ElasticsearchDiagnosis {
             facts.add(Fact.problem(what)
                     .aboutCluster()
                     .why("a replica cannot run on an older node than its primary. Finish the upgrade"));
-            return facts;
+            return List.copyOf(facts);
         }
         return List.of(Fact.degraded(what).aboutCluster().behind(unassigned + count(answer, "initializing_shards")));
     }
@@ -282,7 +282,7 @@ final class ElasticsearchDiagnosis {
             commands.add("  " + kubectl + " delete \"$pod\"");
             commands.add("done");
         }
-        return commands;
+        return List.copyOf(commands);
     }
 
     private Server server(Workload set) {

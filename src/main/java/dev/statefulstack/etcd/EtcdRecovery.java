@@ -56,7 +56,7 @@ final class EtcdRecovery {
         delete.add("--wait=false");
         commands.add(KubectlText.call(set.document(), delete.toArray(String[]::new)));
         commands.addAll(KubectlText.rolled(set));
-        return commands;
+        return List.copyOf(commands);
     }
 
     private static String setExisting(Workload set, Server server) {

@@ -143,7 +143,8 @@ final class ExternalAddresses {
     List<ServiceModel> services(List<Identity> brokers) {
         List<ServiceModel> accesses = new ArrayList<>();
         Integer first = access.firstPort();
-        accesses.add(access(brokers.getFirst(), bootstrapMember(settings.name()), null, first == null ? null : first - 1));
+        accesses.add(
+                access(brokers.getFirst(), bootstrapMember(settings.name()), null, first == null ? null : first - 1));
         for (Identity identity : brokers) {
             Integer next = firstPort(identity);
             for (Member member : identity.members(settings.dns())) {

@@ -15,10 +15,6 @@ import java.util.regex.Pattern;
 /** The queries of {@code doctor --ask-servers}. They run on brokers, because dedicated controllers have no listener for the tools. */
 final class KafkaHealth {
 
-    /** Prints the stray directories that hold records. */
-    private static final String FIND_STRAYS = "for d in ${%s//,/ }; do for f in \"$d\"/*-stray/*.log; do"
-            + " [ -s \"$f\" ] && echo \"${f%%/*}\"; done; done; echo checked";
-
     /** A rotation changes the mounted password before the brokers restart, and a custom authorizer may deny the broker's user. */
     private static final String REJECTED =
             "(SaslAuthentication|ClusterAuthorization)Exception|Authentication failed: Invalid username or password";
@@ -57,11 +53,17 @@ final class KafkaHealth {
         if (!server.setting(ConfigKey.LOG_DIRS).isEmpty()) {
             questions.add(HealthCheck.of(
                     container,
-                    List.of("bash", "-c", FIND_STRAYS.formatted(server.variableOf(ConfigKey.LOG_DIRS))),
+                    // Prints the stray directories that hold records.
+                    List.of(
+                            "bash",
+                            "-c",
+                            ("for d in ${%s//,/ }; do for f in \"$d\"/*-stray/*.log; do"
+                                            + " [ -s \"$f\" ] && echo \"${f%%/*}\"; done; done; echo checked")
+                                    .formatted(server.variableOf(ConfigKey.LOG_DIRS))),
                     "(?m)^checked$",
                     KafkaHealth::strays));
         }
-        return questions;
+        return List.copyOf(questions);
     }
 
     static HealthCheck quorum(Server broker, String pod) {
@@ -157,7 +159,8 @@ final class KafkaHealth {
         return strays.isEmpty()
                 ? List.of()
                 : List.of(Fact.problem("this broker has stray partitions that are not in the cluster metadata: "
-                                + strays.getFirst() + (strays.size() > 1 ? " and " + (strays.size() - 1) + " more" : ""))
+                                + strays.getFirst()
+                                + (strays.size() > 1 ? " and " + (strays.size() - 1) + " more" : ""))
                         .why("either they were deleted or reassigned while the broker was down, or empty controllers"
                                 + " have replaced the metadata. If topics are missing, these directories may be the"
                                 + " only copy: keep the volume, and do not create the topics again"));

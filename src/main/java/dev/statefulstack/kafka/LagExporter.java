@@ -46,8 +46,9 @@ final class LagExporter {
 
     /** Adds the exporter to the monitor of {@code metrics}, if there is one. */
     static Monitor addTo(List<Monitor> monitors, Settings settings) {
-        Monitor base =
-                monitors.isEmpty() ? new Monitor(List.of(), List.of(), List.of(), null, List.of()) : monitors.getFirst();
+        Monitor base = monitors.isEmpty()
+                ? new Monitor(List.of(), List.of(), List.of(), null, List.of())
+                : monitors.getFirst();
         List<Monitor.Endpoint> endpoints = new ArrayList<>(base.endpoints());
         endpoints.add(new Monitor.Endpoint(PURPOSE, null));
         return new Monitor(endpoints, List.of(of(settings)), base.scrapers(), base.labels(), base.ruleGroups());

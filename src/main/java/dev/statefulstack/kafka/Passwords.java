@@ -62,7 +62,8 @@ final class Passwords {
             for (String user : scram.users()) {
                 users.put(
                         user,
-                        new ClientNeeds.User(Sasl.SCRAM_MECHANISMS.getFirst(), new Env.SecretKey(scram.secret(), user)));
+                        new ClientNeeds.User(
+                                Sasl.SCRAM_MECHANISMS.getFirst(), new Env.SecretKey(scram.secret(), user)));
             }
         }
         KafkaSecurityMode mode = KafkaSecurityMode.of(settings);
@@ -76,7 +77,8 @@ final class Passwords {
             users.put(
                     ADMIN,
                     new ClientNeeds.User(
-                            Sasl.SCRAM_MECHANISMS.getFirst(), settings.security().adminPassword()));
+                            Sasl.SCRAM_MECHANISMS.getFirst(),
+                            settings.security().adminPassword()));
         }
         return users;
     }

@@ -68,8 +68,8 @@ record VoterSwap(Rebuild.Scene scene) {
     private String endpoint(Server member, String id) {
         return member.items(ConfigKey.VOTERS).stream()
                 .filter(voter -> voter.startsWith(id + "@"))
-                .map(voter ->
-                        member.items(ConfigKey.CONTROLLER_LISTENERS).getFirst() + "://" + voter.substring(id.length() + 1))
+                .map(voter -> member.items(ConfigKey.CONTROLLER_LISTENERS).getFirst() + "://"
+                        + voter.substring(id.length() + 1))
                 .findFirst()
                 .orElseThrow(
                         () -> scene.console()

@@ -53,10 +53,12 @@ final class ValueKeys {
 
     private void collect(Node node) {
         switch (node) {
-case MapNode map -> map.entries().forEach(entry -> collect(entry.value()));
-case ListNode list -> list.items().forEach(this::collect);
-case ScalarNode scalar when wanted.contains(scalar.position()) && scalar.text().indexOf('\n') < 0 -> values.put(scalar.position(), scalar.text());
-case ScalarNode _ -> {}
-}
+            case MapNode map -> map.entries().forEach(entry -> collect(entry.value()));
+            case ListNode list -> list.items().forEach(this::collect);
+            case ScalarNode scalar
+            when wanted.contains(scalar.position()) && scalar.text().indexOf('\n') < 0 ->
+                values.put(scalar.position(), scalar.text());
+            case ScalarNode _ -> {}
+        }
     }
 }

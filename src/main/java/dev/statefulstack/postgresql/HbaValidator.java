@@ -138,20 +138,21 @@ final class HbaValidator extends ChecksBase {
     private void loaded(Setting<String> line, List<List<Token>> fields, HbaMethod method, boolean rejects) {
         String type = fields.get(0).getFirst().text();
         String address = fields.get(3).getFirst().text();
-        for (List<Token> names : fields.subList(1, 4)) {
-            for (Token name : names) {
+        for (int field = 1; field <= 3; field++) {
+            boolean isAddress = field == 3;
+            for (Token name : fields.get(field)) {
                 if (!name.isQuoted() && name.text().matches("@.+")) {
                     file(
                             line,
                             name.text().substring(1),
                             "list the names with commas, or write +role for a role's members");
-                } else if (name.is("*") || (names == fields.get(3) && address.contains("*"))) {
+                } else if (name.is("*") || (isAddress && address.contains("*"))) {
                     add(
                             NEVER_MATCHES,
                             line,
                             "* is not a wildcard in pg_hba.conf",
                             "write all, a range such as 10.0.0.0/8, or a suffix such as .example.com");
-                } else if (major < 16 && names != fields.get(3) && name.text().startsWith("/")) {
+                } else if (major < 16 && !isAddress && name.text().startsWith("/")) {
                     add(NEVER_MATCHES, line, "regular expressions need PostgreSQL 16 or newer", "list the names");
                 }
             }

@@ -159,7 +159,8 @@ final class MajorUpgrade {
                 cutOver());
         remedy.justBefore(
                 "upgrade-start",
-                "Start " + name + (replicas.isEmpty() ? "" : " without " + replicas.getFirst()) + ". The downtime ends.",
+                "Start " + name + (replicas.isEmpty() ? "" : " without " + replicas.getFirst())
+                        + ". The downtime ends.",
                 start());
         remedy.justBefore("upgrade-analyze", "Refresh the statistics of " + name + ".", refresh());
         remedy.justBefore(
@@ -304,7 +305,7 @@ final class MajorUpgrade {
                         .toList();
                 List<Action> actions = new ArrayList<>(List.of(Actions.apply("", "", needed)));
                 actions.addAll(Actions.runOnce(cronJob.document(), "-upgraded"));
-                return actions;
+                return List.copyOf(actions);
             }
         }
         return List.of(Actions.manual(""));

@@ -33,6 +33,6 @@ final class PatroniRecovery {
                         loss.set(), survivor, container, "patronictl", "failover", "--candidate", survivor, "--force")
                 + " || sleep 5");
         lines.add("done");
-        return lines;
+        return List.copyOf(lines);
     }
 }

@@ -90,7 +90,7 @@ final class RabbitMqAdministration implements Administration {
             if (name.equals(ca.isEmpty() ? "amqp" : "amqps")) {
                 String verified = "?verify=verify_peer&cacertfile=" + Forwarding.CA + "&server_name_indication=" + host;
                 endpoints.addFirst(new Forwarding.Endpoint(
-                                number, name + "://" + local + (ca.isEmpty() ? "" : verified), List.of(), ""));
+                        number, name + "://" + local + (ca.isEmpty() ? "" : verified), List.of(), ""));
             } else if (name.equals("management") && account == null) {
                 String url =
                         (ca.isEmpty() ? "http://" + Forwarding.LOOPBACK : "https://" + host) + ":" + Forwarding.PORT;

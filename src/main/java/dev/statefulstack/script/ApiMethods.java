@@ -58,8 +58,8 @@ record ApiMethods(List<Method> methods) {
     List<String> signatures(List<String> names) {
         List<Method> found = methods.stream()
                 .filter(method -> names.contains(method.getName()))
-                .sorted(Comparator.comparing((Method method) -> names.indexOf(method.getName()))
-                        .thenComparing(Method::getParameterCount)
+                .sorted(Comparator.comparingInt((Method method) -> names.indexOf(method.getName()))
+                        .thenComparingInt(Method::getParameterCount)
                         .thenComparing(ApiMethods::signature))
                 .toList();
         Stream<String> constants = found.stream()

@@ -96,7 +96,8 @@ final class BackupModeler {
                 restore.namespace() + "/" + restore.name()
                         + " time=" + Objects.requireNonNullElse(restore.time(), "end")
                         + (restore.history() == null ? "" : " history=" + restore.history())
-                        + " first-ordinal=" + method.members().getFirst().identity().firstOrdinal());
+                        + " first-ordinal="
+                        + method.members().getFirst().identity().firstOrdinal());
     }
 
     private static Task with(Task task, Env variable) {

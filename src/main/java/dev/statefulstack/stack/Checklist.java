@@ -49,7 +49,7 @@ public final class Checklist {
         all.forEach((identity, requirement) -> sections.computeIfAbsent(users.get(identity), first -> new ArrayList<>())
                 .add(requirement.all()));
         List<Map.Entry<List<String>, List<Requirement>>> widestFirst = new ArrayList<>(sections.entrySet());
-        widestFirst.sort(Comparator.comparing(section -> -section.getKey().size()));
+        widestFirst.sort(Comparator.comparingInt(section -> -section.getKey().size()));
         StringBuilder text = new StringBuilder(all.isEmpty() ? "" : INTRODUCTION);
         if (all.values().stream().anyMatch(each -> each.all().kind() == Kind.SECRET)) {
             text.append(GENERATED);

@@ -122,7 +122,7 @@ final class CustomObjects implements AnyStack {
                 new MapNode.Entry(
                         "namespace", ScalarNode.string(namespaces.iterator().next())));
         List<MapNode.Entry> entries = new ArrayList<>(root.entries());
-        entries.replaceAll(entry -> entry.value() == metadata
+        entries.replaceAll(entry -> entry.key().text().equals("metadata")
                 ? new MapNode.Entry(entry.key(), new MapNode(named, metadata.position()))
                 : entry);
         return new MapNode(entries, root.position());

@@ -60,7 +60,11 @@ final class Descriptions {
     private static String dataVolume(HasMetadata resource) {
         return resource instanceof StatefulSet set
                         && !set.getSpec().getVolumeClaimTemplates().isEmpty()
-                ? set.getSpec().getVolumeClaimTemplates().getFirst().getMetadata().getName()
+                ? set.getSpec()
+                        .getVolumeClaimTemplates()
+                        .getFirst()
+                        .getMetadata()
+                        .getName()
                 : "";
     }
 

@@ -76,7 +76,8 @@ final class GeneratedSecrets {
                 // One without a namespace gets that of the stacks, or is an error.
                 String namespace = Nodes.text(root, "metadata", "namespace");
                 boolean inherits = namespace.isEmpty() && !stacks.isEmpty();
-                documents.add(new Document(root, "", inherits ? stacks.getFirst().namespace() : namespace));
+                documents.add(
+                        new Document(root, "", inherits ? stacks.getFirst().namespace() : namespace));
             }
         }
         SecretNeeds.in(documents, List.copyOf(systems.values())).forEach(secrets::add);

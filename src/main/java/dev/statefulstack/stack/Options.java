@@ -118,7 +118,7 @@ public final class Options {
         }
         List<Setting<?>> replaced = new ArrayList<>(replaced0(option));
         replaced.add(earlier);
-        return replaced;
+        return List.copyOf(replaced);
     }
 
     <T> Options add(Option<T> option, @Nullable T value, CallSite line, @Nullable Object... arguments) {

@@ -52,7 +52,8 @@ final class PodRequirements {
     private void addNodes(Workload workload) {
         List<MapNode> alternatives =
                 Nodes.maps(workload.pod("affinity"), "nodeAffinity", REQUIRED, "nodeSelectorTerms");
-        for (MapNode label : Nodes.maps(alternatives.size() == 1 ? alternatives.getFirst() : null, "matchExpressions")) {
+        for (MapNode label :
+                Nodes.maps(alternatives.size() == 1 ? alternatives.getFirst() : null, "matchExpressions")) {
             if (Nodes.text(label, "operator").matches("In|Exists")) {
                 add(
                         workload,

@@ -120,7 +120,7 @@ public final class StackGroup {
             List<Finding> found = new ArrayList<>(
                     UnmatchedNames.check(List.of(new UnmatchedNames.Subject(only.stack(), only.line()))));
             found.addAll(BackupCoverage.check(Collections.singletonMap("", List.of(only.links()))));
-            return found;
+            return List.copyOf(found);
         }
         List<Links> links = new ArrayList<>(members.size());
         for (Member member : members) {

@@ -36,20 +36,23 @@ final class Stop extends ChecksBase {
 
     private void stop(HasMetadata object) {
         switch (object) {
-case StatefulSet set when set.getSpec() != null -> {
-checkRetention(set);
-            remember(set, set.getSpec().getReplicas());
-            set.getSpec().setReplicas(0);
-}
-case Deployment deployment when deployment.getSpec() != null -> {
-remember(deployment, deployment.getSpec().getReplicas());
-            deployment.getSpec().setReplicas(0);
-}
-case CronJob cronJob when cronJob.getSpec() != null -> cronJob.getSpec().setSuspend(true);
-// A Job that is created during the stop would use up its retries. One that has completed is not affected.
-case Job job when job.getSpec() != null -> job.getSpec().setSuspend(true);
-default -> {}
-}
+            case StatefulSet set
+            when set.getSpec() != null -> {
+                checkRetention(set);
+                remember(set, set.getSpec().getReplicas());
+                set.getSpec().setReplicas(0);
+            }
+            case Deployment deployment
+            when deployment.getSpec() != null -> {
+                remember(deployment, deployment.getSpec().getReplicas());
+                deployment.getSpec().setReplicas(0);
+            }
+            case CronJob cronJob
+            when cronJob.getSpec() != null -> cronJob.getSpec().setSuspend(true);
+            // A Job that is created during the stop would use up its retries. One that has completed is not affected.
+            case Job job when job.getSpec() != null -> job.getSpec().setSuspend(true);
+            default -> {}
+        }
     }
 
     private static void remember(HasMetadata workload, @Nullable Integer replicas) {

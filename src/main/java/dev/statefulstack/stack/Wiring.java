@@ -112,7 +112,7 @@ final class Wiring {
                         new Result(List.copyOf(connections.values()), purposes(application, connections), found);
                 all.add(application.copy(application.options().orElse(ApplicationOptions.WIRING, result)));
             } else {
-                all.add(server != null && server.declared == stack ? server.wired : stack);
+                all.add(server != null && server.declared.equals(stack) ? server.wired : stack);
             }
         }
         return all;

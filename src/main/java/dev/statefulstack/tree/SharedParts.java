@@ -38,6 +38,7 @@ public final class SharedParts {
                 : new MapNode(entries, map.position());
     }
 
+    @SuppressWarnings("ReferenceEquality") // equal values are already the same instance
     private static MapNode.Entry entry(MapNode.Entry entry, MapNode.@Nullable Entry other) {
         if (other == null || !entry.key().equals(other.key())) {
             return entry;

@@ -212,7 +212,7 @@ class ApiServerTest {
                 differences.add(difference);
             }
         }
-        return differences;
+        return List.copyOf(differences);
     }
 
     /** As the server's answers name it. */

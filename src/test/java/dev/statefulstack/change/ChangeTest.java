@@ -291,7 +291,8 @@ class ChangeTest {
                 Snapshot.ofFiles(
                         folder.toString(), CASSANDRA.storage("20Gi").manifests().files()));
         assertThat(change.summary()).isEqualTo("1 rejected");
-        assertThat(change.verdicts().getFirst().spot().after().file()).isEqualTo(folder + "/cassandra.statefulset.yaml");
+        assertThat(change.verdicts().getFirst().spot().after().file())
+                .isEqualTo(folder + "/cassandra.statefulset.yaml");
         assertThat(Changes.between(
                                 Snapshot.ofFiles("", Map.of("a.yaml", CASSANDRA.yaml())),
                                 Snapshot.ofText("b", CASSANDRA.yaml()))

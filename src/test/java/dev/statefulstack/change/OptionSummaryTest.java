@@ -46,7 +46,7 @@ class OptionSummaryTest {
             ".*\\.(withoutRestore|withoutBackup)",
             "it undoes an option of another name, whose row also runs backwards");
 
-    private record Row(String source, String expected, Map<String, Object> variables) {
+    record Row(String source, String expected, Map<String, Object> variables) {
         @Override
         public String toString() {
             return source;

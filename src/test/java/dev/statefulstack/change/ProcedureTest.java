@@ -248,7 +248,8 @@ class ProcedureTest {
                 .satisfiesExactly(
                         apply -> assertThat(apply).isEqualTo("Merge the change: Argo CD applies the manifests."),
                         features -> assertThat(features).startsWith("When every node runs Kafka 4.4"));
-        assertThat(row("claim-size").appliedBy(ARGO_CD).steps().getFirst().title()).startsWith("Pause Argo CD");
+        assertThat(row("claim-size").appliedBy(ARGO_CD).steps().getFirst().title())
+                .startsWith("Pause Argo CD");
     }
 
     @Test

@@ -107,7 +107,10 @@ class WrongTypesTest {
 
     @Test
     void aVariableIsCalledSoWithTheWayToFillItIn() {
-        assertThat(with("replicas: 3", "replicas: ${REPLICAS}").steps().getFirst().title())
+        assertThat(with("replicas: 3", "replicas: ${REPLICAS}")
+                        .steps()
+                        .getFirst()
+                        .title())
                 .contains("${REPLICAS} is an unresolved placeholder", "flux envsubst", "envsubst < FILE");
         assertThat(with("replicas: 3", "replicas: \"{{ .Values.replicas }}\"")
                         .steps()

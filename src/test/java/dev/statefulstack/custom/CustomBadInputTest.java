@@ -306,7 +306,8 @@ class CustomBadInputTest {
                         GOOD.edit(
                                 Service.class,
                                 "my-app-headless",
-                                service -> service.getSpec().getPorts().getFirst().setPort(80)),
+                                service ->
+                                        service.getSpec().getPorts().getFirst().setPort(80)),
                         "headless-port-differs-from-target",
                         "port is 80, but targetPort is 8080"),
                 error(edited(container -> container.getPorts().getFirst().setName("A")), "port-name-illegal", "'A'"));

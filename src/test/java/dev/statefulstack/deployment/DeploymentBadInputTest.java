@@ -114,7 +114,8 @@ class DeploymentBadInputTest {
                         "headless-deploy-publishes-not-ready",
                         "Deployment production/orders"),
                 warning(
-                        headless(service -> service.getSpec().getPorts().getFirst().setPort(80)),
+                        headless(service ->
+                                service.getSpec().getPorts().getFirst().setPort(80)),
                         "headless-port-differs-from-target",
                         "port is 80, but targetPort is 50051"),
                 info(
@@ -122,7 +123,8 @@ class DeploymentBadInputTest {
                         "headless-ignored-field",
                         "sessionAffinity is ClientIP"),
                 info(
-                        headless(service -> service.getSpec().getPorts().getFirst().setAppProtocol(null)),
+                        headless(service ->
+                                service.getSpec().getPorts().getFirst().setAppProtocol(null)),
                         "grpc-appprotocol-missing",
                         "kubernetes.io/h2c"),
                 warning(

@@ -63,8 +63,8 @@ class OpenSearchTest {
     @CsvSource(delimiter = '|', textBlock = """
             error es-seed-hosts-not-headless         | '        - name: discovery.seed_hosts\n          value: search-headless\n' | '' | discovery.seed_hosts is not set
             warning es-seed-hosts-not-headless       | '  publishNotReadyAddresses: true\n'  | ''             | search-headless hides nodes
-            error es-initial-masters-unknown         | search-0,search-1,search-2             | os-0,os-1,os-2 | 'os-0' is not a cluster manager
-            warning es-initial-masters-unknown       | search-0,search-1,search-2             | search-0,search-1,os-2 | 'os-2' is not a cluster manager
+            error es-initial-masters-unknown         | search-0,search-1,search-2             | os-0,os-1,os-2 | '''os-0'' is not a cluster manager'
+            warning es-initial-masters-unknown       | search-0,search-1,search-2             | search-0,search-1,os-2 | '''os-2'' is not a cluster manager'
             error es-initial-masters-and-single-node | '        - name: cluster.name\n'       | '        - {name: discovery.type, value: single-node}\n        - name: cluster.name\n' | single-node
             warning es-node-name-shared              | '          valueFrom:\n            fieldRef:\n              fieldPath: metadata.name' | '          value: os' | would all be named os
             warning es-no-fsgroup                    | '        fsGroup: 1000'                | '        runAsUser: 1000' | no fsGroup

@@ -669,7 +669,10 @@ class KafkaBadInputTest {
                         edited(set -> container(set).getPorts().getFirst().setName("Kafka_Port")),
                         "port-name-illegal",
                         "'Kafka_Port'"),
-                error(edited(set -> container(set).getPorts().getFirst().setContainerPort(9091)), "port-duplicate", "9091"),
+                error(
+                        edited(set -> container(set).getPorts().getFirst().setContainerPort(9091)),
+                        "port-duplicate",
+                        "9091"),
                 error(
                         edited(set -> container(set).getEnv().add(new EnvVar("KAFKA_NODE_ID", "1", null))),
                         "env-duplicate-name",

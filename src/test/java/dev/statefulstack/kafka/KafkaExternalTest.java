@@ -110,7 +110,8 @@ class KafkaExternalTest {
     void theNetworkPolicyOpensThePortToEverybody() {
         var rules = find(BALANCED, NetworkPolicy.class, "kafka").getSpec().getIngress();
         assertThat(rules.getFirst().getFrom()).isEmpty();
-        assertThat(rules.getFirst().getPorts().stream().map(port -> port.getPort().getIntVal()))
+        assertThat(rules.getFirst().getPorts().stream()
+                        .map(port -> port.getPort().getIntVal()))
                 .containsExactly(9092, 9094);
     }
 

@@ -11,32 +11,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Brokers that others made reachable from outside, whatever they call listeners, ports and Services. */
 class KafkaOutsideTest {
-    private static final String BROKERS = """
-            apiVersion: apps/v1
-            kind: StatefulSet
-            metadata: {name: kafka, namespace: data}
-            spec:
-              serviceName: kafka-hs
-              replicas: 2
-              podManagementPolicy: Parallel
-              selector: {matchLabels: {app: kafka}}
-              template:
-                metadata: {labels: {app: kafka}}
-                spec:
-                  containers:
-                  - name: kafka
-                    image: apache/kafka:4.1.0
-                    ports: [{name: client, containerPort: 9092}, {name: world, containerPort: 9094}]
-                    env:
-                    - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
-                    - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
-                    - {name: HOST_IP, valueFrom: {fieldRef: {fieldPath: status.hostIP}}}
-                    - {name: KAFKA_NODE_ID, valueFrom: {fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}}}
-                    - {name: KAFKA_PROCESS_ROLES, value: broker}
-                    - {name: KAFKA_LISTENERS, value: "CLIENT://:9092,PUBLIC://:9094"}
-                    - {name: KAFKA_ADVERTISED_LISTENERS, value: "CLIENT://$(POD_NAME).kafka-hs.data.svc:9092,PUBLIC://%s"}
-            """;
-
     private static final String SERVICE = """
             ---
             apiVersion: v1
@@ -49,11 +23,31 @@ class KafkaOutsideTest {
             """;
 
     private static List<Finding> findings(String advertised, String services) {
-        return StatefulStack.lint()
-                .text("kafka.yaml", BROKERS.formatted(advertised) + services)
-                .run()
-                .findings()
-                .stream()
+        return StatefulStack.lint().text("kafka.yaml", """
+                        apiVersion: apps/v1
+                        kind: StatefulSet
+                        metadata: {name: kafka, namespace: data}
+                        spec:
+                          serviceName: kafka-hs
+                          replicas: 2
+                          podManagementPolicy: Parallel
+                          selector: {matchLabels: {app: kafka}}
+                          template:
+                            metadata: {labels: {app: kafka}}
+                            spec:
+                              containers:
+                              - name: kafka
+                                image: apache/kafka:4.1.0
+                                ports: [{name: client, containerPort: 9092}, {name: world, containerPort: 9094}]
+                                env:
+                                - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+                                - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+                                - {name: HOST_IP, valueFrom: {fieldRef: {fieldPath: status.hostIP}}}
+                                - {name: KAFKA_NODE_ID, valueFrom: {fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}}}
+                                - {name: KAFKA_PROCESS_ROLES, value: broker}
+                                - {name: KAFKA_LISTENERS, value: "CLIENT://:9092,PUBLIC://:9094"}
+                                - {name: KAFKA_ADVERTISED_LISTENERS, value: "CLIENT://$(POD_NAME).kafka-hs.data.svc:9092,PUBLIC://%s"}
+                        """.formatted(advertised) + services).run().findings().stream()
                 .filter(finding -> finding.id().equals("kafka-external-not-served"))
                 .toList();
     }

@@ -104,25 +104,26 @@ public final class Mutations {
     }
 
     private void value(String path, Object value, Consumer<Object> place) {
-        if (value instanceof Map || value instanceof List) {
-            inside(path, value);
-        } else if (value instanceof Boolean truth) {
-            replace(path, value, !truth, place);
-        } else if (value instanceof Number number) {
-            replace(path, value, number.longValue() + 1, place);
-            replace(path, value, 0L, place);
-        } else {
-            Matcher supported = SUPPORTED.matcher(replace(path, value, value + "x", place));
-            if (supported.find()) {
-                for (String member : QUOTED.matcher(supported.group(1))
-                        .results()
-                        .map(quoted -> quoted.group(1))
-                        .toList()) {
-                    replace(path, value, member, place);
-                }
+        switch (value) {
+            case Map<?, ?> _, List<?> _ -> inside(path, value);
+            case Boolean truth -> replace(path, value, !truth, place);
+            case Number number -> {
+                replace(path, value, number.longValue() + 1, place);
+                replace(path, value, 0L, place);
             }
-            for (String amount : amounts(value.toString())) {
-                replace(path, value, amount, place);
+            default -> {
+                Matcher supported = SUPPORTED.matcher(replace(path, value, value + "x", place));
+                if (supported.find()) {
+                    for (String member : QUOTED.matcher(supported.group(1))
+                            .results()
+                            .map(quoted -> quoted.group(1))
+                            .toList()) {
+                        replace(path, value, member, place);
+                    }
+                }
+                for (String amount : amounts(value.toString())) {
+                    replace(path, value, amount, place);
+                }
             }
         }
     }

@@ -12,28 +12,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which parts of a ConfigMap's files count as configuration. */
 class EmbeddedFilesTest {
-    private static final String MANIFESTS = """
-            apiVersion: apps/v1
-            kind: StatefulSet
-            metadata: {name: node, namespace: prod}
-            spec:
-              replicas: 2
-              serviceName: node
-              selector: {matchLabels: {app: node}}
-              template:
-                metadata: {labels: {app: node}}
-                spec:
-                  containers: [{name: node, image: "node:1", volumeMounts: [{name: files, mountPath: /etc/node}]}]
-                  volumes: [{name: files, configMap: {name: files}}]
-            ---
-            apiVersion: v1
-            kind: ConfigMap
-            metadata: {name: files, namespace: prod}
-            data:
-              %s: |
-                %s
-            """;
-
     @ParameterizedTest
     @ValueSource(strings = {"\n", "\r\n", "\r"})
     void aCommentEndsWithItsLine(String end) {
@@ -64,7 +42,27 @@ class EmbeddedFilesTest {
             app.properties         | password=correct horse battery       | setting-secret-as-text
             """)
     void onlyConfigurationIsChecked(String file, String line, String found) {
-        assertThat(StatefulStack.lint().text("all.yaml", MANIFESTS.formatted(file, line)).run().findings().stream()
+        assertThat(StatefulStack.lint().text("all.yaml", """
+                apiVersion: apps/v1
+                kind: StatefulSet
+                metadata: {name: node, namespace: prod}
+                spec:
+                  replicas: 2
+                  serviceName: node
+                  selector: {matchLabels: {app: node}}
+                  template:
+                    metadata: {labels: {app: node}}
+                    spec:
+                      containers: [{name: node, image: "node:1", volumeMounts: [{name: files, mountPath: /etc/node}]}]
+                      volumes: [{name: files, configMap: {name: files}}]
+                ---
+                apiVersion: v1
+                kind: ConfigMap
+                metadata: {name: files, namespace: prod}
+                data:
+                  %s: |
+                    %s
+                """.formatted(file, line)).run().findings().stream()
                         .map(Finding::id)
                         .filter(id -> id.startsWith("peer-") || id.startsWith("setting-"))
                         .collect(Collectors.joining()))

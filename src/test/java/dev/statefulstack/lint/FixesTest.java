@@ -26,38 +26,36 @@ class FixesTest {
     private static final Pattern OF_STACKS =
             Pattern.compile("(^|[\\s(,])\\.[a-z][A-Za-z]*\\(|\\bth(e|is) stack|\\bcomputed\\b");
 
-    private static final String SINGLE_BROKER = """
-            apiVersion: apps/v1
-            kind: StatefulSet
-            metadata:
-              name: kafka
-              namespace: production
-              labels:
-                app.kubernetes.io/managed-by: %s
-            spec:
-              serviceName: kafka-headless
-              replicas: 1
-              selector:
-                matchLabels:
-                  app: kafka
-              template:
-                metadata:
-                  labels:
-                    app: kafka
-                spec:
-                  containers:
-                  - name: kafka
-                    image: apache/kafka:4.0.0
-                    env:
-                    - name: KAFKA_PROCESS_ROLES
-                      value: broker,controller
-                    - name: KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR
-                      value: "3"
-            """;
-
     private static String fix(String manager) {
         for (Finding finding : StatefulStack.lint()
-                .text("kafka.yaml", SINGLE_BROKER.formatted(manager))
+                .text("kafka.yaml", """
+                        apiVersion: apps/v1
+                        kind: StatefulSet
+                        metadata:
+                          name: kafka
+                          namespace: production
+                          labels:
+                            app.kubernetes.io/managed-by: %s
+                        spec:
+                          serviceName: kafka-headless
+                          replicas: 1
+                          selector:
+                            matchLabels:
+                              app: kafka
+                          template:
+                            metadata:
+                              labels:
+                                app: kafka
+                            spec:
+                              containers:
+                              - name: kafka
+                                image: apache/kafka:4.0.0
+                                env:
+                                - name: KAFKA_PROCESS_ROLES
+                                  value: broker,controller
+                                - name: KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR
+                                  value: "3"
+                        """.formatted(manager))
                 .run()
                 .findings()) {
             if (finding.id().equals("kafka-replication-over-brokers")

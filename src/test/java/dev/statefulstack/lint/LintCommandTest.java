@@ -336,8 +336,9 @@ class LintCommandTest {
             assertThat(found.get("level")).isIn("error", "warning", "note");
             assertThat((String) ((Map<String, Object>) found.get("message")).get("text"))
                     .isNotBlank();
-            Map<String, Object> place = (Map<String, Object>)
-                    ((List<Map<String, Object>>) found.get("locations")).getFirst().get("physicalLocation");
+            Map<String, Object> place = (Map<String, Object>) ((List<Map<String, Object>>) found.get("locations"))
+                    .getFirst()
+                    .get("physicalLocation");
             assertThat(((Map<String, Object>) place.get("artifactLocation")).get("uri"))
                     .isEqualTo("a%20b/%C3%BC.yaml");
             assertThat((int) ((Map<String, Object>) place.get("region")).get("startLine"))

@@ -27,7 +27,7 @@ class OthersManifestsTest {
     private static final String CASSANDRA = "cassandra.yaml";
 
     /** @param edits a text and what takes its place, in turn */
-    private record Case(String cause, String file, List<String> edits) {
+    record Case(String cause, String file, List<String> edits) {
         static Case of(String cause, String file, String... edits) {
             return new Case(cause, file, List.of(edits));
         }

@@ -23,20 +23,6 @@ class ApplicationsFromHelmNodesTest {
             END
             """;
 
-    /** Each write opens a connection. A pod exits at the first one that fails. */
-    private static final String VALUES = """
-            image: {repository: %s, tag: %s}
-            livenessProbe: null
-            readinessProbe: {httpGet: null, exec: {command: [test, -e, /dev/shm/ready]}, periodSeconds: 2, timeoutSeconds: 10}
-            podSecurityContext: {runAsNonRoot: true, runAsUser: 1000, seccompProfile: {type: RuntimeDefault}}
-            securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
-            program: |
-              trap exit TERM
-              export PGUSER=$SPRING_DATASOURCE_USERNAME PGPASSWORD=$SPRING_DATASOURCE_PASSWORD
-              until psql "$DB_URL" -c 'CREATE TABLE IF NOT EXISTS writes (pod text, who text)'; do sleep 1; done
-              while psql "$DB_URL" -Atc "INSERT INTO writes VALUES ('$HOSTNAME', session_user) RETURNING who"; do touch /dev/shm/ready; sleep 1; done
-            """;
-
     @Test
     void theChartWorksThroughTwoRotations() throws IOException {
         RealNodes.outside("bash", "src/kube/programs.sh", "build", "helm");
@@ -54,7 +40,19 @@ class ApplicationsFromHelmNodesTest {
                 new Applies(scenario).run();
                 String[] image = scenario.kubectl("get pod db-0 -o jsonpath={.spec.containers[0].image}")
                         .split(":", -1);
-                scenario.file("values.yaml", VALUES.formatted(image[0], image[1]));
+                // Each write opens a connection. A pod exits at the first one that fails.
+                scenario.file("values.yaml", """
+                        image: {repository: %s, tag: %s}
+                        livenessProbe: null
+                        readinessProbe: {httpGet: null, exec: {command: [test, -e, /dev/shm/ready]}, periodSeconds: 2, timeoutSeconds: 10}
+                        podSecurityContext: {runAsNonRoot: true, runAsUser: 1000, seccompProfile: {type: RuntimeDefault}}
+                        securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+                        program: |
+                          trap exit TERM
+                          export PGUSER=$SPRING_DATASOURCE_USERNAME PGPASSWORD=$SPRING_DATASOURCE_PASSWORD
+                          until psql "$DB_URL" -c 'CREATE TABLE IF NOT EXISTS writes (pod text, who text)'; do sleep 1; done
+                          while psql "$DB_URL" -Atc "INSERT INTO writes VALUES ('$HOSTNAME', session_user) RETURNING who"; do touch /dev/shm/ready; sleep 1; done
+                        """.formatted(image[0], image[1]));
                 scenario.type(helm + CHART);
                 for (String namespace : List.of(Namespace.NAME, OTHER)) {
                     scenario.type(

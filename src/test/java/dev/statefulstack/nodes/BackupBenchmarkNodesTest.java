@@ -37,24 +37,6 @@ class BackupBenchmarkNodesTest {
             END
             """.formatted(BackupPaths.SCRIPTS);
 
-    /** Each file has some rows and is otherwise empty, so it compresses well. Prints the seconds until all are archived. */
-    private static final String MEASURE = """
-            exec -i db-0 -c db -- psql -XAtq -v ON_ERROR_STOP=1 <<'END'
-            ALTER SYSTEM SET archive_command = '';
-            SELECT FROM pg_reload_conf(), pg_sleep(1);
-            DO $$ BEGIN
-              FOR i IN 1..%d LOOP INSERT INTO numbers SELECT generate_series(1, 2000); PERFORM pg_switch_wal(); END LOOP;
-            END $$;
-            CHECKPOINT;
-            ALTER SYSTEM SET archive_command = '%s %%p';
-            SELECT clock_timestamp() AS begun FROM pg_reload_conf() \\gset
-            DO $$ BEGIN
-              WHILE EXISTS (SELECT FROM pg_ls_archive_statusdir() WHERE name LIKE '%%.ready') LOOP PERFORM pg_sleep(0.05); END LOOP;
-            END $$;
-            SELECT extract(epoch FROM clock_timestamp() - :'begun');
-            END
-            """;
-
     @Test
     void archiving() throws IOException {
         try (BackupRun run = new BackupRun("postgresql")) {
@@ -109,7 +91,24 @@ class BackupBenchmarkNodesTest {
 
     private static double rate(Scenario scenario, int files, String command) {
         double seconds = Double.parseDouble(
-                scenario.kubectl(MEASURE.formatted(files, command)).strip());
+                // Each file has some rows and is otherwise empty, so it compresses well. Prints the seconds until all
+                // are archived.
+                scenario.kubectl("""
+                        exec -i db-0 -c db -- psql -XAtq -v ON_ERROR_STOP=1 <<'END'
+                        ALTER SYSTEM SET archive_command = '';
+                        SELECT FROM pg_reload_conf(), pg_sleep(1);
+                        DO $$ BEGIN
+                          FOR i IN 1..%d LOOP INSERT INTO numbers SELECT generate_series(1, 2000); PERFORM pg_switch_wal(); END LOOP;
+                        END $$;
+                        CHECKPOINT;
+                        ALTER SYSTEM SET archive_command = '%s %%p';
+                        SELECT clock_timestamp() AS begun FROM pg_reload_conf() \\gset
+                        DO $$ BEGIN
+                          WHILE EXISTS (SELECT FROM pg_ls_archive_statusdir() WHERE name LIKE '%%.ready') LOOP PERFORM pg_sleep(0.05); END LOOP;
+                        END $$;
+                        SELECT extract(epoch FROM clock_timestamp() - :'begun');
+                        END
+                        """.formatted(files, command)).strip());
         assertThat(seconds).isPositive();
         return files / seconds;
     }

@@ -218,7 +218,8 @@ final class Failures {
         scenario.saveState("bad-change");
         scenario.within(Budget.LOST_QUORUM).restarting(members).update("a bad change and its revert", good, () -> {
             scenario.killContainer(
-                    pods.getFirst(), kubectl("get pod " + pods.getFirst() + " -o 'jsonpath={.spec.containers[0].name}'"));
+                    pods.getFirst(),
+                    kubectl("get pod " + pods.getFirst() + " -o 'jsonpath={.spec.containers[0].name}'"));
             // From 1.37 on, the controller of a Parallel set replaces an old pod as soon as it is not ready.
             scenario.eventually("the old pod is ready again, or replaced", () -> {
                 if (isKept(pods.getFirst(), before)) {

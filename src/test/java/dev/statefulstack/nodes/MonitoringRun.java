@@ -53,7 +53,8 @@ final class MonitoringRun implements AutoCloseable {
         Field dashboard = PrometheusApi.json(files.get("production." + stack.name() + ".json"));
         title = dashboard.get("title").text().replaceFirst(" .*", "");
         for (Field panel : dashboard.get("panels").items()) {
-            queries.add(panel.get("targets").items().getFirst().get("expr").text().replace("$__rate_interval", "1m"));
+            queries.add(
+                    panel.get("targets").items().getFirst().get("expr").text().replace("$__rate_interval", "1m"));
         }
         for (Field rule : Manifests.read(rules)
                 .documents()

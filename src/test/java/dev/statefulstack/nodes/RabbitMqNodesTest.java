@@ -89,14 +89,13 @@ class RabbitMqNodesTest {
 
     /** A client has declared the queue {@code events} without a limit. */
     private static void definitionsDrift(Scenario scenario) {
-        String json = """
-                {"vhosts": [{"name": "shop"}],
-                 "policies": [{"vhost": "shop", "name": "limit", "pattern": "^x", "definition": {"max-length": 9}}],
-                 "exchanges": [{"vhost": "shop", "name": "größe", "type": "topic", "durable": true, "auto_delete": false}],
-                 "queues": [{"vhost": "shop", "name": "events", "durable": true, "auto_delete": false, "arguments": {%s}}]}
-                """;
         UnaryOperator<String> yaml = arguments -> THREE.replicas(1)
-                .definitions(json.formatted(arguments), "rabbitmq-users", "users.json")
+                .definitions("""
+                        {"vhosts": [{"name": "shop"}],
+                         "policies": [{"vhost": "shop", "name": "limit", "pattern": "^x", "definition": {"max-length": 9}}],
+                         "exchanges": [{"vhost": "shop", "name": "größe", "type": "topic", "durable": true, "auto_delete": false}],
+                         "queues": [{"vhost": "shop", "name": "events", "durable": true, "auto_delete": false, "arguments": {%s}}]}
+                        """.formatted(arguments), "rabbitmq-users", "users.json")
                 .yaml();
         Drifts drifts = new Drifts(scenario);
         drifts.reports(

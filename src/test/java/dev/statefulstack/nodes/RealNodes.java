@@ -186,7 +186,7 @@ public final class RealNodes {
             RunRecord.append("images", List.of(script));
             names.addAll(result.out().lines().toList());
         }
-        return names;
+        return List.copyOf(names);
     }
 
     /** Runs what a user would type, where {@code kubectl} and {@code statefulstack} work; the first command that fails ends it. */

@@ -74,30 +74,6 @@ record ServerBenchmark(
             """.replace("JVM_OPTIONS", JVM_OPTIONS),
             "([\\d.]+) records/sec");
 
-    /** It has the resources of a default member, and is reached through a Service too. */
-    private static final String UPSTREAM = """
-            apiVersion: v1
-            kind: Pod
-            metadata: {name: upstream, namespace: production, labels: {app: upstream}}
-            spec:
-              terminationGracePeriodSeconds: 1
-              securityContext: {runAsNonRoot: true, runAsUser: 1000, seccompProfile: {type: RuntimeDefault}}
-              volumes: [{name: tmp, emptyDir: {}}]
-              containers:
-              - name: server
-                image: %s
-                command: [bash, -ec, %s]
-                resources: {requests: {cpu: 500m}, limits: {memory: 2Gi}}
-                securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
-                volumeMounts: [{name: tmp, mountPath: /tmp}]
-                startupProbe: {tcpSocket: {port: %3$d}, periodSeconds: 2, failureThreshold: 100}
-            ---
-            apiVersion: v1
-            kind: Service
-            metadata: {name: upstream, namespace: production}
-            spec: {selector: {app: upstream}, ports: [{port: %3$d}]}
-            """;
-
     /** Returns the names of the servers to compare. */
     List<String> variants() {
         return Stream.concat(Stream.of("upstream"), stacks().stream().map(ServerBase::name))
@@ -118,8 +94,29 @@ record ServerBenchmark(
     }
 
     String upstreamYaml() {
-        return UPSTREAM.formatted(
-                Settings.imageOf(single("plain")), new ObjectMapper().writeValueAsString(upstream), port);
+        // It has the resources of a default member, and is reached through a Service too.
+        return """
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: upstream, namespace: production, labels: {app: upstream}}
+                spec:
+                  terminationGracePeriodSeconds: 1
+                  securityContext: {runAsNonRoot: true, runAsUser: 1000, seccompProfile: {type: RuntimeDefault}}
+                  volumes: [{name: tmp, emptyDir: {}}]
+                  containers:
+                  - name: server
+                    image: %s
+                    command: [bash, -ec, %s]
+                    resources: {requests: {cpu: 500m}, limits: {memory: 2Gi}}
+                    securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+                    volumeMounts: [{name: tmp, mountPath: /tmp}]
+                    startupProbe: {tcpSocket: {port: %3$d}, periodSeconds: 2, failureThreshold: 100}
+                ---
+                apiVersion: v1
+                kind: Service
+                metadata: {name: upstream, namespace: production}
+                spec: {selector: {app: upstream}, ports: [{port: %3$d}]}
+                """.formatted(Settings.imageOf(single("plain")), new ObjectMapper().writeValueAsString(upstream), port);
     }
 
     String yaml() {

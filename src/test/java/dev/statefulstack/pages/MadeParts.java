@@ -185,7 +185,10 @@ final class MadeParts {
         }
         List<List<String>> rows = new ArrayList<>();
         systems.forEach((row, names) -> rows.add(List.of(
-                "`" + (names.size() > 1 ? "…" : names.getFirst()) + row.get(0) + "`", row.get(1), row.get(2), row.get(3))));
+                "`" + (names.size() > 1 ? "…" : names.getFirst()) + row.get(0) + "`",
+                row.get(1),
+                row.get(2),
+                row.get(3))));
         rows.sort(Comparator.comparing(row -> !row.get(0).contains("…")));
         return table(List.of("alert", "severity", "for", "meaning"), rows);
     }

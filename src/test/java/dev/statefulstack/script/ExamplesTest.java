@@ -26,7 +26,7 @@ class ExamplesTest {
             StatefulStack.kafka("kafka").namespace("production").replicas(3).yaml();
 
     /** Where the program is run. */
-    private enum Place {
+    enum Place {
         HERE,
         WITHOUT_UTF_8,
         IN_TURKEY;

@@ -95,19 +95,20 @@ public final class Trial {
     }
 
     private Event play(Event event) {
-        if (event instanceof Event.Edit edit) {
-            script.edit(edit);
-        } else if (event instanceof Event.Revert) {
-            script.revert();
-        } else if (event instanceof Event.Run run) {
-            return new Event.Run(
-                    run.command(),
-                    run.interruption()
-                            .anchored(run(run.command(), run.interruption()).writes()));
-        } else if (event instanceof Incident incident) {
-            return suffer(incident);
-        } else {
-            advice.or(() -> adviceOf(referee.status(script.stacks("")))).ifPresent(this::follow);
+        switch (event) {
+            case Event.Edit edit -> script.edit(edit);
+            case Event.Revert _ -> script.revert();
+            case Event.Run run -> {
+                return new Event.Run(
+                        run.command(),
+                        run.interruption()
+                                .anchored(run(run.command(), run.interruption()).writes()));
+            }
+            case Incident incident -> {
+                return suffer(incident);
+            }
+            case Event.Fix _ ->
+                advice.or(() -> adviceOf(referee.status(script.stacks("")))).ifPresent(this::follow);
         }
         return event;
     }

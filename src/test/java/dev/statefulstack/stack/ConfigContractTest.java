@@ -29,8 +29,9 @@ class ConfigContractTest {
         List<String> words = List.of(description.split(" ", -1));
         ServerBase<?> stack;
         try {
-            stack = (ServerBase<?>)
-                    StatefulStack.class.getMethod(words.getFirst(), String.class).invoke(null, "x");
+            stack = (ServerBase<?>) StatefulStack.class
+                    .getMethod(words.getFirst(), String.class)
+                    .invoke(null, "x");
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException(description, e);
         }

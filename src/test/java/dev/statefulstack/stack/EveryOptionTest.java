@@ -83,7 +83,7 @@ class EveryOptionTest {
     private static final KafkaStack KAFKA = StatefulStack.kafka("kafka");
 
     /** An option, and a valid stack that has it. */
-    private record Case(StackBase<?> stack, Method option) {
+    record Case(StackBase<?> stack, Method option) {
         boolean is(String names) {
             return option.getName().matches(names)
                     || (option.getName() + "/" + option.getParameterCount()).matches(names);
@@ -270,7 +270,7 @@ class EveryOptionTest {
     private static Method method(StackBase<?> stack, String name) {
         return Stream.of(stack.getClass().getMethods())
                 .filter(method -> method.getName().equalsIgnoreCase(name))
-                .max(Comparator.comparing(Method::getParameterCount).thenComparing(Method::toString))
+                .max(Comparator.comparingInt(Method::getParameterCount).thenComparing(Method::toString))
                 .orElseThrow(() ->
                         new AssertionError(stack + " lacks ." + name + ": add it, or list the option in this test"));
     }

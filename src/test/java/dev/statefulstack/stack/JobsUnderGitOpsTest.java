@@ -32,7 +32,8 @@ class JobsUnderGitOpsTest {
         String force = "kustomize.toolkit.fluxcd.io/force";
         var job = StatefulStack.job("migration").namespace("shop").image("migration:1.0.0");
         assertThat(annotations(job, "Job").getFirst()).containsEntry(force, "enabled");
-        assertThat(annotations(job.annotation(force, "disabled"), "Job").getFirst()).containsEntry(force, "disabled");
+        assertThat(annotations(job.annotation(force, "disabled"), "Job").getFirst())
+                .containsEntry(force, "disabled");
     }
 
     @Test

@@ -45,7 +45,8 @@ class ReferencesTest {
         List<Finding> errors = errors(OURS, ORDERS.env("BOOTSTRAP_SERVERS", KAFKA.clientView()));
 
         assertThat(errors).hasSize(1);
-        assertThat(errors.getFirst().toString().replaceAll("java:\\d+", "java:1")).isEqualTo("""
+        assertThat(errors.getFirst().toString().replaceAll("java:\\d+", "java:1"))
+                .isEqualTo("""
                 error  service-of-other-namespace  orders: .env("BOOTSTRAP_SERVERS", kafka.default.svc.cluster.local:9092)\
                   (ReferencesTest.java:1)
                   this environment has no kafka.default; it has kafka.production

@@ -33,7 +33,7 @@ class RepeatedCallsTest {
     private static final ExternalAccess EXTERNAL = ExternalAccess.loadBalancers("kafka-{id}.example.com");
 
     /** @param dropped the end of the finding; empty for no finding */
-    private record Row(String option, AnyStack stack, String dropped) {
+    record Row(String option, AnyStack stack, String dropped) {
         @Override
         public String toString() {
             return option + ": " + dropped;

@@ -132,7 +132,11 @@ class StackBaseTest {
         assertThat(set.getSpec().getTemplate().getMetadata().getLabels()).containsEntry("team", "data");
         assertThat(set.getSpec().getSelector().getMatchLabels())
                 .containsOnlyKeys("app.kubernetes.io/name", "app.kubernetes.io/instance");
-        assertThat(set.getSpec().getVolumeClaimTemplates().getFirst().getMetadata().getLabels())
+        assertThat(set.getSpec()
+                        .getVolumeClaimTemplates()
+                        .getFirst()
+                        .getMetadata()
+                        .getLabels())
                 .isEmpty();
     }
 

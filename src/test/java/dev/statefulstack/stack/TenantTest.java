@@ -155,7 +155,8 @@ class TenantTest {
         assertThat(hard).contains("limits.cpu=11.5,", "requests.storage=50Gi,persistentvolumeclaims=5,pods=7");
         assertThat(warnings(limited, quota(hard.replace("=", ": ").replace(",", ", "))))
                 .isEmpty();
-        assertThat(requirements(limited.stopped(), Kind.QUOTA).getFirst().value()).isEqualTo(hard);
+        assertThat(requirements(limited.stopped(), Kind.QUOTA).getFirst().value())
+                .isEqualTo(hard);
         assertThat(requirements(DB, Kind.QUOTA).getFirst().value()).doesNotContain("limits.cpu");
     }
 

@@ -64,7 +64,7 @@ final class Arguments {
                         .forEach(keys::add);
             }
         }
-        return keys;
+        return List.copyOf(keys);
     }
 
     private static String kind(String word) {

@@ -101,7 +101,8 @@ record Controllers(Store store, Servers servers, RolloutBehavior rollouts) {
         List<RolloutBehavior.Member> members = new ArrayList<>();
         for (String name : pods(set)) {
             ObjectNode pod = store.objects.get("pod/" + name);
-            members.addFirst(new RolloutBehavior.Member(name, pod != null && !hasRevision(pod, revision), isReady(pod)));
+            members.addFirst(
+                    new RolloutBehavior.Member(name, pod != null && !hasRevision(pod, revision), isReady(pod)));
         }
         rollouts.replaces(members, text(set, "/spec/podManagementPolicy").equals("Parallel"))
                 .forEach(pod -> start(set, pod));

@@ -89,7 +89,9 @@ final class SimulatedCluster implements Kube, Timer {
             case "version" -> ok("Server Version: v" + controllers.rollouts().kubernetes + ".0");
             case "get", "describe" -> JobPods.areSelected(call) ? ok(JobPods.printed(store)) : get(call, input);
             case "logs" ->
-                store.objects.containsKey(call.words.getFirst()) ? ok(servers.catalog()) : notFound(call.words.getFirst());
+                store.objects.containsKey(call.words.getFirst())
+                        ? ok(servers.catalog())
+                        : notFound(call.words.getFirst());
             case "apply" -> apply(call, input);
             case "create" ->
                 call.option("--raw").isEmpty()

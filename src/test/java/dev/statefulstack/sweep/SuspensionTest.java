@@ -122,11 +122,12 @@ class SuspensionTest {
         SimulatedCluster cluster = procedure.start();
         new SuspensionRecord(new Reconciler.Name(Applier.Tool.FLUX, "shop", "shop"), "apply", "", List.of("shop/db"))
                 .save(cluster, "shop");
-        String patch =
-                "{spec: {suspend: true}, metadata: {annotations: {%ssuspended-for: %s}, managedFields: [{manager: %s, fieldsV1: {'f:spec': {'f:suspend': {}}}}]}}";
         Store.merged(
                 reconciler(cluster),
-                Store.parse(patch.formatted(Labels.PREFIX, mark, manager)).getFirst());
+                Store.parse(
+                                "{spec: {suspend: true}, metadata: {annotations: {%ssuspended-for: %s}, managedFields: [{manager: %s, fieldsV1: {'f:spec': {'f:suspend': {}}}}]}}"
+                                        .formatted(Labels.PREFIX, mark, manager))
+                        .getFirst());
         return cluster;
     }
 

@@ -30,7 +30,7 @@ final class Sweep {
         FaultyKubectl kubectl = new FaultyKubectl(cluster, null);
         Procedure.Outcome outcome = procedure.run(kubectl, cluster);
         calls = kubectl.calls.stream()
-                .sorted(Comparator.comparing(Call::text).thenComparing(Call::number))
+                .sorted(Comparator.comparing(Call::text).thenComparingInt(Call::number))
                 .toList();
         goal = cluster.witness.state();
         approved = cluster.witness.deleted;

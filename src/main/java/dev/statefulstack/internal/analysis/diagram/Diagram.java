@@ -242,7 +242,7 @@ public final class Diagram {
                 }
             }
         }
-        found.sort(Comparator.comparing(Policy::number));
+        found.sort(Comparator.comparingInt(Policy::number));
         return found;
     }
 

@@ -179,8 +179,9 @@ public record StoredObject(Document document, MapNode applied) {
     private static boolean isItem(Node item, String field) {
         ParsedFile key = YamlReader.read(
                 field, ("item: " + field.substring(Math.min(2, field.length()))).getBytes(StandardCharsets.UTF_8));
-        Node wanted =
-                key.documents().isEmpty() ? null : key.documents().getFirst().root().get("item");
+        Node wanted = key.documents().isEmpty()
+                ? null
+                : key.documents().getFirst().root().get("item");
         if (wanted instanceof MapNode keys && item instanceof MapNode map) {
             return keys.entries().stream()
                     .allMatch(each -> isSame(each.value(), map.get(each.key().text())));

@@ -127,40 +127,43 @@ final class FieldValues implements ManifestCheck {
 
         private void value(Node value, Field field, FieldPath way) {
             switch (value) {
-case ScalarNode scalar -> scalar(scalar, field, way);
-case ListNode list -> {
-for (int i = 0; i < list.items().size(); i++) {
-                    Node item = list.items().get(i);
-                    if (!field.allowedValues().isEmpty() && item instanceof ScalarNode && isEmpty(item)) {
-                        illegal(item, way, "an item is empty", "give it a value, or remove it");
+                case ScalarNode scalar -> scalar(scalar, field, way);
+                case ListNode list -> {
+                    for (int i = 0; i < list.items().size(); i++) {
+                        Node item = list.items().get(i);
+                        if (!field.allowedValues().isEmpty() && item instanceof ScalarNode && isEmpty(item)) {
+                            illegal(item, way, "an item is empty", "give it a value, or remove it");
+                        }
+                        String name = Nodes.text(item, "name");
+                        value(
+                                item,
+                                field,
+                                item instanceof MapNode
+                                        ? new FieldPath(way, " " + (name.isEmpty() ? "" + i : name))
+                                        : way);
                     }
-                    String name = Nodes.text(item, "name");
-                    value(
-                            item,
-                            field,
-                            item instanceof MapNode ? new FieldPath(way, " " + (name.isEmpty() ? "" + i : name)) : way);
-                }
-                for (String unique : field.unique()) {
-                    different(list.items(), unique, way);
-                }
-}
-case MapNode map when !field.type().isEmpty() -> object(map, field.type(), table.fields(field.type()), way);
-case MapNode map -> {
-for (MapNode.Entry entry : map.entries()) {
-                    String key = entry.key().text();
-                    if (field.keys() != null && !field.keys().accepts(key)) {
-                        illegal(
-                                entry.key(),
-                                way,
-                                "the key '" + key + "' is not allowed here",
-                                "use " + field.keys().description());
-                    }
-                    if (entry.value() instanceof ScalarNode scalar) {
-                        scalar(scalar, field, new FieldPath(way, key));
+                    for (String unique : field.unique()) {
+                        different(list.items(), unique, way);
                     }
                 }
-}
-}
+                case MapNode map
+                when !field.type().isEmpty() -> object(map, field.type(), table.fields(field.type()), way);
+                case MapNode map -> {
+                    for (MapNode.Entry entry : map.entries()) {
+                        String key = entry.key().text();
+                        if (field.keys() != null && !field.keys().accepts(key)) {
+                            illegal(
+                                    entry.key(),
+                                    way,
+                                    "the key '" + key + "' is not allowed here",
+                                    "use " + field.keys().description());
+                        }
+                        if (entry.value() instanceof ScalarNode scalar) {
+                            scalar(scalar, field, new FieldPath(way, key));
+                        }
+                    }
+                }
+            }
         }
 
         private void scalar(ScalarNode value, Field field, FieldPath way) {

@@ -228,7 +228,8 @@ final class Readiness implements ManifestCheck {
     private static @Nullable String clusterWideProbe(MapNode container, Quorum.@Nullable Voters voters, Inventory all) {
         String path = Nodes.text(container, "readinessProbe", "httpGet", "path");
         for (ServerFacts system : all.facts()) {
-            boolean isIts = system.runs(container) || (voters != null && voters.system() == system);
+            boolean isIts =
+                    system.runs(container) || (voters != null && voters.system().equals(system));
             if (isIts && !path.isEmpty() && path.equals(system.readiness().path())) {
                 return path;
             }

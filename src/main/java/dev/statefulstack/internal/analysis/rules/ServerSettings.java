@@ -203,9 +203,8 @@ public final class ServerSettings {
         if (possible.isEmpty() || value.length() > LONGEST_VALUE || value.contains("$") || value.contains("{{")) {
             return null;
         }
-        boolean isCovered = version != null
-                && version.isAtLeast(versions.getFirst())
-                && !version.isBeyond(versions.getLast());
+        boolean isCovered =
+                version != null && version.isAtLeast(versions.getFirst()) && !version.isBeyond(versions.getLast());
         for (ValueType type : possible) {
             if (isCovered ? type.accepts(value) : type.mayAccept(value)) {
                 return null;

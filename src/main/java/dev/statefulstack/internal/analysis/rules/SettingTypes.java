@@ -40,6 +40,6 @@ final class SettingTypes {
                 types.add(new ValueType(fields[i]));
             }
         }
-        return types;
+        return List.copyOf(types);
     }
 }

@@ -73,7 +73,7 @@ public final class Commands {
         data = out;
         this.out = out.editing(context);
         this.err = err.editing(context);
-        this.failure = failure == err ? this.err : failure.editing(context);
+        this.failure = failure.equals(err) ? this.err : failure.editing(context);
     }
 
     /**
@@ -86,7 +86,7 @@ public final class Commands {
      */
     public static int run(PrintStream out, PrintStream err, PrintStream failure, String... arguments) {
         Utf8Stream utf8Err = Utf8Stream.to(err);
-        return run(Utf8Stream.to(out), utf8Err, failure == err ? utf8Err : Utf8Stream.to(failure), arguments);
+        return run(Utf8Stream.to(out), utf8Err, failure.equals(err) ? utf8Err : Utf8Stream.to(failure), arguments);
     }
 
     private static int run(Utf8Stream out, Utf8Stream err, Utf8Stream failure, String... arguments) {

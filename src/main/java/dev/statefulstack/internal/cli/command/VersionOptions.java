@@ -219,7 +219,7 @@ final class VersionOptions {
                                     Snapshot.ofFiles(place, Snapshot.texts(place, environment.getValue())),
                                     manifests.manifests()));
         }
-        return comparisons;
+        return List.copyOf(comparisons);
     }
 
     /** Gives each comparison its context, and splits one that has several: a step must not mix the commands of two clusters. */

@@ -67,12 +67,12 @@ public enum Layout {
                 files.put(name + PROGRAMS, heading + programs);
             }
             files.put(name + YAML, heading + Programs.yaml(manifests, false));
-            return files;
+            return Collections.unmodifiableMap(files);
         }
         for (Map.Entry<String, String> file : manifests.files().entrySet()) {
             files.put(name + "/" + file.getKey(), heading + file.getValue());
         }
-        return files;
+        return Collections.unmodifiableMap(files);
     }
 
     /**

@@ -39,47 +39,59 @@ public record ShellLine(String context, UnaryOperator<String> redaction) {
     @SuppressWarnings("OrphanedFormatString") // It is for the shell.
     private String line(Operation operation, String namespace) {
         return switch (operation) {
-case Wait.PodReady wait -> "until " + kubectl(namespace, wait.arguments()) + "; do sleep 1; done";
-case Operation.Call call -> kubectl(namespace, call.arguments()).replace(Actions.NOW, "'\"$(date -u +%FT%TZ)\"'");
-case Operation.ExecInTerminal exec -> kubectl(namespace, exec.arguments());
-case Operation.Exec exec -> {
-String input = exec.input().isEmpty() ? "" : "printf '%s\\n' " + words(exec.input()) + " | ";
-            yield input + kubectl(namespace, exec.arguments());
-}
-case Operation.ExecWithId exec -> line(exec.command(), namespace) + " \"$(" + line(exec.list(), namespace) + " | grep "
-                    + KubectlText.word(exec.row()) + " | cut -d, -f1)\"";
-case Operation.ExecInShell exec -> line(exec.exec(), namespace) + " " + exec.rest();
-case Operation.AwaitCapacity capacity -> capacity(capacity, namespace);
-case Operation.ExecWithSecret exec -> "printf " + KubectlText.word(exec.format() + "\\n") + " " + value(exec.value(), namespace) + " | "
-                    + kubectl(namespace, exec.exec().withInput("").arguments());
-case Operation.AwaitValue await -> "until [ \"$(" + line(await.exec(), namespace) + ")\" = " + value(await.value(), namespace)
-                    + " ]; do sleep 3; done";
-case Operation.DeleteRuns runs -> kubectl(namespace, runs.arguments()) + " $("
-                    + kubectl(
-                            namespace,
-                            List.of("get", "cronjob", runs.cronJob(), "-o", "jsonpath={.status.active[*].name}"))
-                    + ")";
-case Operation.AwaitRuns runs -> "while "
-                    + kubectl(namespace, List.of("get", "cronjob", runs.cronJob(), "-o", "jsonpath={.status.active}"))
-                    + " | grep -q .; do sleep 3; done";
-case Operation.AwaitTerminated pods -> "while "
-                    + kubectl(
-                            namespace, List.of("get", "pods", pods.selector(), "-o", "jsonpath={..deletionTimestamp}"))
-                    + " | grep -q .; do sleep 3; done";
-case Operation.KeepReplicas keep -> keepReplicas(keep, namespace);
-case Operation.RunJob run -> "(echo "
-                    + KubectlText.word(
-                            "only statefulstack apply runs job/" + run.job().name()) + "; false)";
-case Operation.Routine routine -> statefulstack(namespace, routine.command());
-case Operation.CheckVolumes _ -> kubectl("", List.of("get", "storageclasses"));
-case Operation.MoveVolumes move -> move.set().pods().stream()
-                    .map(pod -> line(new Operation.ReplaceMember(move.set(), pod), namespace))
-                    .collect(Collectors.joining(" && "));
-case Operation.ReplaceMember replace -> statefulstack(namespace, List.of("replace", replace.pod(), "--delete-data"));
-case Operation.Sleep sleep -> "sleep " + sleep.seconds();
-case Operation.Apply apply -> apply(apply);
-case Operation.Text(String line) -> KubectlText.inContext(context, line);
-};
+            case Wait.PodReady wait -> "until " + kubectl(namespace, wait.arguments()) + "; do sleep 1; done";
+            case Operation.Call call ->
+                kubectl(namespace, call.arguments()).replace(Actions.NOW, "'\"$(date -u +%FT%TZ)\"'");
+            case Operation.ExecInTerminal exec -> kubectl(namespace, exec.arguments());
+            case Operation.Exec exec -> {
+                String input = exec.input().isEmpty() ? "" : "printf '%s\\n' " + words(exec.input()) + " | ";
+                yield input + kubectl(namespace, exec.arguments());
+            }
+            case Operation.ExecWithId exec ->
+                line(exec.command(), namespace) + " \"$(" + line(exec.list(), namespace) + " | grep "
+                        + KubectlText.word(exec.row()) + " | cut -d, -f1)\"";
+            case Operation.ExecInShell exec -> line(exec.exec(), namespace) + " " + exec.rest();
+            case Operation.AwaitCapacity capacity -> capacity(capacity, namespace);
+            case Operation.ExecWithSecret exec ->
+                "printf " + KubectlText.word(exec.format() + "\\n") + " " + value(exec.value(), namespace) + " | "
+                        + kubectl(namespace, exec.exec().withInput("").arguments());
+            case Operation.AwaitValue await ->
+                "until [ \"$(" + line(await.exec(), namespace) + ")\" = " + value(await.value(), namespace)
+                        + " ]; do sleep 3; done";
+            case Operation.DeleteRuns runs ->
+                kubectl(namespace, runs.arguments()) + " $("
+                        + kubectl(
+                                namespace,
+                                List.of("get", "cronjob", runs.cronJob(), "-o", "jsonpath={.status.active[*].name}"))
+                        + ")";
+            case Operation.AwaitRuns runs ->
+                "while "
+                        + kubectl(
+                                namespace, List.of("get", "cronjob", runs.cronJob(), "-o", "jsonpath={.status.active}"))
+                        + " | grep -q .; do sleep 3; done";
+            case Operation.AwaitTerminated pods ->
+                "while "
+                        + kubectl(
+                                namespace,
+                                List.of("get", "pods", pods.selector(), "-o", "jsonpath={..deletionTimestamp}"))
+                        + " | grep -q .; do sleep 3; done";
+            case Operation.KeepReplicas keep -> keepReplicas(keep, namespace);
+            case Operation.RunJob run ->
+                "(echo "
+                        + KubectlText.word(
+                                "only statefulstack apply runs job/" + run.job().name()) + "; false)";
+            case Operation.Routine routine -> statefulstack(namespace, routine.command());
+            case Operation.CheckVolumes _ -> kubectl("", List.of("get", "storageclasses"));
+            case Operation.MoveVolumes move ->
+                move.set().pods().stream()
+                        .map(pod -> line(new Operation.ReplaceMember(move.set(), pod), namespace))
+                        .collect(Collectors.joining(" && "));
+            case Operation.ReplaceMember replace ->
+                statefulstack(namespace, List.of("replace", replace.pod(), "--delete-data"));
+            case Operation.Sleep sleep -> "sleep " + sleep.seconds();
+            case Operation.Apply apply -> apply(apply);
+            case Operation.Text(String line) -> KubectlText.inContext(context, line);
+        };
     }
 
     /** Only an object that was applied on the client side has a last applied manifest. */
@@ -109,8 +121,9 @@ case Operation.Text(String line) -> KubectlText.inContext(context, line);
         }
         String source = KubectlText.word(apply.source());
         String only = apply.selector().isEmpty() ? "" : " -l " + KubectlText.word(apply.selector());
-        Kustomized kustomized =
-                apply.documents().isEmpty() ? null : apply.documents().getFirst().kustomized();
+        Kustomized kustomized = apply.documents().isEmpty()
+                ? null
+                : apply.documents().getFirst().kustomized();
         Substitution substitution = apply.substitution();
         String filter = substitution == null ? "" : substitution.filter() + " | ";
         if (kustomized != null) {

@@ -208,7 +208,8 @@ public final class SecretNeeds {
             if (!other.namespace.equals(copy.namespace)
                     && !uses.isEmpty()
                     && copy.readers.stream()
-                            .allMatch(reader -> services.isCalledBy(uses.getFirst().workload(), reader))) {
+                            .allMatch(reader ->
+                                    services.isCalledBy(uses.getFirst().workload(), reader))) {
                 found.add(other);
             }
         }

@@ -29,7 +29,9 @@ public record ClientShell(List<String> interactive, UnaryOperator<List<String>> 
         List<String> connected = Lists.concat(List.of(client), options);
         return new ClientShell(
                 connected,
-                typed -> typed.getFirst().equals(client) ? Lists.concat(connected, typed.subList(1, typed.size())) : typed,
+                typed -> typed.getFirst().equals(client)
+                        ? Lists.concat(connected, typed.subList(1, typed.size()))
+                        : typed,
                 Lists.concat(List.of(client), List.of(exampleArguments)));
     }
 

@@ -14,10 +14,6 @@ public final class ContainerUsage {
     private static final String MEMORY =
             "grep -shE '^(anon|rss|shmem) ' /sys/fs/cgroup/memory.stat /sys/fs/cgroup/memory/memory.stat; ";
 
-    /** A row has the local address, the remote one, and the state, in which 01 is ESTABLISHED. */
-    private static final String CONNECTIONS =
-            "echo connections $(grep -shE ':(%s) [0-9A-F:]+ 01 ' /proc/net/tcp /proc/net/tcp6 | wc -l)";
-
     private ContainerUsage() {}
 
     /** Returns the check of a server that may fill its container, and whose connections are counted elsewhere or do not matter. */
@@ -48,7 +44,14 @@ public final class ContainerUsage {
                 .collect(Collectors.joining("|"));
         return HealthCheck.of(
                 server.text("name"),
-                List.of("sh", "-c", first + MEMORY + CONNECTIONS.formatted(numbers)),
+                // A row has the local address, the remote one, and the state, in which 01 is ESTABLISHED.
+                List.of(
+                        "sh",
+                        "-c",
+                        first
+                                + MEMORY
+                                + "echo connections $(grep -shE ':(%s) [0-9A-F:]+ 01 ' /proc/net/tcp /proc/net/tcp6 | wc -l)"
+                                        .formatted(numbers)),
                 "(?m)^connections \\d+$",
                 answer -> List.of());
     }

@@ -146,15 +146,15 @@ public final class Documents {
 
     private static void names(Node node, Document document, Map<String, Set<Document>> found) {
         switch (node) {
-case MapNode map -> map.entries().forEach(entry -> names(entry.value(), document, found));
-case ListNode list -> list.items().forEach(item -> names(item, document, found));
-case ScalarNode scalar -> {
-for (String name : names(scalar.text())) {
-                found.computeIfAbsent(document.namespace() + "/" + name, key -> new LinkedHashSet<>())
-                        .add(document);
+            case MapNode map -> map.entries().forEach(entry -> names(entry.value(), document, found));
+            case ListNode list -> list.items().forEach(item -> names(item, document, found));
+            case ScalarNode scalar -> {
+                for (String name : names(scalar.text())) {
+                    found.computeIfAbsent(document.namespace() + "/" + name, key -> new LinkedHashSet<>())
+                            .add(document);
+                }
             }
-}
-}
+        }
     }
 
     /** The possible object names in a string: its words, each up to its first dot. */

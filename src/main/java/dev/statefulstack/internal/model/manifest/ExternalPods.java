@@ -92,7 +92,8 @@ public record ExternalPods(Map<String, String> selector, List<Env> env, List<Sto
     private static String lineOf(Env variable) {
         return switch (variable.source()) {
             case Env.SecretKey key -> line("secret", variable.name(), key.secret(), key.key());
-            case Env.ConfigKey key -> line("config", variable.name(), key.configMap(), key.key(), Boolean.toString(key.optional()));
+            case Env.ConfigKey key ->
+                line("config", variable.name(), key.configMap(), key.key(), Boolean.toString(key.optional()));
             case Env.Self self -> line("pod", variable.name(), self.name());
             case Env.Text text -> line("value", variable.name(), text.text());
             default -> throw new IllegalStateException(variable.source() + " was not resolved to a string");

@@ -49,7 +49,7 @@ public final class Nodes {
             for (Node item : list.items()) {
                 found.addAll(all(item, path));
             }
-            return found;
+            return List.copyOf(found);
         }
         int dot = path.indexOf('.');
         Node next = find(from, dot < 0 ? path : path.substring(0, dot));

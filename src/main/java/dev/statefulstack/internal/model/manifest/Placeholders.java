@@ -125,28 +125,28 @@ public final class Placeholders {
     /** @param isForPod whether it is in one of {@link #FOR_THE_POD} */
     private void add(Node node, String field, boolean isForPod) {
         switch (node) {
-case MapNode map -> {
-for (MapNode.Entry entry : map.entries()) {
-                String key = entry.key().text();
-                add(entry.key(), "", isForPod);
-                add(entry.value(), key, isForPod || FOR_THE_POD.contains(key));
+            case MapNode map -> {
+                for (MapNode.Entry entry : map.entries()) {
+                    String key = entry.key().text();
+                    add(entry.key(), "", isForPod);
+                    add(entry.value(), key, isForPod || FOR_THE_POD.contains(key));
+                }
             }
-}
-case ListNode list -> list.items().forEach(item -> add(item, field, isForPod));
-case ScalarNode scalar -> {
-Matcher found = pattern.matcher(scalar.text());
-            while (found.find()) {
-                boolean isWhole = found.group().equals(scalar.text().strip());
-                if (isPlaceholder(found, field, isForPod, isWhole)) {
-                    texts.add(found.group());
-                    // The rest of a script or a configuration file can still be checked.
-                    if (isWhole || !isForPod) {
-                        unknownValues.add(scalar.position());
+            case ListNode list -> list.items().forEach(item -> add(item, field, isForPod));
+            case ScalarNode scalar -> {
+                Matcher found = pattern.matcher(scalar.text());
+                while (found.find()) {
+                    boolean isWhole = found.group().equals(scalar.text().strip());
+                    if (isPlaceholder(found, field, isForPod, isWhole)) {
+                        texts.add(found.group());
+                        // The rest of a script or a configuration file can still be checked.
+                        if (isWhole || !isForPod) {
+                            unknownValues.add(scalar.position());
+                        }
                     }
                 }
             }
-}
-}
+        }
     }
 
     private boolean isPlaceholder(Matcher found, String field, boolean isForPod, boolean isWhole) {

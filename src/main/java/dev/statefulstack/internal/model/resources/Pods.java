@@ -294,6 +294,7 @@ final class Pods {
         return vars;
     }
 
+    @SuppressWarnings("IfChainToSwitch") // linking a pattern switch would slow down every start
     private static EnvVarSource source(Env.Source wanted) {
         EnvVarSource source = new EnvVarSource();
         if (wanted instanceof Env.Self self) {

@@ -23,7 +23,6 @@ import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;

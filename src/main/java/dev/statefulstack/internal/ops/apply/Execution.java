@@ -70,8 +70,7 @@ final class Execution {
 
     /** @param awaitsAll whether the last turn also awaits unchanged workloads */
     void run(boolean awaitsAll) {
-        boolean isLast =
-                schedule.equals(proposal.schedules().getLast());
+        boolean isLast = schedule.equals(proposal.schedules().getLast());
         List<Document> awaited = awaited(isLast && awaitsAll);
         int last = schedule.steps().size();
         LastApplied.record(

@@ -11,7 +11,7 @@ import java.util.Comparator;
 record Position(int step, int action) {
     static final Position START = before(0);
     static final Comparator<Position> ORDER =
-            Comparator.comparing(Position::step).thenComparing(Position::action);
+            Comparator.comparingInt(Position::step).thenComparingInt(Position::action);
 
     static Position before(int step) {
         return new Position(step, -1);

@@ -49,7 +49,9 @@ public record ClusterJob(Kube kube, Timer timer, Waiter waiter, String namespace
             waiter.workOn(read.documents());
             last.clear();
             read.documents().forEach(live -> last.add(new WorkloadStatus(live)));
-            if (last.isEmpty() || last.getFirst().isComplete() || last.getFirst().hasFailed()) {
+            if (last.isEmpty()
+                    || last.getFirst().isComplete()
+                    || last.getFirst().hasFailed()) {
                 return Waiter.Poll.DONE;
             }
             if (awaitsStart.get() && timer.hasPassed(START, start)) {

@@ -85,7 +85,8 @@ public final class ActionRunner {
             case Operation.Apply apply -> apply(apply.documents());
             case Operation.AwaitCapacity capacity -> until(action, () -> capacity(action, capacity));
             case Operation.RunJob(Document job) -> jobs().run(job);
-            case Operation.KeepReplicas keep -> new ReplicaCount(cluster, Objects.requireNonNull(action.target())).keep(keep);
+            case Operation.KeepReplicas keep ->
+                new ReplicaCount(cluster, Objects.requireNonNull(action.target())).keep(keep);
             default -> {
                 // Without a line it is a notice: the step's title was all.
                 if (!line.isEmpty()) {
@@ -98,19 +99,19 @@ public final class ActionRunner {
     private void logAndRun(Action action, String line) {
         log.line(line);
         switch (action.operation()) {
-case Write write -> write(action, write);
-case Operation.CheckSecrets _ -> check(action);
-case Operation.Exec exec -> execs.run(action, exec);
-case Operation.ExecWithId exec -> execs.runWithId(action, exec);
-case Operation.ExecWithSecret exec -> execs.runWithSecret(action, exec);
-case Operation.AwaitValue value -> execs.await(action, value);
-case Operation.DeleteRuns runs -> write(action, runs.with(activeJobs(action, runs.cronJob())));
-case Operation.AwaitRuns runs -> until(action, () -> idle(activeJobs(action, runs.cronJob())));
-case Operation.AwaitTerminated pods -> until(action, () -> terminated(action, pods));
-case Wait wait -> until(action, () -> await(action, wait));
-case Operation.Sleep sleep -> timer.sleep(Duration.ofSeconds(sleep.seconds()));
-default -> throw new IllegalArgumentException("only a person runs " + line);
-}
+            case Write write -> write(action, write);
+            case Operation.CheckSecrets _ -> check(action);
+            case Operation.Exec exec -> execs.run(action, exec);
+            case Operation.ExecWithId exec -> execs.runWithId(action, exec);
+            case Operation.ExecWithSecret exec -> execs.runWithSecret(action, exec);
+            case Operation.AwaitValue value -> execs.await(action, value);
+            case Operation.DeleteRuns runs -> write(action, runs.with(activeJobs(action, runs.cronJob())));
+            case Operation.AwaitRuns runs -> until(action, () -> idle(activeJobs(action, runs.cronJob())));
+            case Operation.AwaitTerminated pods -> until(action, () -> terminated(action, pods));
+            case Wait wait -> until(action, () -> await(action, wait));
+            case Operation.Sleep sleep -> timer.sleep(Duration.ofSeconds(sleep.seconds()));
+            default -> throw new IllegalArgumentException("only a person runs " + line);
+        }
     }
 
     public JobRunner jobs() {
@@ -139,7 +140,8 @@ default -> throw new IllegalArgumentException("only a person runs " + line);
                 .filter(document -> !WorkloadStatus.hasTtl(document))
                 .toList();
         if (!lacking.isEmpty()) {
-            throw StoppedException.failed("kubectl cannot apply " + lacking.getFirst() + ": " + Kube.withoutEffect(result));
+            throw StoppedException.failed(
+                    "kubectl cannot apply " + lacking.getFirst() + ": " + Kube.withoutEffect(result));
         }
     }
 

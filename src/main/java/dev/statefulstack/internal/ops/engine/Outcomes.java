@@ -30,8 +30,9 @@ record Outcomes(UnaryOperator<String> redaction) {
             List<String> lines = output.lines()
                     .filter(line -> matches(action.pendingPattern(), line))
                     .toList();
-            String first =
-                    lines.isEmpty() ? "not yet" : redaction.apply(lines.getFirst().strip());
+            String first = lines.isEmpty()
+                    ? "not yet"
+                    : redaction.apply(lines.getFirst().strip());
             return Poll.pending(first + (lines.size() > 1 ? " (and " + (lines.size() - 1) + " more)" : ""));
         }
         if (!result.isSuccess()) {

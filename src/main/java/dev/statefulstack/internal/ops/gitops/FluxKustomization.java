@@ -73,8 +73,9 @@ record FluxKustomization(Document live) implements Reconciler {
                         source.getOrDefault("namespace", live.namespace()),
                         "gitrepositories.source.toolkit.fluxcd.io/" + source.get("name"))
                 : List.of();
-        String revision =
-                repositories.isEmpty() ? "" : Nodes.text(repositories.getFirst().root(), "status", "artifact", "revision");
+        String revision = repositories.isEmpty()
+                ? ""
+                : Nodes.text(repositories.getFirst().root(), "status", "artifact", "revision");
         return new Commit(revision.substring(revision.lastIndexOf(':') + 1), Nodes.text(live.root(), "spec", "path"));
     }
 

@@ -10,7 +10,6 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

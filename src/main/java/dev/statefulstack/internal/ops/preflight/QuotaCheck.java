@@ -104,24 +104,32 @@ final class QuotaCheck {
 
     private void follow(Operation operation, Document target) {
         switch (operation) {
-case Write.Scale scale -> admit(resize(new Workload(target), scale.replicas(), false), added);
-case Operation.RunJob run -> runJob(run.job().name(), new Workload(run.job()));
-case Write.CreateJob create -> Workload.in(preflight.after).stream()
-                    .filter(each -> each.document().kind().equals("CronJob")
-                            && each.name().equals(create.cronJob())
-                            && each.namespace().equals(namespace))
-                    .forEach(cronJob -> runJob(create.name(), cronJob));
-case Operation.AwaitCapacity capacity -> list("persistentvolumeclaims").stream()
-                    .filter(claim -> capacity.claims().contains(claim.name()))
-                    .forEach(claim -> {
-                        QuotaUsage growth = QuotaUsage.ofClaim(Claims.storageClass(claim.root()), capacity.bytes())
-                                .minus(QuotaUsage.ofClaim(claim));
-                        added = added.plus(growth);
-                        admit(growth, added);
-                    });
-case Write.DeletePod _, Write.RolloutRestart _, Write.RestartAt _, Operation.MoveVolumes _, Operation.ReplaceMember _ -> Workload.in(List.of(target)).forEach(workload -> admit(resize(workload, workload.replicas(), true), added));
-default -> {}
-}
+            case Write.Scale scale -> admit(resize(new Workload(target), scale.replicas(), false), added);
+            case Operation.RunJob run -> runJob(run.job().name(), new Workload(run.job()));
+            case Write.CreateJob create ->
+                Workload.in(preflight.after).stream()
+                        .filter(each -> each.document().kind().equals("CronJob")
+                                && each.name().equals(create.cronJob())
+                                && each.namespace().equals(namespace))
+                        .forEach(cronJob -> runJob(create.name(), cronJob));
+            case Operation.AwaitCapacity capacity ->
+                list("persistentvolumeclaims").stream()
+                        .filter(claim -> capacity.claims().contains(claim.name()))
+                        .forEach(claim -> {
+                            QuotaUsage growth = QuotaUsage.ofClaim(Claims.storageClass(claim.root()), capacity.bytes())
+                                    .minus(QuotaUsage.ofClaim(claim));
+                            added = added.plus(growth);
+                            admit(growth, added);
+                        });
+            case Write.DeletePod _,
+                    Write.RolloutRestart _,
+                    Write.RestartAt _,
+                    Operation.MoveVolumes _,
+                    Operation.ReplaceMember _ ->
+                Workload.in(List.of(target))
+                        .forEach(workload -> admit(resize(workload, workload.replicas(), true), added));
+            default -> {}
+        }
     }
 
     private void apply(List<Document> manifests) {

@@ -23,7 +23,6 @@ import dev.statefulstack.internal.ops.live.Roles;
 import dev.statefulstack.internal.ops.members.Switchover;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -116,7 +116,7 @@ record UserChange(
             lines.add("  *** hides what looks like a secret. Replace it with the old user's value");
         }
         lines.add("  To rotate without these, add --accept-risk " + PERMISSIONS_LOST);
-        return lines;
+        return List.copyOf(lines);
     }
 
     private List<UserComparison.Loss> losses(StackName name, RotationValues.UserNames names, boolean hasBoth) {

@@ -79,7 +79,9 @@ final class Inspection {
         }
         List<X509Certificate> own = Pem.certificates(secret.text(SecretNeed.CERTIFICATE));
         List<X509Certificate> issuer = Pem.certificates(ca.text(SecretNeed.CERTIFICATE));
-        return !own.isEmpty() && !issuer.isEmpty() && Pem.isSignedBy(own.getFirst(), issuer.getFirst()) ? own.getFirst() : null;
+        return !own.isEmpty() && !issuer.isEmpty() && Pem.isSignedBy(own.getFirst(), issuer.getFirst())
+                ? own.getFirst()
+                : null;
     }
 
     List<SecretStatus> statuses() {

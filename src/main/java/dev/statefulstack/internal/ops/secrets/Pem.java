@@ -59,7 +59,7 @@ final class Pem {
         } catch (CertificateException | IllegalArgumentException e) {
             return List.of();
         }
-        return all;
+        return List.copyOf(all);
     }
 
     static boolean isSignedBy(X509Certificate certificate, X509Certificate issuer) {

@@ -735,7 +735,7 @@ public final class SystemSpec implements ServerFacts {
                         return shutdown.apply(set);
                     }
 
-                    /** The compatibility of data formats is unknown. */
+                    // The compatibility of data formats is unknown.
                     @Override
                     public boolean checksDowngrades() {
                         return false;

@@ -41,7 +41,7 @@ public final class Utf8Stream extends PrintStream {
     public static Utf8Stream to(PrintStream stream) {
         return stream instanceof Utf8Stream already
                 ? already
-                : new Utf8Stream(stream, stream == System.out || stream == System.err, null);
+                : new Utf8Stream(stream, stream.equals(System.out) || stream.equals(System.err), null);
     }
 
     /** The JVM's standard output. */

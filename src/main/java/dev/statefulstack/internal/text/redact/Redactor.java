@@ -149,10 +149,11 @@ public final class Redactor {
     public List<String> secretsOf(Node node) {
         List<String> secrets = new ArrayList<>();
         switch (node) {
-case MapNode map -> map.entries().forEach(entry -> secrets.addAll(secretsOf(entry.value())));
-case ListNode list -> list.items().forEach(item -> secrets.addAll(secretsOf(item)));
-case ScalarNode scalar -> spans(scalar).forEach(span -> secrets.add(scalar.text().substring(span.start(), span.end())));
-}
+            case MapNode map -> map.entries().forEach(entry -> secrets.addAll(secretsOf(entry.value())));
+            case ListNode list -> list.items().forEach(item -> secrets.addAll(secretsOf(item)));
+            case ScalarNode scalar ->
+                spans(scalar).forEach(span -> secrets.add(scalar.text().substring(span.start(), span.end())));
+        }
         return secrets;
     }
 

@@ -140,24 +140,25 @@ final class TreeScanner {
 
     private void data(Node node, String key, boolean isBase64) {
         switch (node) {
-case MapNode map -> {
-map.entries().forEach(entry -> {
-                known.addIdentifier(entry.key().text());
-                data(entry.value(), entry.key().text(), isBase64);
-            });
-}
-case ListNode list -> list.items().forEach(item -> data(item, key, isBase64));
-case ScalarNode scalar when !scalar.text().isEmpty() && !SecretNames.isReference(scalar.text()) -> {
-mark(scalar, List.of(new Span(0, scalar.text().length(), key, true)));
-            for (String value : List.of(scalar.text(), scalar.spelling(), isBase64 ? decoded(scalar.text()) : "")) {
-                known.add(value, Redactor.secrets(key, value));
-                if (looksGenerated(value.strip())) {
-                    known.addWhole(value.strip());
+            case MapNode map -> {
+                map.entries().forEach(entry -> {
+                    known.addIdentifier(entry.key().text());
+                    data(entry.value(), entry.key().text(), isBase64);
+                });
+            }
+            case ListNode list -> list.items().forEach(item -> data(item, key, isBase64));
+            case ScalarNode scalar
+            when !scalar.text().isEmpty() && !SecretNames.isReference(scalar.text()) -> {
+                mark(scalar, List.of(new Span(0, scalar.text().length(), key, true)));
+                for (String value : List.of(scalar.text(), scalar.spelling(), isBase64 ? decoded(scalar.text()) : "")) {
+                    known.add(value, Redactor.secrets(key, value));
+                    if (looksGenerated(value.strip())) {
+                        known.addWhole(value.strip());
+                    }
                 }
             }
-}
-case ScalarNode _ -> {}
-}
+            case ScalarNode _ -> {}
+        }
     }
 
     /** Secrets also hold hosts, ports and user names, which other messages and commands need to show. */

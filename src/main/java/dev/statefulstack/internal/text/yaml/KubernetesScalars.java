@@ -21,35 +21,19 @@ final class KubernetesScalars {
     private KubernetesScalars() {}
 
     static ScalarNode read(String plain, Position position) {
-        switch (plain) {
-            case "", "~", "null", "Null", "NULL" -> {
-                return new ScalarNode(Kind.NULL, "null", position, plain);
-            }
-            case "y", "Y", "yes", "Yes", "YES", "true", "True", "TRUE", "on", "On", "ON" -> {
-                return new ScalarNode(Kind.BOOLEAN, "true", position, plain);
-            }
-            case "n", "N", "no", "No", "NO", "false", "False", "FALSE", "off", "Off", "OFF" -> {
-                return new ScalarNode(Kind.BOOLEAN, "false", position, plain);
-            }
-            case ".nan",
-                    ".NaN",
-                    ".NAN",
-                    ".inf",
-                    ".Inf",
-                    ".INF",
-                    "+.inf",
-                    "+.Inf",
-                    "+.INF",
-                    "-.inf",
-                    "-.Inf",
-                    "-.INF" -> {
-                return new ScalarNode(Kind.FLOAT, plain, position);
-            }
+        return switch (plain) {
+            case "", "~", "null", "Null", "NULL" -> new ScalarNode(Kind.NULL, "null", position, plain);
+            case "y", "Y", "yes", "Yes", "YES", "true", "True", "TRUE", "on", "On", "ON" ->
+                new ScalarNode(Kind.BOOLEAN, "true", position, plain);
+            case "n", "N", "no", "No", "NO", "false", "False", "FALSE", "off", "Off", "OFF" ->
+                new ScalarNode(Kind.BOOLEAN, "false", position, plain);
+            case ".nan", ".NaN", ".NAN", ".inf", ".Inf", ".INF", "+.inf", "+.Inf", "+.INF", "-.inf", "-.Inf", "-.INF" ->
+                new ScalarNode(Kind.FLOAT, plain, position);
             default -> {
                 ScalarNode number = plain.length() <= LONGEST_NUMBER ? number(plain, position) : null;
-                return number == null ? new ScalarNode(Kind.STRING, plain, position) : number;
+                yield number == null ? new ScalarNode(Kind.STRING, plain, position) : number;
             }
-        }
+        };
     }
 
     /** Whether it is NaN or infinity, which JSON cannot represent. */

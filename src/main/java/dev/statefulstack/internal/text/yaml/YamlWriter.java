@@ -111,6 +111,7 @@ public final class YamlWriter {
     }
 
     /** Writes the value after a key's colon. */
+    @SuppressWarnings("IfChainToSwitch") // linking a pattern switch would slow down every start
     private void value(Node value, int indent, boolean last) {
         if (value instanceof ScalarNode scalar) {
             out.append(' ');
@@ -142,6 +143,7 @@ public final class YamlWriter {
     }
 
     /** Writes the item after a dash: maps and lists begin on the same line. */
+    @SuppressWarnings("IfChainToSwitch") // linking a pattern switch would slow down every start
     private void item(Node item, int indent, boolean last) {
         if (item instanceof ScalarNode scalar) {
             scalar(scalar, indent, last);

@@ -8,20 +8,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DataPlacesTest {
-    private static final String SET = """
-            apiVersion: apps/v1
-            kind: StatefulSet
-            metadata: {name: bookie}
-            spec:
-              selector: {matchLabels: {app: a}}
-              template:
-                metadata: {labels: {app: a}}
-                spec:
-                  containers:
-                  - {name: bookie, image: "apache/bookkeeper:%s", volumeMounts: [{name: data, mountPath: %s}]}
-              volumeClaimTemplates: [{metadata: {name: data}}]
-            """;
-
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             4.17.4 | /data/bookkeeper     | ''
@@ -33,7 +19,19 @@ class DataPlacesTest {
             latest | /ledgers             | mount the PVC at /data/bookkeeper before version 4.18.0, and at /opt/bookkeeper/data from that version on
             """)
     void theDataDirectoryDependsOnTheVersion(String tag, String mount, String fix) {
-        assertThat(StatefulStack.lint().text("a.yaml", SET.formatted(tag, mount)).run().findings().stream()
+        assertThat(StatefulStack.lint().text("a.yaml", """
+                apiVersion: apps/v1
+                kind: StatefulSet
+                metadata: {name: bookie}
+                spec:
+                  selector: {matchLabels: {app: a}}
+                  template:
+                    metadata: {labels: {app: a}}
+                    spec:
+                      containers:
+                      - {name: bookie, image: "apache/bookkeeper:%s", volumeMounts: [{name: data, mountPath: %s}]}
+                  volumeClaimTemplates: [{metadata: {name: data}}]
+                """.formatted(tag, mount)).run().findings().stream()
                         .filter(finding -> finding.id().equals("data-beside-volume"))
                         .map(Finding::fix)
                         .findFirst()

@@ -355,7 +355,7 @@ final class FieldProbes {
         }
         supported.remove("");
         if (!supported.isEmpty()) {
-            return supported;
+            return Collections.unmodifiableSet(supported);
         }
         Matcher words = Pattern.compile("[A-Za-z][A-Za-z0-9.-]*").matcher(message);
         Set<String> named = new TreeSet<>();

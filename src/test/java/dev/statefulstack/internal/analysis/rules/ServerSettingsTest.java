@@ -30,9 +30,9 @@ class ServerSettingsTest {
     /** Where the script puts the jars. Those of the test images are of other patch versions, with other settings. */
     private static final Path SERVERS = Path.of("target/settings");
 
-    private static final Comparator<String> BY_NUMBER = Comparator.comparing(
+    private static final Comparator<String> BY_NUMBER = Comparator.comparingInt(
                     (String version) -> Version.parse(version).major())
-            .thenComparing(version -> Version.parse(version).minor());
+            .thenComparingInt(version -> Version.parse(version).minor());
 
     @ParameterizedTest
     @ValueSource(

@@ -31,7 +31,8 @@ class ClustersTest {
         List<File> manifests = new ArrayList<>();
         for (int i = 0; i < files.length; i += 2) {
             byte[] text = files[i + 1].getBytes(StandardCharsets.UTF_8);
-            MapNode root = YamlReader.read(files[i], text).documents().getFirst().root();
+            MapNode root =
+                    YamlReader.read(files[i], text).documents().getFirst().root();
             manifests.add(new File(files[i], root));
         }
         clusters.add(manifests);

@@ -102,7 +102,12 @@ class DescriptionTest {
     void itFollowsEdits() {
         String yaml = DB.edit(StatefulSet.class, "db", set -> {
                     set.getMetadata().setAnnotations(Map.of("team", "data"));
-                    set.getSpec().getTemplate().getSpec().getContainers().getFirst().setName("server");
+                    set.getSpec()
+                            .getTemplate()
+                            .getSpec()
+                            .getContainers()
+                            .getFirst()
+                            .setName("server");
                 })
                 .yaml();
 

@@ -190,18 +190,17 @@ class ActionRunnerTest {
                 .filter(each -> each.kind().equals("Job"))
                 .findFirst()
                 .orElseThrow();
-        String live = """
-                {apiVersion: batch/v1, kind: Job, metadata: {name: %s, namespace: shop}}
-                ---
-                {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: etcd, namespace: shop}, spec: {replicas: 3},
-                 status: {replicas: 3, updatedReplicas: 3, readyReplicas: %d}}
-                """;
         // A pod every four minutes, with a timeout of five.
         cluster.answers(" wait ", error("error: timed out"))
                 .answers(
                         " get ",
                         IntStream.rangeClosed(0, 240)
-                                .mapToObj(i -> ok(live.formatted(job.name(), i / 80)))
+                                .mapToObj(i -> ok("""
+                                        {apiVersion: batch/v1, kind: Job, metadata: {name: %s, namespace: shop}}
+                                        ---
+                                        {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: etcd, namespace: shop}, spec: {replicas: 3},
+                                         status: {replicas: 3, updatedReplicas: 3, readyReplicas: %d}}
+                                        """.formatted(job.name(), i / 80)))
                                 .toArray(Kube.Result[]::new));
         ActionRunner runner =
                 new ActionRunner(cluster.cluster(), cluster.waiter, cluster.log, Plans.TIMEOUT, text -> text);

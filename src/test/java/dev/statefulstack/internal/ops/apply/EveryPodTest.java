@@ -84,7 +84,7 @@ class EveryPodTest {
 
     private record Exemption(String reason, Predicate<Subject> covers) {}
 
-    private record Reach(String option, Predicate<Subject> holds, List<Exemption> exemptions) {
+    record Reach(String option, Predicate<Subject> holds, List<Exemption> exemptions) {
         @Override
         public String toString() {
             return option;
@@ -204,9 +204,8 @@ class EveryPodTest {
         List<Document> documents = manifests(stacks).documents();
         List<Workload> all = new ArrayList<>(Workload.in(documents));
         List<MapNode> jobs = new ArrayList<>(ListJobs.of(documents));
-        all.forEach(each ->
-                jobs.add(new ProbeJob(each, List.of(Nodes.text(each.containers().getFirst(), "image")), List.of())
-                        .manifest()));
+        all.forEach(each -> jobs.add(
+                new ProbeJob(each, List.of(Nodes.text(each.containers().getFirst(), "image")), List.of()).manifest()));
         for (Step step : Changes.between(
                         manifests(List.of(db.image("example/patroni:17.9"))),
                         manifests(List.of(db.image("example/patroni:18.6"))))

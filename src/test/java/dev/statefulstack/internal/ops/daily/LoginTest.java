@@ -74,8 +74,7 @@ class LoginTest implements Foreground {
     @Override
     public int follow(List<String> words, Consumer<String> lines) {
         if (listens) {
-            lines.accept("Forwarding from 127.0.0.1:4000 -> "
-                    + words.getLast().substring(1));
+            lines.accept("Forwarding from 127.0.0.1:4000 -> " + words.getLast().substring(1));
         }
         return 0;
     }

@@ -41,34 +41,6 @@ final class RunningShop implements Kube {
 
     private static final Map<String, String> CERTIFICATE = DatedSecrets.foreign(List.of("server"), 0);
 
-    private static final String POD = """
-            ---
-            apiVersion: v1
-            kind: Pod
-            metadata: {name: %s, namespace: "%s", labels: %s}
-            spec: {nodeName: node-%s}
-            status:
-              phase: Running
-              conditions: [{type: Ready, status: "True"}]
-              containerStatuses: [{name: %s, restartCount: 0, state: {running: {}}}]
-            """;
-
-    private static final String RESYNC = """
-            ---
-            apiVersion: v1
-            kind: Pod
-            metadata: {name: %s-1, namespace: "%s", labels: %s}
-            spec: {containers: [{name: resync, volumeMounts: [{mountPath: %s}]}]}
-            status: {phase: Succeeded}
-            """;
-    private static final String PATRONI = """
-            {"members": [{"name": "db-0", "role": "replica", "state": "streaming", "lag": 3200000}, \
-            {"name": "db-1", "role": "leader", "state": "running"}, \
-            {"name": "db-2", "role": "sync_standby", "state": "streaming", "lag": 0}]}
-            {"state": "running", "role": "%s"}
-            replica 200 200 0
-            """;
-
     private static final String QUORUM = """
             NodeId\tDirectoryId           \tLogEndOffset\tLag\tLastFetchTimestamp\tLastCaughtUpTimestamp\tStatus  \t
             2     \tAAAAAAAAAAAAAAAAAAAAAA\t900         \t0  \t1700000000000     \t1700000000000        \tLeader  \t
@@ -92,11 +64,18 @@ final class RunningShop implements Kube {
     RunningShop(String manifests) {
         Workload.in(Snapshot.ofText("manifests", manifests).documents()).stream()
                 .filter(each -> each.name().endsWith("-resync"))
-                .forEach(each -> resyncPods.append(RESYNC.formatted(
-                        each.name(),
-                        each.namespace(),
-                        each.podLabels().toString().replace("=", ": "),
-                        SecurePaths.DESIRED_STATE)));
+                .forEach(each -> resyncPods.append("""
+                        ---
+                        apiVersion: v1
+                        kind: Pod
+                        metadata: {name: %s-1, namespace: "%s", labels: %s}
+                        spec: {containers: [{name: resync, volumeMounts: [{mountPath: %s}]}]}
+                        status: {phase: Succeeded}
+                        """.formatted(
+                                each.name(),
+                                each.namespace(),
+                                each.podLabels().toString().replace("=", ": "),
+                                SecurePaths.DESIRED_STATE)));
         StringBuilder all = new StringBuilder(manifests);
         for (Workload set : Workload.statefulSetsIn(Snapshot.ofText("manifests", requested(manifests, "statefulsets"))
                 .documents())) {
@@ -104,7 +83,17 @@ final class RunningShop implements Kube {
             String labels = set.podLabels().toString().replace("=", ": ");
             set.pods()
                     .forEach(pod -> all.append(
-                            POD.formatted(pod, set.namespace(), labels, pod.replaceAll(".*-", ""), container)));
+                            """
+                                    ---
+                                    apiVersion: v1
+                                    kind: Pod
+                                    metadata: {name: %s, namespace: "%s", labels: %s}
+                                    spec: {nodeName: node-%s}
+                                    status:
+                                      phase: Running
+                                      conditions: [{type: Ready, status: "True"}]
+                                      containerStatuses: [{name: %s, restartCount: 0, state: {running: {}}}]
+                                    """.formatted(pod, set.namespace(), labels, pod.replaceAll(".*-", ""), container)));
         }
         objects = all.toString()
                 .replaceAll("(kind: CronJob\n)(metadata:\n  name: \\S+-backup\n)", "$1" + succeeded(5) + "$2")
@@ -218,7 +207,13 @@ final class RunningShop implements Kube {
             return "anon 104857600\nshmem 524288000\nconnections 12\n";
         }
         if (call.contains("-- python3")) {
-            return PATRONI.formatted(call.contains(" db-1 ") ? "primary" : "replica");
+            return """
+                    {"members": [{"name": "db-0", "role": "replica", "state": "streaming", "lag": 3200000}, \
+                    {"name": "db-1", "role": "leader", "state": "running"}, \
+                    {"name": "db-2", "role": "sync_standby", "state": "streaming", "lag": 0}]}
+                    {"state": "running", "role": "%s"}
+                    replica 200 200 0
+                    """.formatted(call.contains(" db-1 ") ? "primary" : "replica");
         }
         if (call.contains("-cli ")) {
             return call.contains("info sentinel")

@@ -222,7 +222,8 @@ class DriftTest {
                                 ? pod.get()
                                 : words.contains("statefulsets")
                                         ? objects
-                                        : YamlWriter.write(List.of(job.getFirst().root())),
+                                        : YamlWriter.write(
+                                                List.of(job.getFirst().root())),
                 "");
         Timer timer = new Timer() {
             private Duration now = Duration.ZERO;

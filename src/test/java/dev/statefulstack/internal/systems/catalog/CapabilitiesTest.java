@@ -276,8 +276,10 @@ class CapabilitiesTest {
             assertThat(open.secure(phase).findings()).extracting(Finding::id).contains("secure-incomplete");
             assertThat(documents(open.secure(phase).yaml()))
                     .filteredOn(document -> document.kind().equals("NetworkPolicy"))
-                    .anyMatch(policy ->
-                            Nodes.maps(policy.root(), "spec", "ingress").getFirst().get("from") == null);
+                    .anyMatch(policy -> Nodes.maps(policy.root(), "spec", "ingress")
+                                    .getFirst()
+                                    .get("from")
+                            == null);
         }
     }
 

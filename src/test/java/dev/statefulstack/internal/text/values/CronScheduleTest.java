@@ -18,14 +18,6 @@ import tools.jackson.databind.ObjectMapper;
 
 class CronScheduleTest {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String CRON_JOB = """
-            apiVersion: batch/v1
-            kind: CronJob
-            metadata: {name: report, namespace: shop}
-            spec:
-              schedule: %s
-              jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: "a:1"}]}}}}
-            """;
 
     private static ApplicationStack stack(String schedule) {
         return StatefulStack.cronJob("report", schedule)
@@ -35,7 +27,14 @@ class CronScheduleTest {
     }
 
     private static String manifest(String schedule) {
-        return CRON_JOB.formatted(JSON.writeValueAsString(schedule));
+        return """
+                apiVersion: batch/v1
+                kind: CronJob
+                metadata: {name: report, namespace: shop}
+                spec:
+                  schedule: %s
+                  jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: "a:1"}]}}}}
+                """.formatted(JSON.writeValueAsString(schedule));
     }
 
     private static List<Finding> lint(String yaml) {

@@ -88,7 +88,9 @@ class SourcesTest {
     void utf16WithAMarkIsRead() {
         for (String mark : List.of("UTF-16LE", "UTF-16BE")) {
             byte[] bytes = "\uFEFFa: ü\n".getBytes(java.nio.charset.Charset.forName(mark));
-            assertThat(Nodes.text(documents(bytes).getFirst().root(), "a")).as(mark).isEqualTo("ü");
+            assertThat(Nodes.text(documents(bytes).getFirst().root(), "a"))
+                    .as(mark)
+                    .isEqualTo("ü");
         }
     }
 
