@@ -61,7 +61,7 @@ enum FrameworkSuite {
                         .without(VARIABLES, "No permissions to access a key", "\"status\":500"),
                 FrameworkClient.of("Spring Session, indexed", "indexed", indexed)
                         .withoutGrant("allKeys", "No permissions to access a channel"),
-                FrameworkClient.of("Redisson 4.8", "locks", "redisson/Locks.java")
+                FrameworkClient.of("Redisson 4.9", "locks", "redisson/Locks.java")
                         .withoutGrant("allKeys", "RESULT lock: ok", "RESULT unlock: org.redisson", "NOPERM"),
                 FrameworkClient.of("Celery 5.7", "celery", "tasks.py").withoutGrant("allKeys", "NoPermissionError"),
                 FrameworkClient.of("RQ 3.1", "jobs", "valkey_clients.py jobs")
@@ -139,7 +139,7 @@ enum FrameworkSuite {
         return List.of(
                 FrameworkClient.of("Flyway", "flyway", "migrations/Migrations.java --spring.liquibase.enabled=false"),
                 FrameworkClient.of(
-                        "Liquibase 4.33",
+                        "Liquibase 5.0",
                         "liquibase",
                         "migrations/Migrations.java --spring.flyway.enabled=false --spring.liquibase.analytics-enabled=false"),
                 FrameworkClient.of("SQLAlchemy 2.1, with psycopg", "alchemy", "postgresql_clients.py with_psycopg")
