@@ -1,5 +1,5 @@
 module statefulstack.dev/kube
 
-go 1.26.0
+go 1.27.0
 
-require github.com/fluxcd/pkg/envsubst v1.7.1
+require github.com/fluxcd/pkg/envsubst v1.10.0

@@ -1,3 +1,4 @@
+// Old on purpose: the oldest Kubernetes that we support, with the Go line of its own module.
 module statefulstack.dev/kube
 
 go 1.21

@@ -5,7 +5,7 @@
 #   programs.sh path PROGRAM       where it is or would be
 #   programs.sh sources MODULE     the directory of a built controller's Go module, which has its CRDs
 #   programs.sh go ARGUMENT...     Go with the options of these builds, so that what it has compiled for them serves others too
-#   programs.sh pin VERSION FILE   writes FILE.mod and FILE.sum anew for another version of Kubernetes. FILE is go or oldest
+#   programs.sh pin VERSION FILE   writes FILE.mod and FILE.sum anew for another version of Kubernetes, with the same Go. FILE is go or oldest
 #
 # PROGRAM is check (the newest version of Kubernetes), check-oldest, cluster, kubectl, helm, state-metrics, or flux. They lie in the user's cache, so that every
 # checkout with the same sources finds them.
@@ -28,18 +28,13 @@ modules() {
   esac
 }
 
-# The controllers need a newer Go than Kubernetes does. Go downloads it.
-toolchain() {
-  if [ "$(modules "$1")" = controllers ]; then sed -n 's/^go /go/p' controllers.mod; else go env GOTOOLCHAIN; fi
-}
-
 sources() {
-  GOTOOLCHAIN=$(toolchain argocd) go list -modfile controllers.mod -m -f '{{.Dir}}' "$1"
+  go list -modfile controllers.mod -m -f '{{.Dir}}' "$1"
 }
 
 package() {
   case $1 in
-    helm) echo helm.sh/helm/v3/cmd/helm ;;
+    helm) echo helm.sh/helm/v4/cmd/helm ;;
     # Not a part of the cluster: tests call it thousands of times, and a program with all servers in it starts slowly.
     kubectl) echo k8s.io/kubernetes/cmd/kubectl ;;
     state-metrics) echo k8s.io/kube-state-metrics/v2 ;;
@@ -66,7 +61,7 @@ build() {
     until [ -x "$binary" ] || has_lock; do sleep 2; done
     if [ -x "$binary" ]; then continue; fi
     echo "building $program from its sources; the first time takes some minutes" >&2
-    GOTOOLCHAIN=$(toolchain "$program") quick_go build -modfile "$(modules "$program").mod" -o "$binary.$$" -ldflags "-s -w $(version "$program")" "$(package "$program")"
+    quick_go build -modfile "$(modules "$program").mod" -o "$binary.$$" -ldflags "-s -w $(version "$program")" "$(package "$program")"
     # Other checkouts may still use theirs.
     find "$folder" -name "$program-????????????????" -mtime +7 -delete
     mv "$binary.$$" "$binary"
@@ -88,14 +83,13 @@ has_lock() {
 
 # The published Kubernetes requires its own libraries as v0.0.0; their real version has the same minor and patch.
 pin() {
-  local version=$1 file=$2 mod library others
+  local version=$1 file=$2 mod library header others
+  header=$(sed '/^go /q' "$file.mod")
   # These have versions of their own, and keep them.
-  others=$(grep -oE '(github.com/coredns/coredns|helm.sh/helm/v3|k8s.io/kube-state-metrics/v2|sigs.k8s.io/kube-network-policies) v[0-9.]+' "$file.mod" | sed 's/^/require /' || true)
+  others=$(grep -oE '(github.com/coredns/coredns|go.etcd.io/etcd/server/v3|helm.sh/helm/v4|k8s.io/kube-state-metrics/v2|sigs.k8s.io/kube-network-policies) v[0-9.]+' "$file.mod" | sed 's/^/require /' || true)
   mod=$(cd / && go mod download -json "k8s.io/kubernetes@v$version" | sed -n 's/.*"GoMod": "\(.*\)".*/\1/p')
   {
-    printf 'module statefulstack.dev/kube\n\n'
-    grep '^go ' "$mod"
-    printf '\nrequire k8s.io/kubernetes v%s\n%s\n\nreplace (\n' "$version" "$others"
+    printf '%s\n\nrequire k8s.io/kubernetes v%s\n%s\n\nreplace (\n' "$header" "$version" "$others"
     for library in $(sed -n 's/^\t\(k8s.io\/[a-z-]*\) v0\.0\.0$/\1/p' "$mod" | sort) k8s.io/sample-cli-plugin; do
       printf '\t%s => %s v0.%s\n' "$library" "$library" "${version#1.}"
     done
