@@ -15,11 +15,11 @@ folder() {
 }
 
 if [ "${1-}" = gateway ]; then
-  gateway=$(folder sigs.k8s.io/gateway-api@v1.5.1 h1:RqVRIlkhLhUO8wOHKTLnTJA6o/1un4po4/6M1nRzdd0=)
+  gateway=$(folder sigs.k8s.io/gateway-api@v1.7.1 h1:x+WlsLk2TOmma3KpSeZqqkGXgxLsgD4CWiEiRFdIXS0=)
   echo "$gateway/config/crd/standard/gateway.networking.k8s.io_tlsroutes.yaml"
   exit
 fi
 secrets=$(folder github.com/external-secrets/external-secrets@v1.3.2 h1:u2J8RjlHIeF0oZCqtl92adI/uZWUwOesJIDkfql6LqQ=)
-certificates=$(folder github.com/cert-manager/cert-manager@v1.19.6 h1:HxoNU9l0/K3nuNT6lzWpXPj13+fl6nxjNUPJ+8JC+fI=)
+certificates=$(folder github.com/cert-manager/cert-manager@v1.22.0 h1:njxhmdsMEFv2dUChCbyZfQyFaSUXQ5g3XE/fjayFkn4=)
 printf '%s\n' "$secrets"/config/crds/bases/{external-secrets.io_externalsecrets,generators.external-secrets.io_passwords}.yaml \
   "$certificates"/deploy/crds/cert-manager.io_{certificates,issuers}.yaml
