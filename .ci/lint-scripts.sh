@@ -17,14 +17,36 @@ for script in "${shell[@]}"; do
     sed "s#^-:#$script:#" || failed=1
 done
 
+ours=$(<.python-version)
+tools=${XDG_CACHE_HOME:-$HOME/.cache}/statefulstack/python-linters-$ours
+python3 -m venv "$tools"
+"$tools/bin/pip" install --quiet --disable-pip-version-check ruff==0.17.9 mypy==2.5.0
+
+# Prints the oldest Python that runs a script. A program in a server's image has that image's Python.
+python_of() {
+  case $1 in
+    templates/cassandra/*) echo 3.11 ;;           # cassandra:4.1
+    templates/*) echo 3.10 ;;                     # timescale/timescaledb-ha
+    src/test/resources/frameworks/*) echo 3.13 ;; # Debian 13
+    *) echo "$ours" ;;
+  esac
+}
+
+# ruff SCRIPT ARGUMENT...
+ruff() {
+  "$tools/bin/ruff" check --no-cache --quiet --target-version "py$(python_of "$1" | tr -d .)" "${@:2}"
+}
+
 mapfile -t python < <(scripts '*.py')
-if [ ${#python[@]} -gt 0 ]; then
-  tools=${XDG_CACHE_HOME:-$HOME/.cache}/statefulstack/python-linters
-  python3 -m venv "$tools"
-  "$tools/bin/pip" install --quiet --disable-pip-version-check ruff==0.17.8 mypy==2.5.0
-  "$tools/bin/ruff" check --no-cache --quiet "${python[@]}" || failed=1
-  for script in "${python[@]}"; do
-    [[ $script == src/test/* ]] || "$tools/bin/mypy" --strict --no-error-summary --cache-dir=target/mypy "$script" || failed=1
-  done
-fi
+for script in "${python[@]}"; do
+  ruff "$script" "$script" || failed=1
+  [[ $script == src/test/* ]] ||
+    "$tools/bin/mypy" --strict --python-version "$(python_of "$script")" --no-error-summary --cache-dir=target/mypy "$script" || failed=1
+done
+
+# Even an unlinted template must parse in its image. A mark is a first argument, a part of a string, or an optional piece of code.
+mapfile -t unlinted < <(grep -x 'templates/.*\.py' .ci/unlinted-scripts)
+for script in "${unlinted[@]}"; do
+  sed -E 's/\(@\{[a-z-]+\}/(1/g; s/@\{[a-z-]+\}//g' "$script" | ruff "$script" --ignore ALL --stdin-filename "$script" - || failed=1
+done
 exit $failed

@@ -21,6 +21,13 @@ class RunnerTest {
     }
 
     @Test
+    void anOlderPythonIsRefused() throws Exception {
+        checkout.write("../bin/python3", "#!/bin/sh\n[ $1 = --version ] && echo Python 3.14.2\n");
+
+        assertThat(checkout.run(2, "chmod +x ../bin/python3; tests")).contains("needs Python 3.15", "Python 3.14.2");
+    }
+
+    @Test
     void anotherCloneContinuesAfterAKill() throws Exception {
         checkout.run(137, "valkey='kill -KILL $PPID' tests");
 
