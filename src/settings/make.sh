@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Writes the lists of settings and of their types in src/main/texts/settings anew, from the jars of each
-# version that is supported. Needs a JDK of 21 or newer, because Elasticsearch 9 does. For a new version of a server,
-# add it here; Redis, Valkey and etcd have no jars, so their versions are in valkey.py and etcd.py.
+# version that is supported. For a new version of a server, add it here.
+# Redis, Valkey and etcd have no jars, so their versions are in valkey.py and etcd.py.
 set -eu
 cd "$(dirname "$0")/../.."
 
@@ -9,7 +9,7 @@ jars() {
   local system=$1 group=$2 artifact=$3 version
   for version in "${@:4}"; do
     mvn -q --batch-mode -f src/settings/pom.xml \
-      org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies -DincludeScope=runtime \
+      org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies -DincludeScope=runtime \
       "-Dserver.group=$group" "-Dserver.artifact=$artifact" "-Dserver.version=$version" \
       "-DoutputDirectory=$PWD/target/settings/$system-${version%.*}/lib"
   done

@@ -120,7 +120,7 @@ class Build:
         self._maven("the classes", "test-compile")
 
     def _resolve(self) -> None:
-        goal = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath"
+        goal = "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath"
         self._maven("the class path", goal, "-Dmdep.outputFile=target/class-path")
 
     def _pack(self) -> None:
