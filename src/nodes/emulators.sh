@@ -9,7 +9,7 @@
 set -euo pipefail
 here=$(dirname "$(realpath "$0")")
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/statefulstack
-gcs_version=1.56.1 azurite_version=3.37.0
+gcs_version=1.56.1 azurite_version=3.38.0
 gcs=$cache/fake-gcs-server-$gcs_version azurite=$cache/azurite-$azurite_version
 
 install() {

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # scanners.sh COMMAND...: runs a command with checkov and Trivy on its PATH, and without a network. Needs root and micromamba.
 set -euo pipefail
-checkov=3.4.5
+checkov=3.4.20
 trivy=0.70.0
 tools=${XDG_CACHE_HOME:-$HOME/.cache}/statefulstack/scanners-$checkov-$trivy
 

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Makes the site of the pages in src/doc, in target/site. Needs Python 3 and npm.
+# Makes the site of the pages in src/doc, in target/site. Needs Python 3.15 and npm.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-mermaid=11.17.2
+mermaid=13.0.0
 export NO_MKDOCS_2_WARNING=1
 tools=$PWD/target/site-tools
 
