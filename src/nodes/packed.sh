@@ -29,6 +29,14 @@ else
     source=$(mktemp -d)
     trap 'rm -rf "$source"' EXIT
     git archive "$1" | tar -x -C "$source"
+    # 0.3.0 compiles with -Werror, and later JDKs have more warnings.
+    if grep -qF '<maven.compiler.release>17<' "$source/pom.xml"; then
+      JAVA_HOME=/usr/lib/jvm/java-17-openjdk-$(dpkg --print-architecture)
+      export JAVA_HOME
+      if [ ! -x "$JAVA_HOME/bin/javac" ]; then
+        echo "commit $1 builds only with JDK 17, but $JAVA_HOME has no javac; run apt-get install openjdk-17-jdk-headless" >&2 && exit 1
+      fi
+    fi
     (cd "$source" && mvn --batch-mode --quiet package -DskipTests -Dmaven.test.skip=true >&2)
     unpack "$source" "$directory"
   fi

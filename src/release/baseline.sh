@@ -16,12 +16,13 @@ if [ ! -f "$jar" ]; then
   # Beside the jar, so that the rename is atomic and builds can run in parallel.
   work=$(mktemp -d "$jar.XXXXXX")
   trap 'rm -rf "$work"' EXIT
-  git archive "$1" src/main templates | tar -x -C "$work"
+  git archive "$1" pom.xml src/main templates | tar -x -C "$work"
   (
     cd "$work"
     "${bin}java" src/main/build/MakeSources.java src/main/java/Texts.java ./statefulstack.jsh templates src/main/texts
+    release=$(sed -n 's#.*<maven.compiler.release>\(.*\)</.*#\1#p' pom.xml)
     find src/main/java -name '*.java' >sources
-    "${bin}javac" -J-XX:TieredStopAtLevel=1 --release 17 -encoding UTF-8 -proc:none -nowarn -cp "$2" -d classes @sources
+    "${bin}javac" -J-XX:TieredStopAtLevel=1 --release "$release" -encoding UTF-8 -proc:none -nowarn -cp "$2" -d classes @sources
     "${bin}jar" --create --file baseline.jar -C classes .
   ) >&2
   mv "$work/baseline.jar" "$jar"
