@@ -41,9 +41,6 @@ final class ApiComparison {
     /** Matches one of our types in a descriptor or a generic signature. */
     private static final Pattern OUR_TYPE = Pattern.compile("L(dev/statefulstack/[\\w/]+)");
 
-    /** This generated class of the baseline was never API, but lacks the annotation. */
-    private static final String GENERATED = "dev.statefulstack.plan.Texts";
-
     private ApiComparison() {}
 
     /** Returns one line for each incompatible change. */
@@ -114,7 +111,7 @@ final class ApiComparison {
     }
 
     private static boolean isInternal(CtClass topLevel) {
-        return topLevel.hasAnnotation(Internal.class) || topLevel.getName().equals(GENERATED);
+        return topLevel.hasAnnotation(Internal.class);
     }
 
     /** Returns a type from the same jar as {@code neighbor}. */

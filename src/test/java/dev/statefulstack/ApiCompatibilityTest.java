@@ -1,36 +1,32 @@
 package dev.statefulstack;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.statefulstack.script.Processes;
+import dev.statefulstack.compat.LastRelease;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.spi.ToolProvider;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Code that was written or compiled against the baseline's API still works. The first run compiles the baseline. */
+/** Code that was written or compiled against the last release's API still works. The first run compiles that release. */
 @Tag("exhaustive")
 class ApiCompatibilityTest {
-    /** A commit, because no jar is published. */
-    private static final String BASELINE = "913f752e";
-
     @TempDir
     Path folder;
 
     @Test
     void theApiIsCompatibleWithTheBaseline() throws Exception {
-        assertThat(ApiComparison.incompatibilities(baseline(), jar(Path.of("target/classes"))))
-                .as("these changes break users of %s: keep the old member, with @Deprecated", BASELINE)
+        Path baseline = LastRelease.jar(String.join(File.pathSeparator, ApiComparison.LIBRARIES));
+
+        assertThat(ApiComparison.incompatibilities(baseline, jar(Path.of("target/classes"))))
+                .as("these changes break users of %s: keep the old member, with @Deprecated", LastRelease.COMMIT)
                 .isEmpty();
     }
 
@@ -84,25 +80,5 @@ class ApiCompatibilityTest {
         assertThat(ToolProvider.findFirst(tool).orElseThrow().run(System.out, System.err, arguments))
                 .as("the exit code of %s", tool)
                 .isZero();
-    }
-
-    /** Returns the baseline's jar. Without its commit, the test is skipped, or fails in CI. */
-    private static Path baseline() throws IOException, InterruptedException {
-        if (bash("-c", "git cat-file -e " + BASELINE).exitCode() != 0) {
-            String missing = "the API comparison needs git and commit " + BASELINE + ": run git fetch --unshallow";
-            assumeTrue("true".equals(System.getenv("CI")), "SKIPPED: " + missing);
-            throw new AssertionError(missing);
-        }
-        Processes.Result built =
-                bash("src/release/baseline.sh", BASELINE, String.join(File.pathSeparator, ApiComparison.LIBRARIES));
-        assertThat(built.exitCode()).as(built.err()).isZero();
-        return Path.of(built.out().strip());
-    }
-
-    private static Processes.Result bash(String... arguments) throws IOException, InterruptedException {
-        return Processes.run(
-                Path.of("").toAbsolutePath(),
-                Map.of("JAVA_HOME", System.getProperty("java.home")),
-                Stream.concat(Stream.of("bash"), Stream.of(arguments)).toList());
     }
 }

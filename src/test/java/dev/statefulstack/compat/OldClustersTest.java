@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.Changes;
 import dev.statefulstack.Golden;
 import dev.statefulstack.Samples;
+import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Snapshot;
@@ -26,25 +27,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** A cluster that runs from manifests of an older version takes those of today, as {@code plan} sees it. */
+/** A cluster that runs from manifests of the {@link LastRelease} takes those of today, as {@code plan} sees it. */
 class OldClustersTest {
-    /** Dangers that stay, by rule, with the reason. {@code plan} has the steps for each. */
+    /** Dangers that any new pod template or image has, by rule, with the reason. {@code plan} has the steps for each. */
     private static final Map<String, String> KNOWN = Map.of(
             "sets-roll-together",
             "each rack of Cassandra is a set, and all sets change",
             "es-masters-last",
-            "the masters of Elasticsearch are a set, and get their new version last",
-            "valkey-maxmemory-lowered",
-            "an explicit memory has no room for the former data and its copy in a fork",
-            "valkey-maxclients-lowered",
-            "a small memory has no room for 10,000 connections",
-            "zookeeper-heap-lowered",
-            "a small memory has no room for the former heap and the JVM");
-
-    /** The archive in {@code golden/released} that the changelog's topmost section upgrades from. */
-    private static final String NEWEST_RELEASE = "913f752";
+            "the masters of Elasticsearch are a set, and get their new version last");
 
     /** A version's section of the changelog, with its subsections. */
     private static final Pattern SECTION = Pattern.compile("(?ms)^## .*?(?=^## |\\z)");
@@ -61,15 +52,10 @@ class OldClustersTest {
     /** Variables and volumes go by their own names, so that a row for one does not cover the next. */
     private static final Pattern NAMED = Pattern.compile("\\b(?:env|volumes|volumeMounts)\\[([^\\]]+)\\]");
 
-    static List<String> commits() throws IOException {
-        return ReleasedManifests.commits();
-    }
-
-    @ParameterizedTest
-    @MethodSource("commits")
+    @Test
     @Tag("exhaustive")
-    void anOldClusterTakesTodaysManifests(String commit) throws IOException {
-        Map<String, String> released = ReleasedManifests.of(commit);
+    void anOldClusterTakesTodaysManifests() throws IOException {
+        Map<String, String> released = LastRelease.manifests();
         List<String> dangers = new ArrayList<>();
         for (Map.Entry<String, String> old : released.entrySet()) {
             for (Verdict verdict : change(old).of(Set.of(Effect.REJECTED, Effect.AT_RISK))) {
@@ -83,11 +69,10 @@ class OldClustersTest {
     }
 
     /** Only a live plan has the risks of deletions. */
-    @ParameterizedTest
-    @MethodSource("commits")
+    @Test
     @Tag("exhaustive")
-    void anUpgradeDeletesNothingThatNeedsConsent(String commit) throws IOException {
-        for (Map.Entry<String, String> old : ReleasedManifests.of(commit).entrySet()) {
+    void anUpgradeDeletesNothingThatNeedsConsent() throws IOException {
+        for (Map.Entry<String, String> old : LastRelease.manifests().entrySet()) {
             String[] place = old.getKey().split("/", -1);
             Change change = Changes.between(
                     Snapshot.ofCluster(List.of(old.getValue())),
@@ -103,7 +88,7 @@ class OldClustersTest {
     void theChangelogSaysWhyPodsRestart() throws IOException {
         Set<String> unexplained = new TreeSet<>();
         Map<String, String> rows = rows(Files.readString(Path.of("CHANGELOG.md")));
-        Map<String, String> released = ReleasedManifests.of(NEWEST_RELEASE);
+        Map<String, String> released = LastRelease.manifests();
         for (Map.Entry<String, String> old : Samples.of(released.entrySet())) {
             // The cases of monitoring are named after their systems.
             String system = old.getKey().replace("monitoring/", "").replaceAll("[/-].*", "");
@@ -115,7 +100,9 @@ class OldClustersTest {
             }
         }
         assertThat(unexplained)
-                .as("fields that restart pods of %s, and have no row in CHANGELOG.md's topmost section", NEWEST_RELEASE)
+                .as(
+                        "fields that restart pods of %s, and have no row in CHANGELOG.md's topmost section",
+                        LastRelease.COMMIT)
                 .isEmpty();
     }
 
@@ -156,8 +143,9 @@ class OldClustersTest {
                 "'value: CONTROLLER\n'|'value: QUORUM\n'|KAFKA_CONTROLLER_LISTENER_NAMES",
                 "'      containers:\n'|'      priorityClassName: high\n      containers:\n'|priorityClassName"
             })
-    void everyRestartHasAField(String before, String after, String field) throws IOException {
-        String old = Files.readString(Path.of("src/test/compat/9c5050a/old.yaml"));
+    void everyRestartHasAField(String before, String after, String field) {
+        String old =
+                StatefulStack.kafka("kafka").namespace("production").replicas(3).yaml();
         Change change =
                 Changes.between(Snapshot.ofText("old", old), Snapshot.ofText("new", old.replace(before, after)));
         assertThat(restarting(change)).containsExactly(field);

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Captures and mirrors find the state that commit 913f752e has stored in Kafka and PostgreSQL. Under another name, they would start
+ * Captures and mirrors find the state that commit 913f752e and the last release have stored in Kafka and PostgreSQL. Under another name, they would start
  * without their offsets. A capture's tables are created only once, so a new column needs an {@code ALTER TABLE}.
  */
 class OldConnectStateTest {
@@ -22,10 +22,10 @@ class OldConnectStateTest {
 
     @BeforeAll
     static void readManifests() throws IOException {
-        Map<String, String> archive = ReleasedManifests.of("913f752");
+        Map<String, String> archive = LastRelease.manifests();
         var stacks = new ConnectGoldenTest().cases();
         for (String name : List.of("every-option", "captured-database")) {
-            released += archive.get("connect/" + name);
+            released += StoredData.read("913f752", "connect/" + name + ".yaml.gz") + archive.get("connect/" + name);
             current += stacks.get(name).yaml();
         }
     }

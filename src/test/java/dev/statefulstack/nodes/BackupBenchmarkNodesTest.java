@@ -3,8 +3,6 @@ package dev.statefulstack.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.stack.BackupPaths;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,16 +12,12 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Prints the ratios of WAL archiving in {@code postgresql.md}. One server clears equal backlogs with three archive commands. */
+/** Prints the ratio of WAL archiving in {@code postgresql.md}. One server clears equal backlogs with two archive commands. */
 @Tag("extended")
 class BackupBenchmarkNodesTest {
     private static final String NODES = Path.of("src/nodes").toAbsolutePath().toString();
     private static final int ROUNDS = 3;
-
-    private static final String FORMER = """
-            emit(StatefulStack.postgresql("db").namespace("production").replicas(1).backup(
-                    Backup.toS3("s3://backups/eu1", "s3-keys").endpoint("https://s3.storage.svc.cluster.local:8333").ca("s3-ca", "ca.crt")));
-            """;
+    private static final int FILES = 64;
 
     /** It has the compression and the encryption of the stack, and the same four workers. */
     private static final String BARE = """
@@ -47,7 +41,6 @@ class BackupBenchmarkNodesTest {
                     .replicas(1)
                     .backup(BackupRun.STORE)
                     .yaml());
-            copyFormerScripts(run);
             scenario.kubectl(BARE);
             run.in("db-0", "psql -c 'CREATE TABLE numbers (number int)'");
             String stanza = run.in("db-0", "psql -XAtc 'SELECT system_identifier FROM pg_control_system()'");
@@ -60,36 +53,21 @@ class BackupBenchmarkNodesTest {
                     NODES,
                     scenario.folder + "/delay");
 
-            List<double[]> rounds = new ArrayList<>();
+            List<Double> ratios = new ArrayList<>();
             for (int round = 0; round < ROUNDS; round++) {
-                double ours = rate(scenario, 64, String.join(" ", BackupPaths.command("pgbackrest_push")));
+                double ours = rate(scenario, String.join(" ", BackupPaths.command("pgbackrest_push")));
                 double bare = rate(
                         scenario,
-                        64,
                         "pgbackrest --config=/tmp/bare.conf --stanza=" + stanza + " --pg1-path=$PGDATA archive-push");
-                double former = rate(scenario, 16, BackupPaths.BUSYBOX + " sh /tmp/former/backup.sh pgbackrest_push");
-                scenario.say("files per second: ours %.1f, bare %.1f, 913f752e %.1f".formatted(ours, bare, former));
-                rounds.add(new double[] {ours / former, ours / bare});
+                scenario.say("files per second: ours %.1f, bare %.1f".formatted(ours, bare));
+                ratios.add(ours / bare);
             }
-            scenario.say("median ratios: %.1f of 913f752e, %.2f of bare pgBackRest"
-                    .formatted(median(rounds, 0), median(rounds, 1)));
+            ratios.sort(Comparator.naturalOrder());
+            scenario.say("median ratio: %.2f of bare pgBackRest".formatted(ratios.get(ROUNDS / 2)));
         }
     }
 
-    private static void copyFormerScripts(BackupRun run) {
-        String yaml = run.scenario.type(
-                PackedCommand.of("913f752e").words() + "run " + run.scenario.file("former.jsh", FORMER));
-        var scripts = Snapshot.ofText("former.yaml", yaml).documents().stream()
-                .filter(each -> each.kind().equals("ConfigMap") && each.name().equals("db-backup"))
-                .findFirst()
-                .orElseThrow();
-        for (String name : List.of("backup.sh", "catalog.sh", "agent.sh", "settings.sh", "system.sh")) {
-            String file = run.scenario.file("former-" + name, Nodes.text(scripts.root(), "data", name));
-            run.in("-i db-0", "sh -c 'mkdir -p /tmp/former && cat >/tmp/former/" + name + "' <" + file);
-        }
-    }
-
-    private static double rate(Scenario scenario, int files, String command) {
+    private static double rate(Scenario scenario, String command) {
         double seconds = Double.parseDouble(
                 // Each file has some rows and is otherwise empty, so it compresses well. Prints the seconds until all
                 // are archived.
@@ -108,16 +86,8 @@ class BackupBenchmarkNodesTest {
                         END $$;
                         SELECT extract(epoch FROM clock_timestamp() - :'begun');
                         END
-                        """.formatted(files, command)).strip());
+                        """.formatted(FILES, command)).strip());
         assertThat(seconds).isPositive();
-        return files / seconds;
-    }
-
-    private static double median(List<double[]> rounds, int index) {
-        return rounds.stream()
-                .map(round -> round[index])
-                .sorted(Comparator.naturalOrder())
-                .toList()
-                .get(ROUNDS / 2);
+        return FILES / seconds;
     }
 }

@@ -5,11 +5,10 @@ import static dev.statefulstack.nodes.BackupRun.times;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.compat.StoredData;
 import dev.statefulstack.etcd.EtcdStack;
 import dev.statefulstack.postgresql.PostgreSqlStack;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,7 +17,7 @@ import org.junit.jupiter.api.Test;
 @Tag("release")
 class BackupCompatibilityNodesTest {
     private static String oldManifests(String system) throws IOException {
-        return Files.readString(Path.of("src/test/compat/9945a91/backups", system + ".yaml"));
+        return StoredData.read("9945a91", "backups/" + system + ".yaml");
     }
 
     @Test
@@ -98,22 +97,16 @@ class BackupCompatibilityNodesTest {
     /** Cassandra's nodes shared one repository then, and PostgreSQL had only full backups. */
     @Test
     void repositoriesOf913f752eContinue() throws IOException {
-        String script = """
-                var store = Backup.toS3("s3://backups/eu1", "s3-keys").endpoint("https://s3.storage.svc.cluster.local:8333").ca("s3-ca", "ca.crt");
-                emit(StatefulStack.postgresql("shop").namespace("production").replicas(1).memory("512Mi").backup(store.keep(1)%s),
-                     StatefulStack.cassandra("ring").namespace("production").replicas(1).memory("2Gi").backup(store.keep(1)));
-                """;
+        String script = StoredData.read("913f752", "backups/shop-and-ring.jsh")
+                .replace("store.keep(1)),", "store.keep(1).differential()),");
         try (BackupRun run = new BackupRun("postgresql", "cassandra")) {
             Scenario scenario = run.scenario;
             scenario.diagnose(false);
-            scenario.start(scenario.type(
-                    PackedCommand.of("913f752e").words() + "run " + scenario.file("old.jsh", script.formatted(""))));
+            scenario.start(StoredData.read("913f752", "backups/shop-and-ring.yaml.gz"));
             List<String> oldPacks = run.objects("ring/catalog/data");
 
             scenario.update(
-                    "today's manifests",
-                    scenario.type(
-                            "statefulstack run " + scenario.file("new.jsh", script.formatted(".differential()"))));
+                    "today's manifests", scenario.type("statefulstack run " + scenario.file("new.jsh", script)));
             assertThat(run.succeeds("--test").lines().filter(line -> line.matches("  [0-9]{4}-.* passed .*")))
                     .as("the old backups restore")
                     .hasSize(2);
@@ -123,6 +116,25 @@ class BackupCompatibilityNodesTest {
             assertThat(list).containsPattern(" passed .*; differential");
             assertThat(run.objects("ring/parts")).anyMatch(name -> name.contains("/dc1.rack1.0/data/"));
             assertThat(run.objects("ring/catalog/data")).doesNotContainAnyElementsOf(oldPacks);
+        }
+    }
+
+    /** Format 2 has a repository for each Cassandra node. */
+    @Test
+    void repositoriesOfFormat2Continue() throws IOException {
+        try (BackupRun run = new BackupRun("cassandra")) {
+            Scenario scenario = run.scenario;
+            scenario.diagnose(false);
+            scenario.start(StoredData.read("dd9d2910", "backups/ring.yaml.gz"));
+            assertThat(run.objects("ring/parts")).anyMatch(name -> name.contains("/dc1.rack1.0/data/"));
+
+            String script = scenario.file("ring.jsh", StoredData.read("dd9d2910", "backups/ring.jsh"));
+            scenario.update("today's manifests", scenario.type("statefulstack run " + script));
+            String old = run.succeeds("--test");
+            assertThat(old).as("the old backup restores").containsPattern("  [0-9]{4}-.* passed ");
+
+            String list = run.succeeds("--now --test");
+            assertThat(times(list)).as(list).hasSize(1).doesNotContainAnyElementsOf(times(old));
         }
     }
 

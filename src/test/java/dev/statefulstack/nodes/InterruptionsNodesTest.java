@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Interrupts operations on an installation of an older commit, while an application writes. The packed command of 6c90cb7b installs it,
+ * Interrupts operations on an installation of the last release, while an application writes. That release's command installs it,
  * and this build's runs the operations. Each must keep the invariants of sequences, and pass the checks of a {@link Scenario}'s stage.
  */
 class InterruptionsNodesTest {
@@ -80,7 +80,7 @@ class InterruptionsNodesTest {
         SequenceStack stack = sequence.stack();
         List<InterruptedSequence.Operation> operations = sequence.upToLast(RunRecord::selects);
         assertThat(operations).as("the stages that -Dnodes.stages selects").isNotEmpty();
-        PackedCommand older = PackedCommand.of("6c90cb7b");
+        PackedCommand older = PackedCommand.lastRelease();
         try (BackupRun backups =
                 new BackupRun(stack.scripts().get(1), stack.scripts().get(0))) {
             Scenario scenario = backups.scenario;

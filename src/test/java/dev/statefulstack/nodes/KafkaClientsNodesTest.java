@@ -8,21 +8,18 @@ import dev.statefulstack.kafka.ExternalAccess;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.plan.Grant;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Grants, lag and certificate logins, with Java's client and librdkafka, on a broker of Confluent's layout that an older Job has set up. */
+/** Grants, lag and certificate logins, with Java's client and librdkafka, on a Confluent broker that the last release has set up. */
 @Tag("extended")
 class KafkaClientsNodesTest {
     private static final String SCRAM = "kafka.production.svc.cluster.local:9096";
     private static final String MTLS = "kafka.production.svc.cluster.local:9099";
     private static final String UID = "kubectl -n production get pod kafka-0 -o jsonpath={.metadata.uid}";
 
-    /** The older manifests have this stack, and the login "gone". */
     private static final KafkaStack BASE = Refusals.withTestClients(StatefulStack.kafka("kafka")
             .namespace("production")
             .image("confluentinc/cp-kafka:8.2.0")
@@ -48,11 +45,16 @@ class KafkaClientsNodesTest {
     private Scenario scenario;
     private Client kcat;
 
+    /** Prints the first manifests. The test runs it with the last release's library. */
+    public static void main(String[] arguments) {
+        System.out.print(BASE.login("gone").yaml());
+    }
+
     @Test
     void clientsHaveWhatTheyAreGrantedAndNoMore() throws IOException {
         try (Scenario opened = new Scenario("kafka", "cp-kafka", "kcat")) {
             scenario = opened;
-            scenario.start(Files.readString(Path.of("src/test/resources/nodes/kafka-of-6c90cb7b.yaml")));
+            scenario.start(scenario.type(PackedCommand.lastRelease().java(KafkaClientsNodesTest.class)));
             kcat = scenario.shell("test/kcat:1");
             copy("kafka-tls", "ca.crt", "/tmp/ca");
             Client admin = scram("admin", "kafka-admin");
@@ -70,10 +72,10 @@ class KafkaClientsNodesTest {
     }
 
     private void theNewJobContinuesTheLedger(Client admin) {
+        scenario.update("today's manifests", BASE.login("gone").yaml());
         String uid = scenario.type(UID);
         assertThat(admin.ask("users", SCRAM)).isEqualTo("[admin, gone, orders]");
-        scenario.update("the new Job", GRANTED.yaml());
-        assertThat(scenario.type("cat apply.log")).contains("probing eclipse-temurin");
+        scenario.update("new grants", GRANTED.yaml());
         assertThat(scenario.type(UID)).isEqualTo(uid);
         assertThat(admin.ask("users", SCRAM)).isEqualTo("[admin, mailer, monitoring, orders]");
         assertThat(Stream.of(admin.ask("all", SCRAM, "_statefulstack").split(" ", -1))

@@ -117,11 +117,11 @@ class LoadedNodesTest {
         }
     }
 
-    static void rollByApply(LoadedRun run) {
+    private static void rollByApply(LoadedRun run) {
         run.stage("rolling update by apply", run::revise, () -> run.statefulstack("apply --yes manifests.yaml"));
     }
 
-    static void rollByKubectl(LoadedRun run) {
+    private static void rollByKubectl(LoadedRun run) {
         run.stage("rolling update by kubectl", run::revise, () -> {
             run.scenario.kubectl("apply -f manifests.yaml");
             run.scenario.kubectl("rollout status statefulsets --timeout=14m >>apply.log");

@@ -50,10 +50,7 @@ final class LoadedRun implements AutoCloseable {
     }
 
     void startAndFill() {
-        startAndFill(yaml());
-    }
-
-    void startAndFill(String yaml) {
+        String yaml = yaml();
         scenario.type(NamespaceAdmin.allowMovingData(scenario.namespace));
         if (profile.equals(LoadProfile.ELASTICSEARCH)) {
             new SharedDirectory(scenario).start(yaml);

@@ -4,8 +4,7 @@ import static dev.statefulstack.nodes.LoadedNodesTest.backUpAndTest;
 import static dev.statefulstack.nodes.LoadedNodesTest.checkStatusAndData;
 import static dev.statefulstack.nodes.LoadedNodesTest.drain;
 import static dev.statefulstack.nodes.LoadedNodesTest.onFullServers;
-import static dev.statefulstack.nodes.LoadedNodesTest.rollByApply;
-import static dev.statefulstack.nodes.LoadedNodesTest.rollByKubectl;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
@@ -17,31 +16,23 @@ class LoadedValkeyNodesTest {
     @Test
     void with4Gi() throws IOException {
         onFullServers(LoadProfile.VALKEY.withMemory("4Gi"), run -> {
+            run.scenario.stage("refused smaller memory", () -> assertSmallerMemoryIsRefused(run.scenario));
             run.stage("drain", () -> drain(run.scenario, run.leader()));
             checkStatusAndData(run);
             backUpAndTest(run);
         });
     }
 
-    @Test
-    void upgradeByApply() throws IOException {
-        try (LoadedRun run = new LoadedRun(LoadProfile.VALKEY)) {
-            FormerValkey former = new FormerValkey(run);
-            former.startAndFill();
-            // Without load: it makes the former primary rewrite its files, and that fork does not always fit its
-            // memory.
-            run.scenario.stage("refused upgrade", former::assertSameMemoryIsRefused);
-            rollByApply(run);
-            checkStatusAndData(run);
-        }
-    }
+    private static void assertSmallerMemoryIsRefused(Scenario scenario) {
+        String generations = "get statefulsets -o jsonpath={..metadata.generation}";
+        String before = scenario.kubectl(generations);
+        String file = scenario.file(
+                "refused.yaml", LoadProfile.VALKEY.withMemory("1Gi").yaml(scenario.namespace, 0));
 
-    @Test
-    void upgradeByKubectl() throws IOException {
-        try (LoadedRun run = new LoadedRun(LoadProfile.VALKEY)) {
-            new FormerValkey(run).startAndFill();
-            rollByKubectl(run);
-            checkStatusAndData(run);
-        }
+        var result = scenario.run("statefulstack apply --yes " + file + " 2>&1 | tee -a apply.log");
+
+        assertThat(result.out()).contains("too much for a maxmemory of 365Mi", ".config(\"maxmemory\", ");
+        assertThat(result.exitCode()).isOne();
+        assertThat(scenario.kubectl(generations)).isEqualTo(before);
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.kube.ControlPlane;
 import dev.statefulstack.nodes.SequenceStack.Question;
-import dev.statefulstack.script.Processes;
 import dev.statefulstack.sequence.Command;
 import dev.statefulstack.sequence.Declaration;
 import dev.statefulstack.sequence.Event;
@@ -61,9 +60,7 @@ final class NodesInstallation implements Installation {
                 + SequenceStack.OTHER_CLASS + "}, provisioner: statefulstack.dev/folder, allowVolumeExpansion: true}'");
         scenario.type(NamespaceAdmin.allowMovingData(Namespace.NAME));
         scenario.file(
-                "older.yaml",
-                scenario.type(Processes.JAVA.replace("-cp '", "-cp '" + older.library() + ":")
-                        + String.join(" ", SequenceStack.class.getName(), stack.name(), images.getFirst())));
+                "older.yaml", scenario.type(older.java(SequenceStack.class) + stack.name() + " " + images.getFirst()));
         if (stack.protocol().equals(Protocol.ELASTICSEARCH)) {
             scenario.type(older.words() + "secrets --create older.yaml");
             new SharedDirectory(scenario).claim();

@@ -1,5 +1,7 @@
 package dev.statefulstack.nodes;
 
+import dev.statefulstack.compat.LastRelease;
+import dev.statefulstack.script.Processes;
 import java.nio.file.Path;
 
 /** The unpacked archive that users install. */
@@ -10,18 +12,18 @@ record PackedCommand(Path directory) {
                 Path.of(RealNodes.outside("bash", "src/nodes/packed.sh").strip()));
     }
 
-    static PackedCommand of(String commit) {
-        return new PackedCommand(
-                Path.of(RealNodes.outside("bash", "src/nodes/packed.sh", commit).strip()));
+    static PackedCommand lastRelease() {
+        return new PackedCommand(Path.of(RealNodes.outside("bash", "src/nodes/packed.sh", LastRelease.COMMIT)
+                .strip()));
     }
 
-    /** Returns the words that start it. Each copy has its own cache, because all commits have the same version. */
+    /** Returns the words that start it. Without a cache, 0.3.0 has no stale class archive to warn about in its YAML. */
     String words() {
-        return "env STATEFULSTACK_CACHE='%1$s/cache' '%1$s/bin/statefulstack' ".formatted(directory);
+        return "env STATEFULSTACK_CACHE=off '%s/bin/statefulstack' ".formatted(directory);
     }
 
-    /** Returns its library, as a class path. */
-    String library() {
-        return directory.resolve("lib") + "/*";
+    /** Returns the words that start a test class with its library in place of this build's. */
+    String java(Class<?> main) {
+        return Processes.JAVA.replace("-cp '", "-cp '" + directory.resolve("lib") + "/*:") + main.getName() + " ";
     }
 }

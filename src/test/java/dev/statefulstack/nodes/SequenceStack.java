@@ -15,7 +15,7 @@ import java.util.function.BiFunction;
 
 /**
  * What a sequence's declaration means on real nodes: a secure stack that fits two cores, and an {@link Application}. It uses only options
- * that commit 6c90cb7b has.
+ * that the last release has.
  *
  * @param scripts those in {@code src/nodes/images} for the older and the newer version
  * @param mebibytes the memory for the default of the setting {@code memory}

@@ -2,6 +2,7 @@ package dev.statefulstack.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.StatefulStack;
 import dev.statefulstack.internal.model.health.UsageCheck;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -79,8 +80,12 @@ class ServerBenchmarkNodesTest {
     void idleValkey() throws IOException {
         try (Scenario scenario = new Scenario("valkey", "valkey-helpers")) {
             scenario.diagnose(false);
-            scenario.start(idleStack(scenario, PackedCommand.of("913f752e"), "former") + "---\n"
-                    + idleStack(scenario, PackedCommand.current(), "current"));
+            scenario.start(StatefulStack.valkey("cache")
+                    .namespace("production")
+                    .cpu("200m")
+                    .proxy("haproxy:3.2.27")
+                    .secure()
+                    .yaml());
             // cgroup v1 counts nanoseconds, and v2 microseconds.
             String table = scenario.type("""
                     used='cat /sys/fs/cgroup/cpuacct/cpuacct.usage || sed -n "s/$/000/; s/^usage_usec //p" /sys/fs/cgroup/cpu.stat'
@@ -89,15 +94,8 @@ class ServerBenchmarkNodesTest {
                         "sleep 10; first=\\$($used); sleep %1$d; echo $pod \\$(((\\$($used) - first) / %1$d / 1000000))" &
                     done | sort
                     """.formatted(IDLE_SECONDS));
-            assertThat(table.lines()).hasSize(16);
-            scenario.say("millicores: former " + UsageCheck.sum(table, "former\\S+ ") + ", current "
-                    + UsageCheck.sum(table, "current\\S+ ") + "\n" + table);
+            assertThat(table.lines()).hasSize(8);
+            scenario.say("millicores: " + UsageCheck.sum(table, "cache\\S+ ") + "\n" + table);
         }
-    }
-
-    private static String idleStack(Scenario scenario, PackedCommand generator, String name) {
-        String script = "emit(StatefulStack.valkey(\"" + name
-                + "\").namespace(\"production\").cpu(\"200m\").proxy(\"haproxy:3.2.27\").secure());";
-        return scenario.type(generator.words() + "run " + scenario.file(name + ".jsh", script));
     }
 }

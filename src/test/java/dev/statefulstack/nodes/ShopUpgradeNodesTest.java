@@ -3,6 +3,7 @@ package dev.statefulstack.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.compat.LastRelease;
 import dev.statefulstack.stack.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +14,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** README's shop runs under load with the manifests of 913f752e. Today's {@code apply} upgrades it from the same script. */
+/** The last release generates its README's shop, which runs under load. Today's {@code apply} upgrades it from the same script. */
 @Tag("release")
 class ShopUpgradeNodesTest {
     private static final String PGBENCH = """
@@ -43,12 +44,13 @@ class ShopUpgradeNodesTest {
     private static final List<String> SERVERS = List.of("db-0", "db-1", "db-2", "kafka-0", "kafka-1", "kafka-2");
 
     @Test
-    void eachServerRestartsOnceAndNoWriteIsLost() throws IOException {
+    void onlyChangedServersRestartAndNoWriteIsLost() throws Exception {
         try (BackupRun run = new BackupRun("postgresql", "kafka")) {
             Scenario scenario = run.scenario;
             scenario.diagnose(false);
-            String script = scenario.file("shop.jsh", script());
-            scenario.start(scenario.type(PackedCommand.of("913f752e").words() + "run " + script));
+            LastRelease.extract(scenario.folder, "README.md");
+            String script = scenario.file("shop.jsh", script(scenario.folder.resolve("README.md")));
+            scenario.start(scenario.type(PackedCommand.lastRelease().words() + "run " + script));
 
             scenario.keepWriting(new Application(scenario, Protocol.POSTGRESQL));
             Application checkout = new Application(scenario, Protocol.KAFKA, "kafka", "checkout");
@@ -60,6 +62,7 @@ class ShopUpgradeNodesTest {
                 records.longestWait();
                 records.begin();
                 scenario.describeWorkload(() -> "100 writes/s by pgbench; 500 writes/s by kafka-producer-perf-test");
+                Map<String, String> before = revisions(scenario);
                 scenario.update("the upgrade", scenario.type("statefulstack run " + script));
                 records.longestWait();
 
@@ -68,11 +71,12 @@ class ShopUpgradeNodesTest {
                 assertThat(kafka.lost()).isEmpty();
                 assertThat(kafka.downtime()).isLessThanOrEqualTo(Budget.PLANNED.seconds);
                 assertThat(checkout.refusals).isEmpty();
+                Map<String, String> after = revisions(scenario);
                 assertThat(podsByName(scenario))
                         .containsOnlyKeys(SERVERS)
                         .allSatisfy((name, pods) -> assertThat(pods)
-                                .as("the old and the new " + name)
-                                .isEqualTo(2));
+                                .as("%s is replaced once, and only for a new template", name)
+                                .isEqualTo(before.get(name).equals(after.get(name)) ? 1 : 2));
                 awaitLoad(scenario);
             } finally {
                 records.stop();
@@ -85,9 +89,8 @@ class ShopUpgradeNodesTest {
     }
 
     /** Returns README's script for the test cluster, with programs in place of the applications' images. */
-    private static String script() throws IOException {
-        String readme = Files.readString(Path.of("README.md"));
-        String script = readme.replaceFirst("(?s).*## A whole shop.*?```java\n(.*?)```.*", "$1");
+    private static String script(Path readme) throws IOException {
+        String script = Files.readString(readme).replaceFirst("(?s).*## A whole shop.*?```java\n(.*?)```.*", "$1");
         String kafkaImage = Settings.imageOf(StatefulStack.kafka("kafka"));
         for (Map.Entry<String, String> edit : List.of(
                 Map.entry("(\"db\")", "(\"db\").cpu(\"300m\")"),
@@ -136,6 +139,15 @@ class ShopUpgradeNodesTest {
                         "--output=jsonpath={.metadata.name} {.metadata.uid}{\"\\n\"}")
                 .redirectOutput(scenario.folder.resolve("servers.log").toFile())
                 .start();
+    }
+
+    /** Returns the revision of each server's pod template. */
+    private static Map<String, String> revisions(Scenario scenario) {
+        return SERVERS.stream()
+                .collect(Collectors.toMap(
+                        name -> name,
+                        name -> scenario.kubectl(
+                                "get pod " + name + " -o jsonpath={.metadata.labels.controller-revision-hash}")));
     }
 
     /** Counts the pods that have had each name. The stage itself fails if a container restarts. */

@@ -52,7 +52,7 @@ record SlowCatchUp(LoadProfile profile, String stack, String timeout, String thr
             es /orders/_settings -X PUT -d '{"routing.allocation.exclude._name": null}'
             """);
 
-    /** Returns a script, so that an older command can generate the manifests too. Each revision restarts the servers. */
+    /** Returns the script of the stack and its application. Each revision restarts the servers. */
     String script(int revision) {
         return """
                 int revision = %d;

@@ -21,37 +21,13 @@ class SlowCatchUpNodesTest {
         checkRolloutsWait(SlowCatchUp.ELASTICSEARCH);
     }
 
-    @Test
-    @Tag("extended")
-    void kafkaWithOnlyItsHookGoesDown() throws IOException {
-        checkStageCanFail(SlowCatchUp.KAFKA);
-    }
-
-    @Test
-    @Tag("extended")
-    void elasticsearchWithOnlyItsHookGoesDown() throws IOException {
-        checkStageCanFail(SlowCatchUp.ELASTICSEARCH);
-    }
-
     private static void checkRolloutsWait(SlowCatchUp catchUp) throws IOException {
         IntConsumer onlyOne = stopped ->
                 assertThat(stopped).as("pods stopped during the catch-up").isOne();
-        try (SlowCatchUpRun run = new SlowCatchUpRun(catchUp, PackedCommand.current())) {
+        try (SlowCatchUpRun run = new SlowCatchUpRun(catchUp)) {
             run.start();
             run.rollByApply(onlyOne);
             run.rollByKubectl(onlyOne);
-        }
-    }
-
-    /** In these manifests, a member is ready before it has caught up. */
-    private static void checkStageCanFail(SlowCatchUp catchUp) throws IOException {
-        try (SlowCatchUpRun run = new SlowCatchUpRun(catchUp, PackedCommand.of("913f752e"))) {
-            run.start();
-            run.scenario.within(Budget.LOST_QUORUM);
-            run.rollByKubectl(stopped -> {
-                assertThat(stopped).as("pods stopped during the catch-up").isGreaterThan(1);
-                assertThat(run.scenario.awaitWrites()).as("downtime").isGreaterThan(Budget.PLANNED.seconds);
-            });
         }
     }
 }

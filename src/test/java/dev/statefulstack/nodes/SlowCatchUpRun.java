@@ -19,13 +19,11 @@ final class SlowCatchUpRun implements AutoCloseable {
 
     final Scenario scenario;
     private final SlowCatchUp catchUp;
-    private final PackedCommand generator;
     private int revision;
     private List<String> order = List.of();
 
-    SlowCatchUpRun(SlowCatchUp catchUp, PackedCommand generator) throws IOException {
+    SlowCatchUpRun(SlowCatchUp catchUp) throws IOException {
         this.catchUp = catchUp;
-        this.generator = generator;
         scenario = new Scenario(catchUp.profile().system(), "client");
         scenario.diagnose(false);
     }
@@ -37,7 +35,7 @@ final class SlowCatchUpRun implements AutoCloseable {
     }
 
     private String yaml() {
-        return scenario.type(generator.words() + "run " + scenario.file("stack.jsh", catchUp.script(revision)));
+        return scenario.type("statefulstack run " + scenario.file("stack.jsh", catchUp.script(revision)));
     }
 
     /** @param check gets the number of pods that were stopped during the catch-up */

@@ -161,7 +161,7 @@ public record Page(Path file, String text) {
     }
 
     /** Returns the YAML of the page's stacks by their source: a script, a {@code StackProvider}, or the page for its statements. */
-    Map<String, List<String>> manifests(Path folder) throws IOException, Problem {
+    public Map<String, List<String>> manifests(Path folder) throws IOException, Problem {
         Map<String, List<String>> manifests = new TreeMap<>();
         if (hasStatements()) {
             manifests.put(

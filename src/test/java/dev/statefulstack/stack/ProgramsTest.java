@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.Golden;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.compat.ReleasedManifests;
+import dev.statefulstack.compat.LastRelease;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -139,7 +139,7 @@ class ProgramsTest {
     @Test
     @Tag("exhaustive")
     void noConfigMapOfARunningServerLosesAFile() throws IOException {
-        for (Map.Entry<String, String> old : ReleasedManifests.of("913f752").entrySet()) {
+        for (Map.Entry<String, String> old : LastRelease.manifests().entrySet()) {
             String[] place = old.getKey().split("/", -1);
             Documents before =
                     new Documents(Snapshot.ofText("old", old.getValue()).documents());

@@ -3,22 +3,25 @@ package dev.statefulstack.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.change.Applier;
 import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.compat.StoredData;
 import dev.statefulstack.etcd.EtcdStack;
+import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.ops.gitops.SuspensionRecord;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.postgresql.PostgreSqlStack;
 import dev.statefulstack.zookeeper.ZooKeeperStack;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What older CLIs have left unfinished continues. The objects of commit 9945a91a were recorded from a real control plane, and those of
@@ -64,10 +67,7 @@ class OldJournalsTest {
     }
 
     private static String recorded(String commit, String file) throws IOException {
-        try (InputStream in = new GZIPInputStream(
-                Files.newInputStream(Path.of("src/test/compat", commit, "journals", file + ".yaml.gz")))) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        }
+        return StoredData.read(commit, "journals/" + file + ".yaml.gz");
     }
 
     private static Operator after(String commit, String name) throws IOException {
@@ -167,6 +167,39 @@ class OldJournalsTest {
         KafkaStack kafka = StatefulStack.kafka("kafka").namespace("shop").replicas(3);
         assertThat(after("6c90cb7", "factor").finishes(Operator.applying(kafka.topic("logs", 1, 3))))
                 .contains("finishing the batch of an earlier run");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            FLUX   | kustomization/shop | suspended-flux.json   | {spec: {suspend: true}}
+            ARGOCD | application/shop   | suspended-argocd.json | {spec: {syncPolicy: {automated: {enabled: false}}}}
+            """)
+    void aSuspendedGitOpsToolIsResumed(Applier.Tool tool, String key, String file, String suspension)
+            throws IOException {
+        Procedure procedure = Reconciled.apply(tool, Reconciled.AFTER);
+        SimulatedCluster cluster = procedure.start();
+        ObjectNode reconciler = cluster.store.objects.get(key);
+        JsonNode spec = reconciler.get("spec").deepCopy();
+        Store.merged(reconciler, Store.parse(suspension).getFirst());
+        cluster.store.create(
+                Store.parse(StoredData.read("6c90cb7", "journals/" + file)).getFirst());
+
+        assertThat(new Operator(cluster).finishes(procedure)).containsSubsequence("resumed the", "applied");
+        assertThat(cluster.store.objects.get(key).get("spec")).isEqualTo(spec);
+        assertThat(SuspensionRecord.in(cluster, "shop")).isEmpty();
+    }
+
+    @Test
+    void aHeldRolloutContinuesAndIsReleased() throws IOException {
+        Operator user = after("dd9d2910", "held-rollout");
+        assertThat(user.field("statefulset/db", "/spec/updateStrategy/type")).isEqualTo("OnDelete");
+
+        user.finishes(Operator.applying(
+                StatefulStack.postgresql("db").namespace("shop").cpu("3")));
+
+        assertThat(user.cluster().witness.stopped).endsWith("db-0", "db-1");
+        assertThat(user.cluster().store.objects.get("statefulset/db").toString())
+                .doesNotContain("OnDelete", Labels.HELD_ROLLOUT);
     }
 
     @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Golden;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.compat.ReleasedManifests;
+import dev.statefulstack.compat.LastRelease;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.ClientShell;
 import dev.statefulstack.internal.model.health.Forwarding;
@@ -60,8 +60,8 @@ class AdministrationTest {
     }
 
     @Test
-    void theTableHoldsForTheManifestsOfTodayAndOf9945a91() throws IOException {
-        Map<String, String> all = new TreeMap<>(ReleasedManifests.of("9945a91"));
+    void theTableHoldsForTheManifestsOfTodayAndOfTheLastRelease() throws IOException {
+        Map<String, String> all = new TreeMap<>(LastRelease.manifests());
         for (String system : TABLE.keySet()) {
             all.put(system + "/today", Golden.read(system, system.equals("redis") ? "secure-one-server" : "secure"));
         }

@@ -91,7 +91,7 @@ class StatusTest {
     @Test
     void jsonKeepsItsReleasedFields() throws IOException {
         assertThat(JsonFields.of(shop.status(List.of(shop.stack("db")), NOW).json("")))
-                .containsAll(JsonFields.of(Files.readString(Path.of("src/test/compat/913f752/status.json"))));
+                .containsAll(JsonFields.of(Files.readString(Path.of("src/test/compat/commands/status.json"))));
     }
 
     private static Arguments row(String what, UnaryOperator<RunningShop> change, String... printed) {

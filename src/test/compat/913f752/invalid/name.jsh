@@ -1,1 +1,0 @@
-emit(StatefulStack.kafka("Not_A_Name").namespace("shop"));

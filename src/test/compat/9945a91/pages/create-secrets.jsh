@@ -1,4 +1,0 @@
-Environment.only(StatefulStack.postgresql("db").namespace("shop").tls("db-tls"))
-        .externalSecrets()
-        .yaml();
-emit(StatefulStack.kafka("the-end"));

@@ -1,9 +1,0 @@
-// A primary of PostgreSQL and two replicas. They need a Secret:
-//   kubectl -n production create secret generic shop \
-//     --from-literal=replication-password="$(openssl rand -hex 16)" --from-literal=password="$(openssl rand -hex 16)"
-//   mvn -q compile exec:java -Dexec.args="run examples/postgresql.jsh"
-
-emit(StatefulStack.postgresql("shop").namespace("production").replicas(3));
-
-// "run" passes over it; the jshell tool would wait for more.
-/exit

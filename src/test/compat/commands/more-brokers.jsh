@@ -1,0 +1,1 @@
+emit(StatefulStack.kafka("kafka").namespace("production").replicas(5).memory("3Gi").storage("20Gi"));

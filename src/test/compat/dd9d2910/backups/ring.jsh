@@ -1,0 +1,2 @@
+var store = Backup.toS3("s3://backups/eu1", "s3-keys").endpoint("https://s3.storage.svc.cluster.local:8333").ca("s3-ca", "ca.crt");
+emit(StatefulStack.cassandra("ring").namespace("production").replicas(1).memory("2Gi").backup(store.keep(1)));
