@@ -48,11 +48,13 @@ final class MigrationSteps {
         }
         // Helm cannot change immutable fields either.
         String deletions = cutover.toString().replaceAll("(?m)^(?!kubectl \\S+ \\S+ delete ).*\\n", "");
+        // Server-side apply, Helm 4's default, conflicts with the fields that kubectl changed in the cutover.
+        String rollback = "helm -n production rollback " + system + " 1 --server-side=false\n";
         // The stand-in chart's version is not one of Bitnami's.
         String shown = stack.replaceAll("(?m)^//.*" + system + "-1\\.0\\.0.*\\n", "");
         return "```java\n" + shown + "```\n"
                 + block("Cut over", system + " cutover", cutover.toString())
-                + block("Roll back", system + " rollback", deletions + "helm -n production rollback " + system + " 1\n")
+                + block("Roll back", system + " rollback", deletions + rollback)
                 + block("Clean up", system + " cleanup", String.join(" &&\n", cleanup) + "\n");
     }
 
