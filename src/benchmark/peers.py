@@ -18,7 +18,7 @@ from pathlib import Path
 
 PROJECT = Path(__file__).resolve().parents[2]
 KUBE_SCORE = "github.com/zegl/kube-score/cmd/kube-score@v1.20.0"
-HELM = "kubernetes-helm=4.2.0"
+HELM = "kubernetes-helm=4.2.0"  # conda-forge has no newer build
 
 FLEET = """
 for (int i = 0; i < %d; i++) {

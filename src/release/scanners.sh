@@ -2,7 +2,7 @@
 # scanners.sh COMMAND...: runs a command with checkov and Trivy on its PATH, and without a network. Needs root and micromamba.
 set -euo pipefail
 checkov=3.4.20
-trivy=0.70.0
+trivy=0.70.0 # conda-forge has no newer build
 tools=${XDG_CACHE_HOME:-$HOME/.cache}/statefulstack/scanners-$checkov-$trivy
 
 mkdir -p "$tools"
