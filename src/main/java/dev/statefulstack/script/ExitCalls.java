@@ -1,8 +1,8 @@
 package dev.statefulstack.script;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.Map;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.constantpool.MethodRefEntry;
+import java.lang.classfile.constantpool.PoolEntry;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -13,79 +13,22 @@ import org.jspecify.annotations.Nullable;
  * <p>Looks at the constant pool, which names every method that the class calls or refers to (JVMS 4.4).
  */
 final class ExitCalls {
-    private static final Map<String, Set<String>> EXIT_METHODS = Map.of(
-            "java/lang/System", Set.of("exit"),
-            "java/lang/Runtime", Set.of("exit", "halt"));
+    private static final Set<String> EXIT_METHODS =
+            Set.of("java/lang/System.exit", "java/lang/Runtime.exit", "java/lang/Runtime.halt");
 
-    // Tags of constants: JVMS, table 4.4-A.
-    private static final int UTF8 = 1;
-    private static final int LONG = 5;
-    private static final int DOUBLE = 6;
-    private static final int METHOD = 10;
-    private static final int METHOD_HANDLE = 15;
-
-    /** Class, String, MethodType, Module and Package: one index and nothing else. */
-    private static final Set<Integer> WITH_ONE_INDEX = Set.of(7, 8, 16, 19, 20);
-
-    private final ByteBuffer bytes;
-
-    /** The offset of each constant's content, after its tag. */
-    private final int[] starts;
-
-    private ExitCalls(byte[] classFile) {
-        bytes = ByteBuffer.wrap(classFile);
-        bytes.position(8);
-        starts = new int[unsigned(bytes.getShort())];
-    }
+    private ExitCalls() {}
 
     /** Returns the name of a call that exits the JVM, such as {@code System.exit}, or null. */
     static @Nullable String in(byte[] classFile) {
-        return new ExitCalls(classFile).find();
-    }
-
-    private @Nullable String find() {
-        int constant = 1;
-        while (constant < starts.length) {
-            int tag = bytes.get();
-            starts[constant] = bytes.position();
-            bytes.position(bytes.position() + size(tag));
-            constant += tag == LONG || tag == DOUBLE ? 2 : 1;
-        }
-        for (int start : starts) {
-            if (start > 0 && bytes.get(start - 1) == METHOD) {
-                String type = text(index(starts[index(start)]));
-                String method = text(index(starts[index(start + 2)]));
-                if (EXIT_METHODS.getOrDefault(type, Set.of()).contains(method)) {
-                    return type.substring(type.lastIndexOf('/') + 1) + "." + method;
+        for (PoolEntry entry : ClassFile.of().parse(classFile).constantPool()) {
+            if (entry instanceof MethodRefEntry method) {
+                String name =
+                        method.owner().asInternalName() + "." + method.name().stringValue();
+                if (EXIT_METHODS.contains(name)) {
+                    return name.substring(name.lastIndexOf('/') + 1);
                 }
             }
         }
         return null;
-    }
-
-    private int size(int tag) {
-        if (tag == UTF8) {
-            return 2 + index(bytes.position());
-        }
-        if (tag == LONG || tag == DOUBLE) {
-            return 8;
-        }
-        if (tag == METHOD_HANDLE) {
-            return 3;
-        }
-        return WITH_ONE_INDEX.contains(tag) ? 2 : 4;
-    }
-
-    private int index(int position) {
-        return unsigned(bytes.getShort(position));
-    }
-
-    private String text(int constant) {
-        int start = starts[constant];
-        return new String(bytes.array(), start + 2, index(start), StandardCharsets.UTF_8);
-    }
-
-    private static int unsigned(short value) {
-        return Short.toUnsignedInt(value);
     }
 }
