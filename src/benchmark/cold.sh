@@ -1,10 +1,9 @@
 #!/usr/bin/env bash
 # From the start of the process to the YAML of a three-node Kafka on standard output, on jars: compiled classes against
 # fabric8's builders and asYaml, a single-file program, a script with and without its cache; each with and without an
-# archive of classes; on JDK 25 too, with its AOT cache, where there is one; and cdk8s on Node, where it is installed.
+# archive of classes; and cdk8s on Node, where it is installed.
 # Prints medians and ratios, and writes target/benchmark/cold.json. Usage: src/benchmark/cold.sh [runs]
 #
-#   JAVA25_HOME  a JDK 25; else one is looked for in /usr/lib/jvm
 #   CDK8S_APP    a folder in which "npm install cdk8s constructs cdk8s-cli" has run. The manifests are given to it as plain
 #                objects: once to the program alone, and once through its command "cdk8s synth"
 set -euo pipefail
@@ -94,28 +93,8 @@ fi
 tar xzf target/statefulstack-*-bin.tar.gz -C "$work"
 command=$(ls "$work"/statefulstack-*/bin/statefulstack)
 "$command" run "$work/kafka.jsh" > "$work/out"
-until [ -n "$(find "$STATEFULSTACK_CACHE" -name '*.jsa')" ]; do sleep 1; done
+until [ -n "$(find "$STATEFULSTACK_CACHE" -maxdepth 3 -name '*.jsa')" ]; do sleep 1; done
 measured command "$command" run "$work/kafka.jsh"
-
-java25=${JAVA25_HOME:-$(ls -d /usr/lib/jvm/*25* 2> /dev/null | head -n 1 || true)}/bin/java
-if [ -x "$java25" ]; then
-  aot() { # name, then the rest of the command
-    # JEP 514: one run that records and writes the cache when it ends.
-    "$java25" -XX:AOTCacheOutput="$work/$1.aot" "${@:2}" > "$work/out" 2> "$work/err"
-    measured "$1" "$java25" -XX:AOTCache="$work/$1.aot" "${@:2}"
-  }
-  measured jdk25-bare-jvm "$java25" -cp "$path" Bare
-  measured jdk25-fabric8 "$java25" -cp "$everything" "$fabric8"
-  aot jdk25-fabric8-aot -cp "$everything" "$fabric8"
-  measured jdk25-ours "$java25" -cp "$path" Ours
-  aot jdk25-ours-aot -cp "$path" Ours
-  measured jdk25-script "$java25" -jar "$all" run --no-cache "$work/kafka.jsh"
-  "$java25" -jar "$all" run "$work/kafka.jsh" > "$work/out"
-  measured jdk25-script-cached "$java25" -jar "$all" run "$work/kafka.jsh"
-  aot jdk25-script-cached-aot -jar "$all" run "$work/kafka.jsh"
-else
-  skipped jdk25 "there is no JDK 25 in /usr/lib/jvm, and JAVA25_HOME names none"
-fi
 
 if ! command -v node > /dev/null; then
   skipped cdk8s "there is no node"

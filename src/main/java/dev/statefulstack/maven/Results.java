@@ -10,10 +10,8 @@ import org.apache.maven.plugin.logging.Log;
  * other character. So text with such characters is written as UTF-8 bytes, after an empty log line with its level.
  */
 final class Results {
-    /** The property of Java 19 and later, then the older one; without a terminal, the default charset. */
-    private static final Charset LOG_CHARSET = Charset.forName(System.getProperty(
-            "stdout.encoding",
-            System.getProperty("sun.stdout.encoding", Charset.defaultCharset().name())));
+    private static final Charset LOG_CHARSET =
+            Charset.forName(System.getProperty("stdout.encoding"), Charset.defaultCharset());
 
     private final Log log;
     private final String mavenVersion;

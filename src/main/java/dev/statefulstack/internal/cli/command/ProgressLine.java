@@ -26,18 +26,11 @@ final class ProgressLine implements Progress, AutoCloseable {
         return new ProgressLine(err, err.isStandardStream() && isTerminal());
     }
 
-    /** Since Java 22, a console can exist without a terminal, and {@code Console.isTerminal} distinguishes the two. */
-    @SuppressWarnings("SystemConsoleNull") // the non-null case is handled below
+    /** Returns whether standard input and output are a terminal. */
+    @SuppressWarnings("SystemConsoleNull") // since Java 25, it is null again without a terminal
     static boolean isTerminal() {
         Console console = System.console();
-        if (console == null) {
-            return false;
-        }
-        try {
-            return (boolean) Console.class.getMethod("isTerminal").invoke(console);
-        } catch (ReflectiveOperationException before22) {
-            return true;
-        }
+        return console != null && console.isTerminal();
     }
 
     @Override

@@ -18,10 +18,10 @@ record Terminal(Commands commands, String context, boolean yes) implements User 
     static final int PAUSED = 3;
 
     @Override
-    @SuppressWarnings("SystemConsoleNull") // isTerminal covers Java 22 and later
+    @SuppressWarnings("SystemConsoleNull") // since Java 25, it is null again without a terminal
     public boolean approves() {
         Console console = System.console();
-        if (yes || console == null || !ProgressLine.isTerminal()) {
+        if (yes || console == null || !console.isTerminal()) {
             return yes;
         }
         String answer = console.readLine("Apply this to %s? Type yes: ", Printable.line(context));
