@@ -61,3 +61,9 @@ import io.fabric8.kubernetes.api.model.apps.*;
 import io.fabric8.kubernetes.api.model.batch.v1.*;
 import io.fabric8.kubernetes.api.model.networking.v1.*;
 import io.fabric8.kubernetes.api.model.policy.v1.*;
+
+// Without its own line, Duration would be the model's, which no generated object uses.
+import java.time.Duration;
+
+// As in the jshell tool and in a compact source file. Every other import wins over it.
+import module java.base;

@@ -30,15 +30,15 @@ record ApiMethods(List<Method> methods) {
         return of(Pattern.compile(before + TYPE)
                 .matcher(message)
                 .results()
-                .flatMap(name -> new Import(false, name.group(1), "*").type(name.group(2)).stream()));
+                .flatMap(name -> new Import(false, name.group(1), "*").types(name.group(2)).stream()));
     }
 
     /** Returns the methods of the factory class, and of all stacks. */
     static ApiMethods ofAllStacks() {
         // By name, because the factory's package depends on this one.
         Class<?> factory = new Import(false, "dev.statefulstack", "*")
-                .type("StatefulStack")
-                .orElseThrow();
+                .types("StatefulStack")
+                .getFirst();
         return of(Stream.concat(
                 Stream.of(factory),
                 Stream.of(factory.getMethods())

@@ -23,6 +23,8 @@ final class StartupImports {
 
     static final List<Import> ALL = ScriptNames.in(startupFile()).imports();
 
+    private static final Import JAVA_LANG = new Import(false, "java.lang", "*");
+
     private final ScriptNames script;
 
     /** The types in the script that each automatic import provides. */
@@ -33,11 +35,22 @@ final class StartupImports {
         List<String> names = script.used().stream()
                 .filter(name -> Character.isUpperCase(name.charAt(0)))
                 .toList();
-        ALL.forEach(line -> provided.put(
-                line,
-                names.stream()
-                        .<Class<?>>flatMap(name -> line.type(name).stream())
-                        .toList()));
+        for (Import line : ALL) {
+            provided.put(
+                    line,
+                    names.stream()
+                            .filter(name -> !line.isModule() || !shadowsModules(name))
+                            .<Class<?>>flatMap(name -> line.types(name).stream())
+                            .toList());
+        }
+    }
+
+    /** Every other import wins over a module import (JLS 6.4.1). The startup file has its module import last. */
+    private boolean shadowsModules(String name) {
+        return !JAVA_LANG.types(name).isEmpty()
+                || provided.values().stream()
+                        .flatMap(List::stream)
+                        .anyMatch(type -> type.getSimpleName().equals(name));
     }
 
     /**
@@ -65,16 +78,21 @@ final class StartupImports {
 
     private boolean isHiddenByWildcard(Class<?> type) {
         return script.imports().stream()
-                .filter(Import::isWildcard)
-                .flatMap(own -> own.type(type.getSimpleName()).stream())
-                .anyMatch(other -> other != type);
+                .filter(own -> own.isWildcard() || own.isModule())
+                .map(own -> own.types(type.getSimpleName()))
+                .anyMatch(others -> !others.isEmpty() && !others.contains(type));
     }
 
     /** Returns the needed lines. A wildcard that has a hidden type becomes one line for each of its other types. */
     private List<String> without(Predicate<Class<?>> isHidden) {
         List<String> lines = new ArrayList<>();
         provided.forEach((line, types) -> {
-            if (types.stream().anyMatch(isHidden)) {
+            if (line.isModule()) {
+                // It conflicts with nothing, and single imports of its types could conflict with each other.
+                if (!types.stream().allMatch(isHidden)) {
+                    lines.add(line.toString());
+                }
+            } else if (types.stream().anyMatch(isHidden)) {
                 types.stream()
                         .filter(type -> !isHidden.test(type) && !hasOwnLine(type.getSimpleName()))
                         .forEach(type -> lines.add("import " + type.getName() + ";"));

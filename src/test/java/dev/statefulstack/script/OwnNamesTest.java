@@ -45,7 +45,7 @@ class OwnNamesTest {
             (line.isWildcard() ? classFiles(line.from().replace('.', '/')) : List.of(line.name()))
                     .stream()
                             .filter(name ->
-                                    name.matches("\\w+") && line.type(name).isPresent())
+                                    name.matches("\\w+") && !line.types(name).isEmpty())
                             .forEach(NAMES::add);
         }
         assertThat(NAMES)
@@ -141,7 +141,14 @@ class OwnNamesTest {
             import javax.sound.sampled.*; var v = Port.class.getName();                                                      | javax.sound.sampled.Port
             import javax.sound.sampled.Port; var v = Port.class.getName();                                                   | javax.sound.sampled.Port
             class Own { enum Severity {} } /* enum Severity */ var v = '"' + "enum Severity " + Severity.ERROR.name();       | "enum Severity ERROR
+            var v = Instant.EPOCH.plus(Duration.ofSeconds(3));                                                               | 1970-01-01T00:00:03Z
+            import module java.base; var v = Duration.ofSeconds(3) + new Pod().getKind();                                    | PT3SPod
+            import module java.base\\nvar v = Condition.class.getPackageName() + " " + Proxy.class.getName();                 | java.util.concurrent.locks java.net.Proxy
+            import module java.sql; var v = Node.class.getName();                                                            | org.w3c.dom.Node
+            import io.fabric8.kubernetes.api.model.*; var v = Duration.class.getPackageName();                               | io.fabric8.kubernetes.api.model
+            record Instant() {} var v = new Instant() + " " + LocalDate.EPOCH;                                               | Instant[] 1970-01-01
             # These compile only with an automatic import.
+            import module java.base; var v = new Condition().getReason();                                                    | null
             String v; v = new Job().getKind(); record Job() {}                                                               | Job
             import io.fabric8.kubernetes.api.model.*; enum Step { A } var v = Step.A + Toleration.Effect.NO_EXECUTE.name();  | ANO_EXECUTE
             """)

@@ -92,7 +92,7 @@ class StartupImportsTest {
                 .filter(line -> line.startsWith("import"))
                 .toList();
         String everything = "InputStream BigDecimal URI Path List Executor Function Pattern Stream"
-                + " emit Pod StatefulSet CronJob NetworkPolicy PodDisruptionBudget";
+                + " emit Pod StatefulSet CronJob NetworkPolicy PodDisruptionBudget Duration Instant";
         String stacks = PublicOptions.types().stream().map(Class::getSimpleName).collect(Collectors.joining(" "));
 
         assertThat(imports(everything + " " + stacks)).isEqualTo(lines);
