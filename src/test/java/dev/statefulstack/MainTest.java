@@ -71,7 +71,16 @@ class MainTest {
     @Test
     void aClassIsNoScript() {
         assertThat(run("run", "examples/Kafka.java")).isEqualTo(1);
-        assertThat(err()).contains("it only declares a class", "jbang");
+        assertThat(err()).contains("void main() is called only if it is outside a class");
+    }
+
+    @Test
+    void aCompactSourceFileIsAScript(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("Etcd.java"), "void main() { emit(StatefulStack.etcd(\"etcd\").namespace(\"a\")); }");
+
+        assertThat(run("print", "--no-cache", file.toString())).as(err()).isZero();
+        assertThat(out()).contains("kind: StatefulSet");
     }
 
     @Test

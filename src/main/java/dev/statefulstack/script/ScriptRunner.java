@@ -156,9 +156,9 @@ public final class ScriptRunner {
     private static StackGroup stacks(Script script, Emissions emissions) throws Problem {
         if (emissions.group().isEmpty()) {
             throw Problem.wrong(script.file() + ": the script emits no stack, so there is nothing to write"
-                    + (script.file().endsWith(".java")
-                            ? "\n  why: it only declares a class"
-                                    + "\n  fix: run the class directly, for example with jbang, or write a script such as kafka.jsh"
+                    + (ScriptNames.in(script.text()).used().contains("main")
+                            ? "\n  why: void main() is called only if it is outside a class, and the script has no top-level statements"
+                                    + "\n  fix: call emit(...) in such a main method, or call your method at the end of the script"
                             : "\n  fix: emit(StatefulStack.kafka(\"kafka\").namespace(\"production\"));"));
         }
         return emissions.group();

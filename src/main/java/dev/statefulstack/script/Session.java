@@ -1,13 +1,16 @@
 package dev.statefulstack.script;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import jdk.jshell.Diag;
 import jdk.jshell.JShell;
+import jdk.jshell.MethodSnippet;
 import jdk.jshell.Snippet;
 import jdk.jshell.SnippetEvent;
 import jdk.jshell.SourceCodeAnalysis;
@@ -21,6 +24,9 @@ final class Session implements Evaluation, AutoCloseable {
 
     /** The type of a stack, with its package where the script does not import it. */
     private static final Pattern STACK = Pattern.compile("(?:dev\\.statefulstack\\.\\w+\\.)?[A-Z]\\w*Stack");
+
+    /** The signatures of a main method (JLS 12.1.4). */
+    private static final Pattern MAIN = Pattern.compile("\\((?:(?:java\\.lang\\.)?String(?:\\[]|\\.{3}))?\\)void");
 
     private static final Pattern END_OF_LINE = Pattern.compile("[ \\t\\r]*(?://[^\\n]*)?\\n");
 
@@ -104,6 +110,32 @@ final class Session implements Evaluation, AutoCloseable {
             start = script.skipBlank(start + evaluate(start, text.substring(start)));
         }
         problems.refuseUnresolved();
+        callMain();
+    }
+
+    /**
+     * Calls {@code main} if the script has only declarations, like a compact source file. What the script has emitted cannot
+     * decide this, because a cached run repeats the recorded calls.
+     */
+    private void callMain() throws Problem {
+        if (jshell.snippets().anyMatch(Session::isExecutable)) {
+            return;
+        }
+        // Like the java command, prefer the one with a parameter.
+        Optional<MethodSnippet> main = jshell.methods()
+                .filter(method -> method.name().equals("main")
+                        && MAIN.matcher(method.signature()).matches())
+                .max(Comparator.comparing(MethodSnippet::parameterTypes));
+        if (main.isPresent()) {
+            running = problems.start(main.get(), running);
+            recording.add(new Recording.Statement(running));
+            evaluate(running, main.get().parameterTypes().isEmpty() ? "main();" : "main(new String[0]);");
+        }
+    }
+
+    private static boolean isExecutable(Snippet snippet) {
+        return (!snippet.kind().isPersistent() || snippet.subKind() == Snippet.SubKind.TEMP_VAR_EXPRESSION_SUBKIND)
+                && !snippet.source().strip().equals(";");
     }
 
     @Override

@@ -88,6 +88,25 @@ class ScriptRunnerTest {
                         emit(kafka.replicas(replicas))
                         """),
                 row("stray semicolons", ";;\n" + GOOD + ";\n"),
+                row("a main method", "void main() {\n" + GOOD + "};"),
+                row("a main method with arguments", "public static void main(String... args) {" + GOOD + "}"),
+                row("two main methods", "void main(String[] args) {" + GOOD + "}\nvoid main() {}"),
+                row("a main method that the script calls", "void main() {" + GOOD + "}\nmain();"),
+                row("a main method beside statements", "void main() { throw new Error(); }\n" + GOOD),
+                row("a compact source file", """
+                        import module java.base;
+                        import static dev.statefulstack.script.Scripts.emit;
+
+                        void main() throws IOException {
+                            emit(kafka());
+                        }
+
+                        private final String namespace = "production";
+
+                        private KafkaStack kafka() {
+                            return StatefulStack.kafka("kafka").namespace(namespace);
+                        }
+                        """),
                 row("a supplier", "emit(() -> StatefulStack.kafka(\"kafka\").namespace(\"production\"));"),
                 row("a list", "emit(List.of(StatefulStack.kafka(\"kafka\").namespace(\"production\")));"),
                 row("a method that is used before what it needs is there", """
@@ -218,6 +237,21 @@ class ScriptRunnerTest {
                         "StatefulStack.kafka(\"kafka\");\n/exit\n",
                         "emits no stack",
                         "fix: emit("),
+                row(
+                        "a main method that is not called",
+                        "IO.print(1);\nvoid main() {" + GOOD + "}",
+                        "emits no stack",
+                        "call your method at the end"),
+                row("a main method with another parameter", "void main(int a) {" + GOOD + "}", "why: void main()"),
+                row(
+                        "an exception in main",
+                        "\nvoid main() {\n  Integer.parseInt(\"three\");\n}",
+                        "script.jsh:3: java.lang.NumberFormatException"),
+                row(
+                        "a stack with errors in main",
+                        "void main() {\n  emit(StatefulStack.kafka(\"a\").namespace(\"b\")\n.replicas(2));\n}",
+                        "a: .replicas(2)  (script.jsh:3)"),
+                row("an unknown module", "import module java.bass;\n" + GOOD, "script.jsh:1:", "java.bass"),
                 row("an empty list", "emit(List.of());", "emits no stack"),
                 row(
                         "an option that does not exist",

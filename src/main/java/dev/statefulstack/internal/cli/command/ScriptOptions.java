@@ -25,7 +25,8 @@ final class ScriptOptions {
     private boolean infos;
 
     static boolean isScript(String argument) {
-        return argument.toLowerCase(Locale.ROOT).endsWith(".jsh");
+        String name = argument.toLowerCase(Locale.ROOT);
+        return name.endsWith(".jsh") || name.endsWith(".java");
     }
 
     boolean listsInfos() {
