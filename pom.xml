@@ -521,8 +521,12 @@
                   <resource>dev/statefulstack/commit.txt</resource>
                   <file>${made.commit}</file>
                 </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>dev/statefulstack/Launcher.class</resource>
+                  <file>${project.build.directory}/launcher/dev/statefulstack/Launcher.class</file>
+                </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                  <mainClass>dev.statefulstack.Main</mainClass>
+                  <mainClass>dev.statefulstack.Launcher</mainClass>
                   <manifestEntries>
                     <Implementation-Version>${project.version}</Implementation-Version>
                     <Multi-Release>true</Multi-Release>
@@ -655,6 +659,18 @@
               <executable>${java.home}/bin/java</executable>
               <!-- Not as single arguments: -Dexec.args, which is for exec:java, would replace them. -->
               <commandlineArgs>"-Dcommit.file=${made.commit}" src/main/build/MakeSources.java "${made.sources}/dev/statefulstack/internal/text/values/Texts.java" "${made.resources}/dev/statefulstack/statefulstack.jsh" templates src/main/texts</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- The CLI's main class must load on an old Java, to reject it. The library does not contain it. -->
+            <id>launcher</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/javac</executable>
+              <commandlineArgs>--release 8 -Xlint:all,-options -Werror -cp "${project.build.outputDirectory}" -d "${project.build.directory}/launcher" src/launcher/Launcher.java</commandlineArgs>
             </configuration>
           </execution>
         </executions>
