@@ -6,12 +6,14 @@ import dev.statefulstack.StatefulStack;
 import dev.statefulstack.script.ExampleScripts;
 import dev.statefulstack.script.Processes;
 import java.io.IOException;
+import java.lang.classfile.ClassFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +28,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class PackedCommandTest {
     private static final Path PROJECT = Path.of("").toAbsolutePath();
+
+    private static final String JAVA_HOME = System.getProperty("java.home");
 
     @TempDir
     private static Path folder;
@@ -152,11 +156,12 @@ class PackedCommandTest {
 
         Processes.Result result = Processes.run(
                 folder,
-                Map.of("JAVA_TOOL_OPTIONS", option + " -Xlog:gc", "STATEFULSTACK_CACHE", "off"),
+                Map.of("JAVA_TOOL_OPTIONS", option + " -Xlog:gc:stderr", "STATEFULSTACK_CACHE", "off"),
                 List.of(unpacked.resolve("bin/statefulstack").toString(), "lint", "etcd.yaml"));
 
         assertThat(result.exitCode()).as(result.err()).isZero();
-        assertThat(result.out()).contains(logged, "0 errors");
+        assertThat(result.err()).contains(logged);
+        assertThat(result.out()).contains("0 errors");
     }
 
     @Test
@@ -175,34 +180,183 @@ class PackedCommandTest {
 
         assertThat(result.err())
                 .isEqualTo("statefulstack: JAVA_HOME is " + folder.resolve("nowhere")
-                        + ", which has no bin/java. Set it to the directory of Java 17 or newer, or unset it.\n");
+                        + ", which has no bin/java. Set it to the directory of Java 25 or newer, or unset it.\n");
         assertThat(result.exitCode()).isEqualTo(2);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1.8, 1.8.0_432", "24, 24.0.2"})
+    void anOldJavaIsNamedWithItsVersion(String specification, String version) throws Exception {
+        Path program = Files.writeString(folder.resolve("Old.java"), """
+                void main(String[] versions) {
+                    System.setProperty("java.specification.version", versions[0]);
+                    System.setProperty("java.version", versions[1]);
+                    dev.statefulstack.Launcher.main(new String[] {"--version"});
+                }
+                """);
+        String jar = only(unpacked.resolve("lib"), ".jar").toString();
+
+        Processes.Result result = Processes.run(
+                folder,
+                Map.of(),
+                List.of(Processes.tool("java"), "-cp", jar, program.toString(), specification, version));
+
+        assertThat(result)
+                .isEqualTo(
+                        new Processes.Result(
+                                2,
+                                "",
+                                "statefulstack: " + JAVA_HOME + " has Java " + version
+                                        + ", but Java 25 or newer is needed. Install it, and set JAVA_HOME and PATH to use it.\n"));
+    }
+
     @Test
-    void anOldJavaIsNamedWithItsVersion() throws Exception {
-        Path told = java("told", "exit 1");
-        Files.writeString(told.resolve("release"), "IMPLEMENTOR=\"Debian\"\nJAVA_VERSION=\"11.0.25\"\n");
-        // Some packages of Java 8 have no such file.
-        Path asked = java("asked", "echo 'openjdk version \"1.8.0_432\"' >&2");
+    void java8CanLoadTheMainClass() throws IOException {
+        try (JarFile jar = new JarFile(only(unpacked.resolve("lib"), ".jar").toFile())) {
+            String main = jar.getManifest().getMainAttributes().getValue("Main-Class");
+            byte[] bytes = jar.getInputStream(jar.getEntry(main.replace('.', '/') + ".class"))
+                    .readAllBytes();
 
-        assertThat(statefulstack(told, "--version")).isEqualTo(tooOld(told, "11.0.25"));
-        assertThat(statefulstack(asked, "--version")).isEqualTo(tooOld(asked, "1.8.0_432"));
+            assertThat(ClassFile.of().parse(bytes).majorVersion()).isEqualTo(ClassFile.JAVA_8_VERSION);
+        }
     }
 
-    private static Path java(String name, String text) throws IOException {
-        Path home = folder.resolve(name);
-        Path java = Files.createDirectories(home.resolve("bin")).resolve("java");
-        Files.writeString(java, "#!/bin/sh\n" + text + "\n");
-        Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
-        return home;
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            JAVA_TOOL_OPTIONS | -Xlog:gc                  | Picked up
+            _JAVA_OPTIONS     | -Xlog:gc                  | Picked up
+            JDK_JAVA_OPTIONS  | -verbose:class            | Picked up
+            JDK_JAVA_OPTIONS  | -Xlog:gc:stderr           | [gc] Using
+            JDK_JAVA_OPTIONS  | -verbose:gc               | [gc] Using
+            JAVA_TOOL_OPTIONS | -XX:+PrintGCDetails       | Heap Max Capacity
+            JAVA_TOOL_OPTIONS | -Xlog:gc+jit+cds          | No tag set matches
+            JAVA_TOOL_OPTIONS | -XX:+PrintFlagsFinal      | [Global flags]
+            JAVA_TOOL_OPTIONS | -XX:+UseSerialGC -Xmx64m -Xmn128m | [warning][gc,ergo]
+            """)
+    @Tag("exhaustive")
+    void theJvmWritesNothingToStandardOutput(String variable, String options, String err) throws Exception {
+        Processes.Result result = version(Map.of(variable, options));
+
+        assertThat(result.out()).startsWith("statefulstack ").hasLineCount(1);
+        assertThat(result.err()).contains(err);
     }
 
-    private static Processes.Result tooOld(Path home, String version) {
-        return new Processes.Result(
-                2,
-                "",
-                "statefulstack: " + home.resolve("bin/java") + " is Java " + version
-                        + ", but Java 17 or newer is needed. Install it, or set JAVA_HOME to its directory.\n");
+    @ParameterizedTest
+    @CsvSource({"-Xlog:gc:file=new.log, new.log", "-verbose:gc -Xloggc:old.log, old.log"})
+    @Tag("exhaustive")
+    void theJvmStillWritesToLogFiles(String options, String file) throws Exception {
+        assertThat(version(Map.of("JAVA_TOOL_OPTIONS", options)).out()).hasLineCount(1);
+        assertThat(folder.resolve(file)).content().contains("[gc] Using");
+    }
+
+    private static Processes.Result version(Map<String, String> variables) throws Exception {
+        Map<String, String> environment = new HashMap<>(Map.of("JAVA_HOME", JAVA_HOME, "STATEFULSTACK_CACHE", "off"));
+        environment.putAll(variables);
+        return shell(folder, environment, "'" + unpacked.resolve("bin/statefulstack") + "' --version");
+    }
+
+    /** Returns after the launcher's background jobs too, because they inherit the pipe as descriptor 3. */
+    private static Processes.Result shell(Path directory, Map<String, String> environment, String script)
+            throws Exception {
+        return Processes.run(directory, environment, List.of("sh", "-c", "{ " + script + "\n} 3>&1 | cat"));
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void theJvmUsesTheClassArchiveAndDeletesACorruptOne(@TempDir Path cache) throws Exception {
+        Map<String, String> environment = Map.of(
+                "STATEFULSTACK_CACHE",
+                cache.toString(),
+                "JAVA_TOOL_OPTIONS",
+                "-XX:+UseCompactObjectHeaders -Xlog:class+load:stderr");
+        String version = version(environment).out();
+
+        assertThat(version(environment).err()).contains("dev.statefulstack.Main source: shared objects file");
+
+        Path archive = only(only(cache.resolve("classes"), ""), "java.jsa");
+        Files.delete(archive);
+        Files.writeString(archive, "corrupt");
+
+        assertThat(version(environment).out()).isEqualTo(version).hasLineCount(1);
+        assertThat(archive).doesNotExist();
+    }
+
+    /**
+     * Runs shell commands beside a copy of the start script, with a mock Java. {@code run} prints whether Java got an archive,
+     * and waits for the build. The file {@code builds} has a line for each build, and the file {@code broken} makes it fail.
+     */
+    private static String withMockJava(Path directory, String commands) throws Exception {
+        Processes.Result result = shell(
+                directory,
+                Map.of("JAVA_HOME", "jdk", "STATEFULSTACK_CACHE", "cache", "UNPACKED", unpacked.toString()),
+                """
+                mkdir -p app/lib jdk/bin && cp -R "$UNPACKED/bin" app && touch builds
+                jar=app/lib/statefulstack-1.jar
+                echo one > $jar
+                cat > jdk/bin/java << 'END'
+                #!/bin/sh
+                case $* in
+                  *-Xshare:dump*)
+                    echo >> builds
+                    [ ! -e broken ] || kill -9 $PPID
+                    for word; do case $word in -XX:SharedArchiveFile=*) touch "${word#*=}" ;; esac; done ;;
+                  *SharedArchiveFile*) printf 'warm ' ;;
+                  *) printf 'cold ' ;;
+                esac
+                END
+                chmod +x jdk/bin/java
+                run() { "${1:-app}/bin/statefulstack" 3>&1 | cat; }
+                """ + commands + "\necho $(wc -l < builds)");
+        assertThat(result.err()).isEmpty();
+        return result.out().strip();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            true                                                                | warm warm 1
+            echo other > $jar                                                   | cold warm 2
+            touch -t 200101010000 $jar                                          | cold warm 2
+            echo two > new && touch -r $jar new && mv new $jar                  | cold warm 2
+            echo >> jdk/bin/java                                                | cold warm 2
+            cp -Rp jdk other && JAVA_HOME=other                                 | cold warm 2
+            cp -Rp app copy && run copy && run copy                             | cold warm warm warm 2
+            export JDK_JAVA_OPTIONS=-XX:+UseCompactObjectHeaders                | cold warm 2
+            export JAVA_TOOL_OPTIONS=-Xmx40g                                    | cold warm 2
+            export JAVA_TOOL_OPTIONS='-Xmx4g -Dunrelated=*'                     | warm warm 1
+            export JAVA_TOOL_OPTIONS=-XX:AOTCache=own.aot                       | cold cold 1
+            STATEFULSTACK_CACHE=off                                             | cold cold 1
+            STATEFULSTACK_CACHE=builds/unwritable                               | cold cold 1
+            """)
+    void theClassArchiveFollowsTheJarAndTheJvm(String change, String runs, @TempDir Path directory) throws Exception {
+        assertThat(withMockJava(directory, "run; " + change + "; run; run")).isEqualTo("cold " + runs);
+    }
+
+    @Test
+    void concurrentCallsStartOneBuild(@TempDir Path directory) throws Exception {
+        assertThat(withMockJava(directory, "for _ in 1 2 3 4 5 6 7 8 9 10 11; do run & done; wait; run"))
+                .endsWith("warm 1");
+    }
+
+    @Test
+    void aKilledBuildIsRetriedOnlyAfterItsLockExpires(@TempDir Path directory) throws Exception {
+        assertThat(withMockJava(directory, """
+                touch broken; run; rm broken; run
+                for lock in cache/classes/*/build.*; do
+                  touch -t 200101010000 "$lock" && mv "$lock" "${lock%.*}.2001010100"
+                done
+                run; run""")).isEqualTo("cold cold cold warm 2");
+        assertThat(only(directory.resolve("cache/classes"), "").resolve("build.2001010100"))
+                .doesNotExist();
+    }
+
+    @Test
+    void onlyOldArchivesAreEvicted(@TempDir Path directory) throws Exception {
+        assertThat(withMockJava(directory, """
+                mkdir -p cache/classes/unrelated
+                for _ in 1 2 3 4 5 6; do echo >> $jar; run; done
+                run""")).endsWith("cold warm 6");
+        assertThat(directory.resolve("cache/classes").toFile().list())
+                .hasSize(5)
+                .contains("unrelated");
     }
 }
