@@ -2,6 +2,7 @@ package dev.statefulstack.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,7 +30,7 @@ class DowntimeTablesTest {
         for (String page : List.of(RELIABILITY, TEST_DESIGN)) {
             assertThat(Path.of(page))
                     .as("the tables are out of date; run src/release/tests.sh --page")
-                    .usingCharset("UTF-8")
+                    .usingCharset(StandardCharsets.UTF_8)
                     .hasContent(checkout.read(page));
         }
     }
