@@ -12,7 +12,8 @@
   <artifactId>quarkus</artifactId>
 
   <properties>
-    <quarkus.version>4.0.2.1</quarkus.version>
+    <!-- The latest release whose extensions for Kafka, RabbitMQ and Redis all resolve. -->
+    <quarkus.version>3.34.2</quarkus.version>
   </properties>
 
   <dependencyManagement>
