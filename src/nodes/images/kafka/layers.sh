@@ -30,9 +30,6 @@ java_layers() {
   rm -r "$jdk$home/jmods"
   ln -s "$home/bin/javac" "$jdk/opt/java/openjdk/bin"
 }
-  cp "$runtime/modules" "$jre$home/lib"
-  cp "$runtime/classes.jsa" "$jre$home/lib/server"
-}
 
 # shellcheck disable=SC2034
 temurin='"PATH=/opt/java/openjdk/bin:'$path':/sbin:/bin","JAVA_HOME=/opt/java/openjdk","LANG=en_US.UTF-8"'
