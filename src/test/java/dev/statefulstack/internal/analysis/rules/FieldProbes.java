@@ -319,7 +319,7 @@ final class FieldProbes {
         field.texts = true;
         field.emptyTaken |= !refuses(full.with("")) || !refuses(small.with(""));
         if (field.onlyWords) {
-            Set<String> words = words(full);
+            Set<String> words = new TreeSet<>(words(full));
             if (!words.isEmpty()) {
                 words.addAll(words(small));
             }
