@@ -44,6 +44,7 @@
 
     <fabric8.version>8.0.0</fabric8.version>
     <jackson.version>3.3.1</jackson.version>
+    <jackson-annotations.version>2.23</jackson-annotations.version>
     <picocli.version>4.7.7</picocli.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <diffutils.version>4.18</diffutils.version>
@@ -115,6 +116,12 @@
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
       <version>${jackson.version}</version>
+    </dependency>
+    <!-- The version that this Jackson needs. Maven would take the models' older one. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-annotations</artifactId>
+      <version>${jackson-annotations.version}</version>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -320,6 +327,13 @@
                 <requireJavaVersion>
                   <version>[25,)</version>
                 </requireJavaVersion>
+                <!-- Maven takes the nearest version of a library, even if another dependency needs a newer one. -->
+                <requireUpperBoundDeps>
+                  <excludedScopes>
+                    <scope>test</scope>
+                    <scope>provided</scope>
+                  </excludedScopes>
+                </requireUpperBoundDeps>
               </rules>
             </configuration>
           </execution>
