@@ -133,7 +133,7 @@ class Build:
         with lock("pack"):
             remove(*(old for old in CACHE.glob("packed-*") if old.stat().st_mtime < time.time() - KEEP_SECONDS))
             if not any(packed.glob(ARCHIVE)):
-                self._maven("the packed command", "jar:jar", "shade:shade@default", "assembly:single@command")
+                self._maven("the packed command", "exec:exec@launcher", "jar:jar", "shade:shade@default", "assembly:single@command")
                 packed.mkdir(exist_ok=True)
                 archive = next(self.target.glob(ARCHIVE))
                 archive.replace(packed / archive.name)
