@@ -31,7 +31,7 @@ class LoadedValkeyNodesTest {
 
         var result = scenario.run("statefulstack apply --yes " + file + " 2>&1 | tee -a apply.log");
 
-        assertThat(result.out()).contains("too much for a maxmemory of 365Mi", ".config(\"maxmemory\", ");
+        assertThat(result.out()).contains("too much for a maxmemory of 365Mi", "fix: raise .memory(size)");
         assertThat(result.exitCode()).isOne();
         assertThat(scenario.kubectl(generations)).isEqualTo(before);
     }
