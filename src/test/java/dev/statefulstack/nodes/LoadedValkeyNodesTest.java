@@ -34,5 +34,7 @@ class LoadedValkeyNodesTest {
         assertThat(result.out()).contains("too much for a maxmemory of 365Mi", "fix: raise .memory(size)");
         assertThat(result.exitCode()).isOne();
         assertThat(scenario.kubectl(generations)).isEqualTo(before);
+        // The former manifests end the refused operation, which status would report.
+        scenario.type("statefulstack apply --yes manifests.yaml 2>&1 | tee -a apply.log");
     }
 }
