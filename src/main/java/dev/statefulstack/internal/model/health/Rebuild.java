@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public interface Rebuild {
+    /** The ID for {@code --accept-risk} that lets a member go although it has the only copy of some data. */
+    String DATA_LOST = "data-lost";
+
     /** For members that each have all data and a vote. */
     Rebuild OF_VOTERS = new Rebuild() {
         @Override

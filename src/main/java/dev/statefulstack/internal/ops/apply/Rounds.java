@@ -47,6 +47,9 @@ final class Rounds {
     private final List<StoppedException> stops = new ArrayList<>();
     private Proposal proposal;
 
+    /** Whether the objects of no stack were compared with the plan. Any turn may write them, so only the first can. */
+    private boolean hasCheckedShared;
+
     /** Whether a turn was left out that also has stacks which need not wait. */
     private boolean hasSkippedOthers;
 
@@ -120,6 +123,7 @@ final class Rounds {
         Target target = proposal.survey().target();
         corrected.addAll(proposal.with(Kind.CORRECT));
         checked.clear();
+        hasCheckedShared = false;
         hasSkippedOthers = false;
         if (halted.containsAll(target.owners().of(target.documents()))) {
             return false;
@@ -207,7 +211,8 @@ final class Rounds {
         all.addAll(alwaysLocked);
         session.hold(all);
         all.removeAll(checked);
-        proposal.survey().checkUnchanged(session, all);
+        proposal.survey().checkUnchanged(session, all, !hasCheckedShared);
+        hasCheckedShared = true;
         checked.addAll(all);
     }
 }

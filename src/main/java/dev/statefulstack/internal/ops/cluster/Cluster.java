@@ -127,9 +127,14 @@ public final class Cluster {
      * @throws UnusableInputException if not all of it can be read
      */
     public Snapshot stored(Snapshot version) {
+        return stored(version.documents());
+    }
+
+    /** The same for some manifests. */
+    public Snapshot stored(List<Document> version) {
         List<Document> names = new ArrayList<>();
         Set<String> namespaces = new LinkedHashSet<>();
-        for (Document document : version.documents()) {
+        for (Document document : version) {
             if (!document.kind().equals("Secret")) {
                 names.add(document);
                 namespaces.add(document.namespace());
@@ -154,8 +159,7 @@ public final class Cluster {
             stored = Snapshot.ofCluster(printed);
         }
         Set<String> withPods = new TreeSet<>();
-        UnusedConfigMaps.superseded(stored.documents(), version.documents())
-                .forEach(each -> withPods.add(each.namespace()));
+        UnusedConfigMaps.superseded(stored.documents(), version).forEach(each -> withPods.add(each.namespace()));
         stored.documents().stream().filter(StuckPods::mayExist).forEach(each -> withPods.add(each.namespace()));
         withPods.addAll(ofChangedExternalApplications(stored, version));
         for (String namespace : withPods) {
@@ -167,10 +171,10 @@ public final class Cluster {
     }
 
     /** Returns the namespaces in which the workloads of other tools may read a ConfigMap that changes. */
-    private static List<String> ofChangedExternalApplications(Snapshot stored, Snapshot version) {
+    private static List<String> ofChangedExternalApplications(Snapshot stored, List<Document> version) {
         Map<String, Document> live = new HashMap<>();
         stored.documents().stream().filter(ExternalPods::areIn).forEach(each -> live.put(each.key(), each));
-        return version.documents().stream()
+        return version.stream()
                 .filter(ExternalPods::areIn)
                 .filter(each -> PodPatch.hasOtherSettings(live.getOrDefault(each.key(), each), each))
                 .map(Document::namespace)
@@ -178,11 +182,11 @@ public final class Cluster {
     }
 
     /** Reads the pods of StatefulSets that are missing although their Service exists, as after {@code delete --cascade=orphan}. */
-    private List<String> orphans(Snapshot stored, Snapshot version) {
+    private List<String> orphans(Snapshot stored, List<Document> version) {
         Set<List<String>> existing = stored.documents().stream()
                 .map(each -> List.of(each.kind(), each.namespace(), each.name()))
                 .collect(Collectors.toSet());
-        return Workload.statefulSetsIn(version.documents()).stream()
+        return Workload.statefulSetsIn(version).stream()
                 .filter(set -> !existing.contains(List.of("StatefulSet", set.namespace(), set.name()))
                         && existing.contains(List.of("Service", set.namespace(), set.serviceName())))
                 .map(set -> kube.read(set.namespace(), "pods", set.selectorOption())
@@ -193,12 +197,12 @@ public final class Cluster {
     }
 
     /** Names the TLSRoutes that the version lacks. Each is named like its Service, and a cluster without the CRD cannot list them. */
-    private static List<MapNode> formerRoutes(Snapshot stored, Snapshot version) {
-        Set<String> kept = version.documents().stream()
+    private static List<MapNode> formerRoutes(Snapshot stored, List<Document> version) {
+        Set<String> kept = version.stream()
                 .filter(each -> each.kind().equals(ServiceModel.Route.KIND))
                 .map(Document::name)
                 .collect(Collectors.toSet());
-        Set<String> stacks = version.documents().stream().map(Document::stack).collect(Collectors.toSet());
+        Set<String> stacks = version.stream().map(Document::stack).collect(Collectors.toSet());
         return stored.documents().stream()
                 .filter(each -> each.kind().equals("Service")
                         && each.isGenerated()

@@ -42,16 +42,17 @@ public record MemberVolumes(Session session, Workload set, String pod) {
         return claims(session.kube, set, pod);
     }
 
-    private static List<Document> claims(Kube kube, Workload set, String pod) {
+    /** Returns those of a member's PVCs that exist. */
+    public static List<Document> claims(Kube kube, Workload set, String pod) {
         return kube.get(
                 set.namespace(),
                 set.claimsOf(pod).stream().map(name -> "pvc/" + name).toArray(String[]::new));
     }
 
     /** Returns a warning for each PVC whose successor has another size, as after an expansion by hand. */
-    public static List<String> resizes(Kube kube, Workload set, String pod) {
+    public static List<String> resizes(List<Document> claims, Workload set, String pod) {
         List<String> warnings = new ArrayList<>();
-        for (Document claim : claims(kube, set, pod)) {
+        for (Document claim : claims) {
             String wanted =
                     Claims.size(set.claimTemplates().get(set.claimsOf(pod).indexOf(claim.name())));
             if (!Quantities.isEqual(Claims.size(claim.root()), wanted)) {

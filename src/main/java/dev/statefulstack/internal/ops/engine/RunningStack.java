@@ -17,11 +17,13 @@ import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.OperationRecords;
+import dev.statefulstack.internal.ops.live.PrimaryLosses;
 import dev.statefulstack.internal.ops.live.Roles;
 import dev.statefulstack.internal.ops.live.StackName;
 import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** What the commands share that work on a live stack. They change no field of its manifests. */
@@ -73,7 +75,7 @@ public record RunningStack(Kube kube, LiveStack found) {
     }
 
     public Guard guard() {
-        return Guard.of(found.sets().stream().map(Workload::document).toList());
+        return Guard.of(documents(found));
     }
 
     public StackName name() {
@@ -83,6 +85,24 @@ public record RunningStack(Kube kube, LiveStack found) {
     /** Reads the stack's operation record. */
     public OperationRecord record() {
         return OperationRecords.read(kube, List.of(found.namespace())).of(name(), found.sets());
+    }
+
+    /** Returns the premises of every plan for this stack: its StatefulSets, and its operation record. */
+    public Premises premises() {
+        Premises premises = new Premises();
+        premises.objects(documents(found), () -> documents(now()), set -> false);
+        premises.read("the operation record of " + found, () -> record().data());
+        return premises;
+    }
+
+    /** Returns the warnings about what the primary loses if it is among the pods that stop, and makes them a premise. */
+    public String primaryLosses(Premises premises, Predicate<String> stops) {
+        return premises.read(
+                "what the primary of " + found + " would lose", () -> PrimaryLosses.warnings(kube, found, stops));
+    }
+
+    private static List<Document> documents(LiveStack stack) {
+        return stack.sets().stream().map(Workload::document).toList();
     }
 
     /** Throws if another operation than the command's own is unfinished. The pods that a restart has left hinder nobody. */

@@ -2,21 +2,17 @@ package dev.statefulstack.internal.ops.engine;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Cluster;
-import dev.statefulstack.internal.ops.cluster.StoppedException;
-import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.ops.live.OperationRecords;
 import dev.statefulstack.internal.ops.live.StackName;
-import dev.statefulstack.internal.text.yaml.YamlWriter;
-import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** What the cluster has now. */
@@ -33,46 +29,57 @@ public record Survey(Target target, List<String> missingNamespaces, Snapshot obj
 
     /** The live objects that the manifests name. Other stacks of the namespace are not among them. */
     public List<Document> managedObjects() {
-        Set<List<String>> named = new HashSet<>();
-        target.documents().forEach(each -> named.add(List.of(each.kind(), each.namespace(), each.name())));
-        return objects.documents().stream()
-                .filter(each -> named.contains(List.of(each.kind(), each.namespace(), each.name()))
-                        || named.contains(List.of(each.kind(), "", each.name())))
-                .toList();
+        Set<List<String>> named = names();
+        return objects.documents().stream().filter(each -> isIn(named, each)).toList();
     }
 
-    /** Throws if somebody has changed the spec of a workload in these stacks since, or another run has made progress. */
-    public void checkUnchanged(Session session, Set<StackName> stacks) {
-        List<Document> now = session.cluster.live(workloads(target.documents(), stacks));
-        if (!versions(now).equals(versions(workloads(managedObjects(), stacks)))
-                || stacks.stream()
-                        .anyMatch(stack -> !session.records
-                                .of(stack)
-                                .data()
-                                .equals(records.of(stack).data()))) {
-            throw StoppedException.failed("the cluster has changed since the plan was made, so no step was run for "
-                    + Counts.first(5, stacks.stream().map(StackName::toString).toList())
-                    + "\n  fix: run the same command again");
-        }
-    }
-
-    private List<Document> workloads(List<Document> objects, Set<StackName> stacks) {
-        return objects.stream()
-                .filter(each -> WorkloadStatus.exists(each) && target.owners().isIn(each, stacks))
-                .toList();
-    }
-
-    /** An autoscaler raises the generation at any time, so the rest of the spec stands for its Deployment. */
-    private Set<String> versions(List<Document> workloads) {
-        Set<String> autoscaled = Workload.in(target.documents()).stream()
+    /**
+     * Throws unless these stacks have the objects and operation records of this survey.
+     *
+     * @param withShared whether to compare the objects that belong to no stack too
+     */
+    public void checkUnchanged(Session session, Set<StackName> stacks, boolean withShared) {
+        Set<List<String>> named = names();
+        Predicate<Document> isCompared = each -> !isTransient(each)
+                && target.owners()
+                        .of(each)
+                        .map(stack -> stacks.contains(stack) && (each.isGenerated() || isIn(named, each)))
+                        .orElseGet(() -> withShared && isIn(named, each));
+        List<Document> manifests =
+                target.documents().stream().filter(isCompared).toList();
+        Set<String> autoscaled = Workload.in(manifests).stream()
                 .filter(Workload::isAutoscaled)
                 .map(each -> each.document().key())
                 .collect(Collectors.toSet());
-        return workloads.stream()
-                .map(each -> each.uid() + " "
-                        + (autoscaled.contains(each.key()) && each.root().get("spec") instanceof MapNode spec
-                                ? YamlWriter.write(List.of(spec.with("replicas", null)))
-                                : Nodes.text(each.root(), "metadata", "generation")))
-                .collect(Collectors.toSet());
+        Premises premises = new Premises();
+        premises.objects(
+                objects.documents().stream().filter(isCompared).toList(),
+                () -> session.cluster.stored(manifests).documents().stream()
+                        .filter(isCompared)
+                        .toList(),
+                each -> autoscaled.contains(each.key()));
+        for (StackName stack : stacks) {
+            premises.value(
+                    "the operation record of " + stack,
+                    records.of(stack).data(),
+                    () -> session.records.of(stack).data());
+        }
+        premises.check();
+    }
+
+    /** A pod, or a Job of a CronJob, comes and goes. Each step that depends on one has a precondition. */
+    private static boolean isTransient(Document object) {
+        return object.kind().matches("Pod|Job") && Nodes.find(object.root(), "metadata", "ownerReferences") != null;
+    }
+
+    private Set<List<String>> names() {
+        Set<List<String>> named = new HashSet<>();
+        target.documents().forEach(each -> named.add(List.of(each.kind(), each.namespace(), each.name())));
+        return named;
+    }
+
+    private static boolean isIn(Set<List<String>> names, Document object) {
+        return names.contains(List.of(object.kind(), object.namespace(), object.name()))
+                || names.contains(List.of(object.kind(), "", object.name()));
     }
 }

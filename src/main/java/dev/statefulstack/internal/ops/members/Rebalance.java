@@ -11,6 +11,7 @@ import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.engine.DriftCheck;
 import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.Premises;
 import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.ops.engine.SessionConsole;
@@ -34,9 +35,12 @@ public record Rebalance(LiveStack stack, List<String> leaving, Map<String, Integ
         Action action = action();
         out.println(cluster.contextLine());
         RunningStack running = new RunningStack(cluster.kube(), stack);
+        Premises premises = running.premises();
         RunningStack.checkRecord(running.record(), OperationRecord.Section.REBALANCE, options);
         out.println(Printable.line("Rebalance of " + stack + ": "
-                + (factors.isEmpty() ? "spread the partitions evenly" : "set the replication factors " + factors)
+                + (factors.isEmpty()
+                        ? "spread the replicas over the members"
+                        : "set the replication factors " + factors)
                 + (leaving.isEmpty() ? "." : ", without " + String.join(", ", leaving) + ".")));
         out.flush();
         if (!user.approves()) {
@@ -44,7 +48,7 @@ public record Rebalance(LiveStack stack, List<String> leaving, Map<String, Integ
         }
         Session session = new Session(cluster, List.of(), options, user, out);
         session.locked(List.of(running.name()), () -> {
-            RunningStack.checkRecord(running.record(), OperationRecord.Section.REBALANCE, options);
+            premises.check();
             Preflight.check(session, List.of(action), stack);
             StoppedException.within(
                     "stopped: ",
@@ -78,7 +82,7 @@ public record Rebalance(LiveStack stack, List<String> leaving, Map<String, Integ
         if (action == null) {
             throw new UnusableInputException(
                     stack
-                            + " has no partitions to reassign\n  fix: name a Kafka stack. In other systems, apply moves the data when you change .replicas");
+                            + " has no replicas that rebalance can move\n  fix: name a Kafka stack or, without --factor, a RabbitMQ stack of 3.13 or later. In other systems, apply moves the data when you change .replicas");
         }
         return action;
     }

@@ -36,9 +36,6 @@ import java.util.function.Predicate;
 
 /** The evidence that a member can lose its volumes, and later that it has its data again. No flag skips it. */
 record RebuildChecks(Session session, RunningStack stack, String pod) {
-    /** The id for {@code --accept-risk}. */
-    static final String DATA_LOST = "data-lost";
-
     /** Elasticsearch allocates no shard to a node above 85 percent, and the other servers need room for logs and compactions. */
     private static final int FULLEST_PERCENT = 80;
 
@@ -167,12 +164,12 @@ record RebuildChecks(Session session, RunningStack stack, String pod) {
                             (isInMove ? "apply the former manifests, and then" : "first")
                                     + " give each more replicas, in a change of its own, or remove what nobody needs");
         }
-        if (!session.options.acceptedRisks().contains(DATA_LOST)) {
+        if (!session.options.acceptedRisks().contains(Rebuild.DATA_LOST)) {
             throw console()
                     .failure(
                             pod + " is down, and no other member has all of " + names,
                             "bring it back if you can. If its disk is lost, that data is gone: add --accept-risk "
-                                    + DATA_LOST);
+                                    + Rebuild.DATA_LOST);
         }
         session.log.line("warning: data is lost in " + names);
         return true;

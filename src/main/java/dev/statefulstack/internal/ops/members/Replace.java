@@ -9,17 +9,18 @@ import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.model.health.Rebuild;
+import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.engine.MemberVolumes;
 import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.Premises;
 import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.ops.engine.User;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.OperationRecord;
-import dev.statefulstack.internal.ops.live.PrimaryLosses;
 import dev.statefulstack.internal.ops.preflight.Preflight;
 import java.io.PrintStream;
 import java.util.List;
@@ -48,9 +49,8 @@ public final class Replace {
         check(found, member.set(), options);
         out.println(cluster.contextLine());
         RunningStack stack = new RunningStack(cluster.kube(), found);
+        Premises premises = stack.premises();
         boolean continues = stack.record().replacedPod().equals(pod);
-        // A broken member may be what blocks a rollout, or another operation.
-        boolean needsQuiet = !continues && member.isReady() && !options.isRepair();
         if (continues) {
             out.println("An earlier replacement stopped. This one continues it."
                     + (onlyFinishes
@@ -60,15 +60,21 @@ public final class Replace {
         } else if (onlyFinishes) {
             out.println(Printable.line("No replacement of " + pod + " is unfinished, so nothing changes."));
             return;
-        } else if (needsQuiet) {
+        } else if (member.isReady() && !options.isRepair()) {
+            // A broken member may be what blocks a rollout, or another operation.
             stack.check(found, OperationRecord.Section.REPLACE, options);
         }
         out.println(Printable.line("Replacement in " + found + ": if the other members have its data, delete " + pod
                 + " and " + String.join(", ", member.set().claimsOf(pod)) + "."));
-        MemberVolumes.resizes(cluster.kube(), member.set(), pod).forEach(out::println);
+        List<Document> claims = MemberVolumes.claims(cluster.kube(), member.set(), pod);
+        // The PVCs of a replacement that has begun change by themselves.
+        if (!continues) {
+            premises.objects(claims, () -> MemberVolumes.claims(cluster.kube(), member.set(), pod), claim -> false);
+        }
+        MemberVolumes.resizes(claims, member.set(), pod).forEach(out::println);
         out.println("It copies the data to a new volume. The old PV stays until it has caught up.");
         if (member.isReady()) {
-            out.print(PrimaryLosses.warnings(cluster.kube(), found, pod::equals));
+            out.print(stack.primaryLosses(premises, pod::equals));
         }
         out.flush();
         if (!options.deletesData()) {
@@ -80,9 +86,7 @@ public final class Replace {
         }
         Session session = new Session(cluster, diagnostics, options, user, out);
         session.locked(List.of(stack.name()), () -> {
-            if (needsQuiet) {
-                RunningStack.checkRecord(stack.record(), OperationRecord.Section.REPLACE, options);
-            }
+            premises.check();
             Preflight.check(
                     session, List.of(Actions.of(member.set(), new Operation.ReplaceMember(member.set(), pod))), found);
             StoppedException.within(
@@ -117,9 +121,9 @@ public final class Replace {
             throw new UnusableInputException(
                     "--skip-health-checks: only the servers know who has the data\n  fix: get the permission create on pods/exec, and remove the flag");
         }
-        if (!List.of(RebuildChecks.DATA_LOST).containsAll(options.acceptedRisks())) {
+        if (!List.of(Rebuild.DATA_LOST).containsAll(options.acceptedRisks())) {
             throw new UnusableInputException(
-                    "--accept-risk: replace has only one risk\n  fix: write --accept-risk " + RebuildChecks.DATA_LOST);
+                    "--accept-risk: replace has only one risk\n  fix: write --accept-risk " + Rebuild.DATA_LOST);
         }
         if (set.claimTemplates().isEmpty()) {
             throw RunningStack.refusal(

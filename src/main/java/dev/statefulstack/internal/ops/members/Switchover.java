@@ -13,12 +13,12 @@ import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
 import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.Premises;
 import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.ops.engine.User;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.OperationRecord;
-import dev.statefulstack.internal.ops.live.PrimaryLosses;
 import dev.statefulstack.internal.ops.live.Roles;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -65,6 +65,7 @@ public final class Switchover {
         Switchover switchover = of(stack).orElseThrow(() -> unsupported(stack));
         switchover.checkSuccessor(to);
         out.println(cluster.contextLine());
+        Premises premises = stack.premises();
         stack.check(found, OperationRecord.Section.RESTART, options);
         Roles roles = stack.roles(found);
         String primary = roles.leader()
@@ -82,17 +83,18 @@ public final class Switchover {
                         (to.isEmpty() ? "no other member is" : to + " is not") + " ready and following " + primary
                                 + obstacles(found, roles),
                         "statefulstack status " + found.name() + " -n " + found.namespace() + " shows each member"));
-        switchover.print(primary, successor, cluster.context(), out);
+        switchover.print(primary, successor, stack.primaryLosses(premises, pod -> true), cluster.context(), out);
         if (!user.approves()) {
             throw StoppedException.paused("nothing was changed. To switch over, answer yes or add --yes");
         }
         Session session = new Session(cluster, diagnostics, options, user, out);
-        session.locked(
-                List.of(stack.name()),
-                () -> StoppedException.within(
-                        "stopped: ",
-                        "\nstatefulstack status shows the " + stack.leaderTerm() + ".",
-                        () -> switchover.execute(session, primary, successor)));
+        session.locked(List.of(stack.name()), () -> {
+            premises.check();
+            StoppedException.within(
+                    "stopped: ",
+                    "\nstatefulstack status shows the " + stack.leaderTerm() + ".",
+                    () -> switchover.execute(session, primary, successor));
+        });
     }
 
     private static UnusableInputException unsupported(RunningStack stack) {
@@ -153,14 +155,14 @@ public final class Switchover {
                 : handover.commands(set, primary, successor);
     }
 
-    private void print(String primary, String successor, String context, PrintStream out) {
+    private void print(String primary, String successor, String losses, String context, PrintStream out) {
         out.println(Printable.line("Switchover of " + stack.found() + ": the " + stack.leaderTerm() + " moves from "
                 + primary + " to " + (handover.isOnStop() ? "a replica." : successor + ".")));
         out.println(
                 handover.isOnStop()
                         ? "Its pod hands over while it restarts. Writes pause for a moment."
                         : "Writes pause for a moment.");
-        out.print(PrimaryLosses.warnings(stack.kube(), stack.found()));
+        out.print(losses);
         actions(primary, successor)
                 .forEach(action -> out.println(Printable.line("  " + RunningStack.line(context, action))));
         out.flush();

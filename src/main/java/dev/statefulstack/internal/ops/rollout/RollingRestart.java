@@ -10,13 +10,13 @@ import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.engine.Guard;
 import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.Premises;
 import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.ops.engine.User;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStack.Member;
 import dev.statefulstack.internal.ops.live.OperationRecord;
-import dev.statefulstack.internal.ops.live.PrimaryLosses;
 import dev.statefulstack.internal.ops.preflight.Preflight;
 import dev.statefulstack.internal.ops.record.Notes;
 import java.io.PrintStream;
@@ -70,6 +70,7 @@ public final class RollingRestart {
         }
         out.println(cluster.contextLine());
         RunningStack stack = new RunningStack(cluster.kube(), found);
+        Premises premises = stack.premises();
         stack.check(found, OperationRecord.Section.RESTART, options);
         List<Member> left = left(found, stack.record());
         List<Member> pods = left.isEmpty() ? among(found, uids(found.members())) : left;
@@ -77,14 +78,17 @@ public final class RollingRestart {
             throw RunningStack.refusal(found + " has no pod", "run statefulstack doctor -n " + found.namespace());
         }
         print(stack, pods, !left.isEmpty(), out);
+        out.print(stack.primaryLosses(premises, pod -> true));
+        out.flush();
         if (!user.approves()) {
             throw StoppedException.paused("nothing was changed. To restart, answer yes or add --yes");
         }
         Session session = new Session(cluster, diagnostics, options, user, out);
         RollingRestart restart = new RollingRestart(stack, session, uids(pods), !left.isEmpty());
-        session.locked(
-                List.of(stack.name()),
-                () -> StoppedException.within("stopped: ", "\nRun the same command to continue.", restart::execute));
+        session.locked(List.of(stack.name()), () -> {
+            premises.check();
+            StoppedException.within("stopped: ", "\nRun the same command to continue.", restart::execute);
+        });
     }
 
     /** Returns the members that an unfinished restart has yet to reach. */
@@ -125,8 +129,6 @@ public final class RollingRestart {
                 .forEach(set -> lines.add(
                         "warning: " + set.document() + " has no persistent volume, so each pod starts empty"));
         lines.forEach(line -> out.println(Printable.line(line)));
-        out.print(PrimaryLosses.warnings(stack.kube(), stack.found()));
-        out.flush();
     }
 
     private void execute() {

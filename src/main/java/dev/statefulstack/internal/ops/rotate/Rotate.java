@@ -17,6 +17,7 @@ import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.ops.engine.Guard;
 import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.Premises;
 import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.ops.engine.Suspension;
@@ -160,13 +161,20 @@ public final class Rotate {
         Kube kube = cluster.kube();
         RotationValues values = RotationValues.of(plan, cluster);
         values.check();
-        List<Workload> running = new ArrayList<>();
-        plan.namespaces()
-                .forEach(namespace -> running.addAll(Workload.in(
-                        kube.get(namespace, "deployments,statefulsets,daemonsets", "--show-managed-fields"))));
+        List<Workload> running = running(kube);
         Deliveries deliveries = new Deliveries(plan, manifests, running);
         out.print(text(deliveries, false));
+        Premises premises = new Premises();
+        // An autoscaler may scale a client at any time, which changes no step.
+        premises.objects(
+                affected(running, deliveries),
+                () -> affected(running(kube), deliveries),
+                each -> !each.kind().equals("StatefulSet"));
         Progress earlier = values.progress();
+        premises.value("the Secret " + plan.secret(), Optional.ofNullable(earlier), () -> {
+            values.check();
+            return Optional.ofNullable(values.progress());
+        });
         if (earlier != null) {
             out.println("An earlier run stopped. This one continues at step " + (earlier.stage() + 1) + ".");
         }
@@ -192,6 +200,7 @@ public final class Rotate {
         Session session = new Session(cluster, diagnostics, options, user, out);
         // A Secret that no server reads has a lock of its own.
         session.locked(stacks.isEmpty() ? List.of(new StackName(plan.namespace(), plan.secret())) : stacks, () -> {
+            premises.check();
             checkRecords(kube, deliveries, options, earlier != null);
             Preflight.check(
                     session,
@@ -204,6 +213,28 @@ public final class Rotate {
             values.finish();
             session.log.heading("rotated");
         });
+    }
+
+    private List<Workload> running(Kube kube) {
+        return plan.namespaces().stream()
+                .flatMap(namespace ->
+                        Workload.in(kube.get(namespace, "deployments,statefulsets,daemonsets", "--show-managed-fields"))
+                                .stream())
+                .toList();
+    }
+
+    /** Returns the servers of the rotation, and the workloads that name one of its Secrets. */
+    private List<Document> affected(List<Workload> running, Deliveries deliveries) {
+        List<Document> servers =
+                deliveries.servers().stream().map(Workload::document).toList();
+        return running.stream()
+                .filter(each -> RenewalRun.isAmong(servers, each)
+                        || plan.stages().stream()
+                                .flatMap(stage -> stage.secrets().stream())
+                                .anyMatch(secret -> secret.namespace().equals(each.namespace())
+                                        && each.secrets().contains(secret.name())))
+                .map(Workload::document)
+                .toList();
     }
 
     /** Throws if a server's stack has another unfinished operation. A rotation that has begun may have stopped it, so that continues. */
