@@ -2,31 +2,11 @@
 % one, "critical" if the others are no running majority, or "spare". Missing counts the entries that a running majority can supply.
 % It reads the counters of a whole node at once, and sends no message to a queue. Source: rabbitmq/ra ra.erl, key_metrics.
 Node = @{node},
-Nodes = fun
-  (Q, rabbit_classic_queue) -> [node(amqqueue:get_pid(Q))];
-  (Q, _) -> case maps:get(nodes, amqqueue:get_type_state(Q)) of M when is_map(M) -> maps:keys(M); L -> L end
-end,
-Key = fun
-  (Q, rabbit_quorum_queue) -> element(1, amqqueue:get_pid(Q));
-  (Q, _) -> amqqueue:get_name(Q)
-end,
+@{nodes}
 Queues = [{Key(Q, Type), amqqueue:get_name(Q), All -- [Node]}
   || Q <- rabbit_amqqueue:list(), amqqueue:is_durable(Q), amqqueue:get_exclusive_owner(Q) =:= none, Type <- [amqqueue:get_type(Q)],
      lists:member(Type, [rabbit_classic_queue, rabbit_quorum_queue, rabbit_stream_queue]), All <- [Nodes(Q, Type)], lists:member(Node, All)],
-% The positions of a node's running replicas. A node that is down or starting has none, but a timeout is an error.
-Positions = fun(N, Keys) ->
-  try
-    true = lists:member(N, [node() | nodes()]),
-    Names = lists:filter(fun erlang:is_atom/1, Keys),
-    Metrics = erpc:call(N, lists, map, [fun ra:key_metrics/1, [{Name, N} || Name <- Names]], 15000),
-    maps:from_list(
-      [{Name, At} || {Name, #{state := State, last_applied := At}} <- lists:zip(Names, Metrics),
-         not lists:member(State, [noproc, unknown, init, recover])] ++
-      [{Name, At} || {{Role, Name}, #{offset := At}} <- maps:to_list(erpc:call(N, osiris_counters, overview, [], 15000)),
-         Role =:= osiris_writer orelse Role =:= osiris_replica])
-  catch error:Reason when Reason =/= {erpc, timeout} -> #{}
-  end
-end,
+@{positions}
 {AllKeys, _, AllOthers} = lists:unzip3(Queues),
 Peers = maps:from_list([{N, Positions(N, AllKeys)} || N <- lists:usort(lists:append(AllOthers))]),
 % A busy replica is always a little behind, so it gets three seconds to reach what the others had. An empty stream is at -1.

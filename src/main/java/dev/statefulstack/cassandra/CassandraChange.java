@@ -15,6 +15,7 @@ import dev.statefulstack.change.Versions;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.action.Preconditions;
 import dev.statefulstack.internal.model.credential.Credential;
@@ -138,7 +139,13 @@ public final class CassandraChange implements SystemComparison {
                                     "Clean up the data that has moved to the new nodes, on one old node at a time.",
                                     commands));
         }
-        set.removedPods().forEach(pod -> commands.add(decommission(set, pod).pointOfNoReturn()));
+        for (String pod : set.removedPods()) {
+            Action decommission = decommission(set, pod).pointOfNoReturn();
+            commands.add(
+                    set.before().document().isGenerated()
+                            ? decommission.skippedIf(console -> !mayDecommission(console, set, pod))
+                            : decommission);
+        }
         Remedy remedy = Remedy.steps()
                 .excluding(new Exclusion(
                         ProcedureKind.VOLUME_MOVE, "no node can be rebuilt for three days after one has left the ring"))
@@ -156,7 +163,7 @@ public final class CassandraChange implements SystemComparison {
                 "no keyspace's replication factor in this datacenter may exceed the number of remaining nodes",
                 remedy.leavingUnready(set)
                         .withoutVolumes(set)
-                        .applyRequires(haveLeft(set))
+                        .applyRequires(haveLeft(set, versions))
                         .deletionRequires(normalRing(set, set.before().firstPod())));
     }
 
@@ -169,13 +176,26 @@ public final class CassandraChange implements SystemComparison {
                 .doneIf("already decommissioned|DECOMMISSIONED state");
     }
 
+    /** A node cannot stream to a dead one, so it waits for {@link #haveLeft}. */
+    private static boolean mayDecommission(Console console, StatefulSetPair set, String pod) {
+        List<Nodetool.RingNode> ring = Nodetool.ring(console, set.before().firstPod());
+        return Nodetool.isUp(console, ring, pod) && ring.stream().noneMatch(Nodetool.RingNode::isDown);
+    }
+
     /** A decommissioned node that has restarted on an empty volume has joined again. */
-    private static List<Action> haveLeft(StatefulSetPair set) {
+    private static List<Action> haveLeft(StatefulSetPair set, Versions versions) {
         String peer = set.before().firstPod();
+        String stack = set.before().document().stackId();
+        DeadNodes dead = new DeadNodes(versions.sets().stream()
+                .filter(each -> each.before().document().stackId().equals(stack))
+                .toList());
         return Preconditions.beforeStop(set.before(), set.removedPods(), console -> {
-            set.removedPods().stream()
-                    .filter(pod -> Nodetool.isInRing(console, peer, pod))
-                    .forEach(pod -> console.run(decommission(set, pod)));
+            dead.remove(console, set.before(), peer);
+            for (String pod : set.removedPods()) {
+                if (Nodetool.isUp(console, Nodetool.ring(console, peer), pod)) {
+                    console.run(decommission(set, pod));
+                }
+            }
             Nodetool.awaitNormalRing(console, peer);
         });
     }

@@ -46,21 +46,26 @@ final class CassandraRebuild implements Rebuild {
                     "a node has left the ring in the last three days, so an empty node cannot tell which one it replaces",
                     "wait until nodetool gossipinfo no longer lists it, or follow 'A disk is lost' on the manual's Cassandra page");
         }
-        String center = Server.of(scene.member().set()).env(CassandraConfig.DATA_CENTER);
-        return KEYSPACE.matcher(answer)
+        return withoutQuorumCopy(answer, scene.member().set(), 1);
+    }
+
+    /** Returns the keyspaces of {@code nodetool describecluster} in which this many nodes of the StatefulSet can be a whole quorum. */
+    static List<String> withoutQuorumCopy(String keyspaces, Workload set, int nodes) {
+        String center = Server.of(set).env(CassandraConfig.DATA_CENTER);
+        return KEYSPACE.matcher(keyspaces)
                 .results()
-                .filter(keyspace -> hasOneReplicaIn(center, keyspace.group(2)))
+                .filter(keyspace -> isQuorumIn(center, keyspace.group(2), nodes))
                 .map(keyspace -> "the keyspace " + keyspace.group(1))
                 .toList();
     }
 
-    private static boolean hasOneReplicaIn(String center, String replication) {
+    private static boolean isQuorumIn(String center, String replication, int nodes) {
         List<MatchResult> factors = FACTOR.matcher(replication)
                 .results()
                 .filter(factor -> !factor.group(2).equals("0"))
                 .toList();
         return factors.size() == 1
-                && factors.getFirst().group(2).equals("1")
+                && Integer.parseInt(factors.getFirst().group(2)) / 2 < nodes
                 && (center.isEmpty()
                         || List.of(center, "replication_factor")
                                 .contains(factors.getFirst().group(1)));

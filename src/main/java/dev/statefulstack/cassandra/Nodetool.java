@@ -9,7 +9,9 @@ import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.text.values.Lists;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,8 +27,20 @@ final class Nodetool {
     private static final Pattern TASK = Pattern.compile(
             "(?:Cleanup|Validation|Upgrade sstables) +\\S+ +\\S+ +(?<done>\\d{1,18}) +(?<total>\\d{1,18}) +bytes");
 
-    /** A row of {@code status}: the state and the address. */
-    private static final Pattern NODE = Pattern.compile("(?m)^([UD?][NLJM]) +(\\S+)");
+    /** A line of {@code status}: a datacenter's heading, or a node. Its host ID is missing while it joins. */
+    private static final Pattern STATUS = Pattern.compile("(?m)^(?:Datacenter: (?<center>.*)"
+            + "|(?<state>[UD?][NLJM]) +(?<address>\\S+)(?:.* (?<id>[0-9a-f-]{36}) +(?<rack>\\S+))?)");
+
+    /** A node as another one sees it. The ID and the rack are empty if that is unknown. */
+    record RingNode(String state, String address, String id, String center, String rack) {
+        boolean isDown() {
+            return state.startsWith("D") && !id.isEmpty();
+        }
+
+        boolean isIn(String otherCenter, String otherRack) {
+            return center.equals(otherCenter) && rack.equals(otherRack);
+        }
+    }
 
     private Nodetool() {}
 
@@ -57,28 +71,42 @@ final class Nodetool {
         return total == 0 ? "" : verb + " " + Counts.bytes(done) + " of " + Counts.bytes(total);
     }
 
-    private static List<MatchResult> ring(Console console, String peer) {
+    static List<RingNode> ring(Console console, String peer) {
         String status = console.ask(exec(peer, List.of("sh", "-c", "nodetool status && echo end")), "(?ms)^UN .*^end$");
-        return NODE.matcher(status).results().toList();
+        List<RingNode> nodes = new ArrayList<>();
+        String center = "";
+        for (MatchResult line : STATUS.matcher(status).results().toList()) {
+            if (line.group("center") != null) {
+                center = line.group("center");
+            } else {
+                nodes.add(new RingNode(
+                        line.group("state"),
+                        line.group("address"),
+                        Objects.requireNonNullElse(line.group("id"), ""),
+                        center,
+                        Objects.requireNonNullElse(line.group("rack"), "")));
+            }
+        }
+        return nodes;
     }
 
     /** Waits until no node is down, joining or leaving. A node that has stopped without a decommission is down. */
     static void awaitNormalRing(Console console, String peer) {
         console.await(() -> ring(console, peer).stream()
-                .filter(node -> !node.group(1).equals("UN"))
-                .map(node -> "nodetool status shows " + node.group(2) + " as " + node.group(1))
+                .filter(node -> !node.state().equals("UN"))
+                .map(node -> "nodetool status shows " + node.address() + " as " + node.state())
                 .findFirst()
                 .orElse(""));
     }
 
-    /** Whether the peer sees a running node at the pod's address. */
-    static boolean isInRing(Console console, String peer, String pod) {
+    /** Whether the ring has a running node at the pod's address. */
+    static boolean isUp(Console console, List<RingNode> ring, String pod) {
         String address = console.read("pod/" + pod)
                 .map(live -> Nodes.text(live.root(), "status", "podIP"))
                 .orElse("");
-        return ring(console, peer).stream()
+        return ring.stream()
                 .anyMatch(node ->
-                        node.group(1).startsWith("U") && groups(node.group(2)).equals(groups(address)));
+                        node.state().startsWith("U") && groups(node.address()).equals(groups(address)));
     }
 
     /** Kubernetes abbreviates the zeros of an IPv6 address, and Cassandra does not. */

@@ -10,9 +10,7 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Console;
-import dev.statefulstack.internal.model.action.Preconditions;
 import dev.statefulstack.internal.model.health.FatalMessage;
-import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -25,7 +23,6 @@ import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -67,8 +64,8 @@ public final class RabbitMq {
             .content(RabbitMqContent::read)
             .titles("RabbitMQ")
             // rabbitmq/rabbitmq-website docs/clustering.md, docs/quorum-queues and docs/upgrade.md.
-            .scaleUp(RabbitMq::grow)
-            .scaleDown(RabbitMq::shrink)
+            .scaleUp(RabbitMqScaling::grow)
+            .scaleDown(RabbitMqScaling::shrink)
             .relocation(RabbitMq::relocation)
             .upgrading(RabbitMq::upgrade)
             .downgrading(set -> Remedy.fix("keep the version: RabbitMQ does not support downgrades"))
@@ -169,105 +166,6 @@ public final class RabbitMq {
         DefinitionsChange.check(versions, verdicts);
     }
 
-    private static Remedy grow(StatefulSetPair set) {
-        List<Action> commands = new ArrayList<>();
-        for (String pod : set.addedPods()) {
-            commands.addAll(run(
-                    set,
-                    set.before().firstPod(),
-                    grow -> grow.doneIf("already (a )?member"),
-                    "rabbitmq-queues",
-                    "grow",
-                    node(set.before(), pod),
-                    "all"));
-        }
-        return Remedy.steps()
-                .then(Actions.rolled(set.after()))
-                .after(
-                        "grow-queues",
-                        "Add a replica of each quorum queue to the new nodes: existing queues stay on the old ones.",
-                        commands);
-    }
-
-    /**
-     * Removes the nodes before the apply, because afterwards the remaining ones may lack a majority. The command also
-     * removes the node from quorum queues and streams, which keep their messages on the other nodes. Source:
-     * rabbitmq/rabbitmq-server forget_cluster_node_command.ex, v3.12.14 and v4.3.5.
-     */
-    private static Remedy shrink(StatefulSetPair set) {
-        List<String> removed = set.removedPods();
-        List<Action> commands = removed.stream()
-                .flatMap(pod -> removal(set, pod).stream())
-                .map(Action::pointOfNoReturn)
-                .toList();
-        // A forgotten node whose container restarts can join again through peer discovery.
-        Consumer<Console> haveLeft = console -> removed.stream()
-                .filter(pod -> isListed(console, set, "disk_nodes", pod))
-                .forEach(pod -> (isListed(console, set, "running_nodes", pod) ? removal(set, pod) : forget(set, pod))
-                        .forEach(console::run));
-        Version version = SPEC.version(set.before());
-        boolean isOld = version != null && !version.isAtLeast(Version.of(3, 13, 0));
-        return Remedy.steps()
-                .before(
-                        "remove-nodes",
-                        "Remove the nodes from the cluster. Classic queues on them are lost, so drain those queues first."
-                                + (isOld
-                                        ? " This version does not remove their stream replicas, so first delete each with"
-                                                + " rabbitmq-streams delete_replica STREAM NODE."
-                                        : ""),
-                        commands)
-                .leavingUnready(set)
-                .withoutVolumes(set)
-                .applyRequires(Preconditions.beforeStop(set.before(), removed, haveLeft))
-                .deletionRequires(Preconditions.ofServers(set.before(), haveLeft));
-    }
-
-    private static List<Action> removal(StatefulSetPair set, String pod) {
-        List<Action> commands = new ArrayList<>();
-        List<String> removed = set.removedPods();
-        // With two replicas, both must be running to remove one of them.
-        if (set.after().replicas() == 1 && pod.equals(removed.getLast())) {
-            commands.addAll(run(
-                    set,
-                    set.before().firstPod(),
-                    Action::disrupting,
-                    "rabbitmq-queues",
-                    "shrink",
-                    node(set.before(), pod)));
-        }
-        List<Action> stop = run(set, pod, Action::disrupting, "rabbitmqctl", "stop_app");
-        List<Action> isStopped = Preconditions.ofServers(set.before(), console -> {
-            if (isListed(console, set, "running_nodes", pod)) {
-                stop.forEach(console::run);
-            }
-        });
-        commands.addAll(stop);
-        forget(set, pod).forEach(action -> commands.add(action.requiring(isStopped)));
-        return commands;
-    }
-
-    private static List<Action> forget(StatefulSetPair set, String pod) {
-        return run(
-                set,
-                set.before().firstPod(),
-                action -> action.deletingData().doneIf("not in the cluster|not_a_cluster_node"),
-                "rabbitmqctl",
-                "forget_cluster_node",
-                node(set.before(), pod));
-    }
-
-    /** Whether a list of {@code cluster_status} has the pod's node. */
-    private static boolean isListed(Console console, StatefulSetPair set, String list, String pod) {
-        String items = "\"" + list + "\":\\s*\\[[^]]*";
-        String status = console.ask(
-                new Rebuild.Pod(set.before(), set.before().firstPod())
-                        .exec("rabbitmqctl", "cluster_status", "--formatter", "json"),
-                items + "]");
-        return Pattern.compile(items + "@" + Pattern.quote(pod) + "[.\"]")
-                .matcher(status)
-                .find();
-    }
-
     /** Tested on 4.2.5: a renamed node starts without the old one's virtual hosts, queues and policies. */
     private static Relocation relocation(Workload set) {
         return Relocation.withNewVolumes(
@@ -329,8 +227,17 @@ public final class RabbitMq {
         return "";
     }
 
+    /** Returns the pod's node name for a script, or ends the procedure. */
+    static String knownNode(Console console, Workload set, String pod) {
+        String node = node(set, pod);
+        if (!node.matches("[\\w.@-]+")) {
+            throw console.failure("the node name of " + pod + " is unknown", "do not override " + NODE_NAME);
+        }
+        return node;
+    }
+
     /** Runs a command in the pod; returns no action if an argument is unknown. */
-    private static List<Action> run(StatefulSetPair set, String pod, UnaryOperator<Action> how, String... words) {
+    static List<Action> run(StatefulSetPair set, String pod, UnaryOperator<Action> how, String... words) {
         List<Action> commands = new ArrayList<>();
         if (!List.of(words).contains("")) {
             SPEC.servers(set.before())

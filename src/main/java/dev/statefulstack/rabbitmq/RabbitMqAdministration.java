@@ -1,11 +1,13 @@
 package dev.statefulstack.rabbitmq;
 
+import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.ClientShell;
 import dev.statefulstack.internal.model.health.DenialCheck;
 import dev.statefulstack.internal.model.health.Forwarding;
+import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.model.health.LoginShell;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.UsageCheck;
@@ -18,6 +20,7 @@ import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Each queue has its own leader, so nodes have no roles. The CLI tools authenticate with the Erlang cookie. */
@@ -45,6 +48,19 @@ final class RabbitMqAdministration implements Administration {
     @Override
     public Rebuild rebuild() {
         return new RabbitMqRebuild();
+    }
+
+    @Override
+    public @Nullable Action rebalance(List<Workload> sets, List<String> leaving, Map<String, Integer> factors) {
+        Workload set = sets.getFirst();
+        return factors.isEmpty() && QueueReplicas.areReportedBy(RabbitMq.SPEC.version(set))
+                ? new ReplicaMove(set, leaving).action()
+                : null;
+    }
+
+    @Override
+    public @Nullable HealthCheck missingReplicas(Workload set) {
+        return QueueReplicas.count(set).stream().findFirst().orElse(null);
     }
 
     @Override

@@ -25,7 +25,7 @@ final class RabbitMqRebuild implements Rebuild {
     @Override
     public List<String> unreplicated(Scene scene) {
         String replicas = replicas(scene);
-        List<String> critical = queues(replicas, "critical");
+        List<String> critical = QueueReplicas.queues(replicas, "critical");
         if (scene.isUp() && !critical.isEmpty()) {
             throw scene.console()
                     .failure(
@@ -33,7 +33,7 @@ final class RabbitMqRebuild implements Rebuild {
                                     + scene.member().name(),
                             "give it three running replicas, with rabbitmq-queues add_member or rabbitmq-streams add_replica");
         }
-        return queues(replicas, "only|critical");
+        return QueueReplicas.queues(replicas, "only|critical");
     }
 
     @Override
@@ -48,7 +48,7 @@ final class RabbitMqRebuild implements Rebuild {
                         ? ""
                         : "joining the stream coordinator");
         scene.console().await(() -> {
-            List<String> behind = queues(replicas(scene), "behind");
+            List<String> behind = QueueReplicas.queues(replicas(scene), "behind");
             return behind.isEmpty()
                     ? ""
                     : "copying " + Counts.of(behind.size(), "queue") + ", such as " + behind.getFirst();
@@ -60,25 +60,11 @@ final class RabbitMqRebuild implements Rebuild {
     }
 
     private static String node(Scene scene) {
-        String node = RabbitMq.node(scene.member().set(), scene.member().name());
-        if (!node.matches("[\\w.@-]+")) {
-            throw scene.console()
-                    .failure(
-                            "the node name of " + scene.member().name() + " is unknown",
-                            "do not override " + RabbitMq.NODE_NAME);
-        }
-        return node;
+        return RabbitMq.knownNode(
+                scene.console(), scene.member().set(), scene.member().name());
     }
 
     private static String eval(Scene scene, String script, String results) {
         return scene.console().ask(scene.peer().exec("rabbitmqctl", "eval", script), "(?m)^(" + results + ")$");
-    }
-
-    private static List<String> queues(String replicas, String states) {
-        return replicas.lines()
-                .map(line -> line.split("\t", 2))
-                .filter(cells -> cells.length == 2 && cells[0].matches(states))
-                .map(cells -> "the " + cells[1])
-                .toList();
     }
 }

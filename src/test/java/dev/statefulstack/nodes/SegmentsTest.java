@@ -42,6 +42,8 @@ class SegmentsTest {
             "the members' CA",
             "the first update",
             ".*the upgrade",
+            "five members to .*",
+            "a dead member",
             "a fourth member|.* scale-(up|down), .*",
             "a killed .*");
 
@@ -68,6 +70,7 @@ class SegmentsTest {
         Stream<List<String>> listed = Stream.of(
                         OperationStages.of(system),
                         MovingStages.of(system),
+                        ScaleDownStages.of(system),
                         RotationStages.of(system),
                         new PhaseStages(system, false).stages(() -> {}))
                 .map(stages -> stages.stream().map(SegmentStage::name).toList());
@@ -122,6 +125,7 @@ class SegmentsTest {
         for (Class<?> suite : List.of(
                 OperationsNodesTest.class,
                 MovingDataNodesTest.class,
+                ScaleDownNodesTest.class,
                 RotationsNodesTest.class,
                 SecurityPhasesNodesTest.class,
                 InterruptionsNodesTest.class,
@@ -144,6 +148,9 @@ class SegmentsTest {
                         with.apply(phases.before()).secure(Phase.SWITCH),
                         with.apply(phases.after()).secure(),
                         with.apply(new PhaseStages(system, true).before()),
+                        with.apply(ScaleDownStages.first(system)).secure(),
+                        with.apply(ScaleDownStages.stack(system, 4)).secure(),
+                        with.apply(ScaleDownStages.stack(system, 3)).secure(),
                         with.apply(MovingStages.first(system)).secure(),
                         with.apply(MovingStages.stack(system).storage("30Gi", "fast"))
                                 .secure()))

@@ -38,13 +38,13 @@ class RabbitMqPlanTest {
                         "kubectl -n production rollout restart statefulset/rabbitmq --field-manager=flux-client-side-apply");
     }
 
-    /** The command takes the node out of quorum queues and streams, too. */
     @Test
-    void nodesThatGoLeaveTheClusterFirst() {
+    void nodesThatGoHandOverTheirReplicasAndLeaveTheClusterFirst() {
         RabbitMqStack five = THREE.replicas(5);
         String node = ".rabbitmq-headless.production.svc.cluster.local";
         assertThat(commands(five.yaml(), THREE.yaml()))
                 .startsWith(
+                        "statefulstack rebalance rabbitmq --without rabbitmq-4,rabbitmq-3 -n production --yes",
                         "kubectl -n production exec rabbitmq-4 -c rabbitmq -- rabbitmqctl stop_app",
                         "kubectl -n production exec rabbitmq-0 -c rabbitmq -- rabbitmqctl forget_cluster_node"
                                 + " rabbit@rabbitmq-4" + node,
@@ -55,7 +55,7 @@ class RabbitMqPlanTest {
         assertThat(texts(five.yaml(), THREE.yaml())).doesNotContain("delete_replica");
         String old = "rabbitmq:3.12.14-management";
         assertThat(texts(five.image(old).yaml(), THREE.image(old).yaml()))
-                .contains("rabbitmq-streams delete_replica STREAM NODE");
+                .contains("rabbitmq-queues add_member", "stream_status and delete_replica");
     }
 
     @Test

@@ -34,7 +34,7 @@ final class HealthyAnswers {
             return "orders 0 STARTED search-0\norders 0 STARTED search-1\n{\"cluster_name\":\"search\"}";
         }
         return command.startsWith("rabbitmqctl eval")
-                ? Stream.of("listed", "joined")
+                ? Stream.of("listed", "joined", "unchanged")
                         .filter(command::contains)
                         .findFirst()
                         .orElse(null)

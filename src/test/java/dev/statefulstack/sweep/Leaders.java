@@ -136,6 +136,11 @@ final class Leaders {
         }
 
         @Override
+        public HealthCheck missingReplicas(Workload set) {
+            return real.missingReplicas(set);
+        }
+
+        @Override
         public void abandon(List<Workload> sets, Console console) {
             real.abandon(sets, console);
         }

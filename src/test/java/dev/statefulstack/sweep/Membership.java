@@ -3,7 +3,9 @@ package dev.statefulstack.sweep;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -19,6 +21,9 @@ final class Membership {
 
     /** The pods whose servers have left on command, each with the PVC on which it cannot come back; empty if a restart is enough. */
     private final Map<String, String> left = new TreeMap<>();
+
+    /** The nodes that RabbitMQ no longer lists. One that has only stopped is still a member. */
+    private final Set<String> forgotten = new TreeSet<>();
 
     /** The members of etcd, and whether each has started. */
     private final Map<String, Boolean> voters = new TreeMap<>();
@@ -47,7 +52,12 @@ final class Membership {
         return left.containsKey(pod);
     }
 
+    boolean isForgotten(String pod) {
+        return forgotten.contains(pod);
+    }
+
     void started(String pod) {
+        forgotten.remove(pod);
         if (isEtcd(pod) && isFormed && !voters.containsKey(pod)) {
             left.putIfAbsent(pod, "");
         } else if (!disks.of(pod).equals(left.get(pod))) {
@@ -97,6 +107,8 @@ final class Membership {
             left.put(pod, disks.of(pod));
         } else if (command.contains("stop_app")) {
             left.put(pod, "");
+        } else if (command.contains("forget_cluster_node")) {
+            forgotten.add(command.replaceFirst(".*@([^.]*).*", "$1"));
         }
         return "";
     }

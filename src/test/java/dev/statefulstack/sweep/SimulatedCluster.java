@@ -323,7 +323,7 @@ final class SimulatedCluster implements Kube, Timer {
         }
         return detached.exec(pod, call.command, now, command -> {
             witness.runs(pod, command);
-            String evidence = new Evidence(store, servers.membership).answer(pod, command);
+            String evidence = new Evidence(store, servers).answer(pod, command);
             return evidence == null ? servers.exec(pod, command, input) : ok(evidence);
         });
     }

@@ -15,18 +15,18 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** {@code rebalance}: reassigns Kafka's partitions. */
+/** {@code rebalance}: moves the replicas of Kafka's partitions, or of RabbitMQ's queues. */
 @Command(
         name = "rebalance",
         description = {
-            "Spreads Kafka's partitions evenly over the brokers, with the fewest moves.",
+            "Spreads Kafka's partitions over the brokers, or adds RabbitMQ's missing replicas.",
             "apply does this when you scale. After an interruption, the same command continues."
         },
         mixinStandardHelpOptions = true,
         versionProvider = Commands.Version.class,
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
-            "0:all partitions are in place",
+            "0:all replicas are in place",
             "1:it was refused, has failed or timed out",
             "2:the command line is wrong, or the cluster cannot be read",
             "3:it has paused for an approval"
@@ -38,17 +38,13 @@ final class RebalanceCommand implements Callable<Integer> {
     @Mixin
     private final StackInput input = new StackInput();
 
-    @Option(
-            names = "--without",
-            paramLabel = "POD",
-            split = ",",
-            description = "Moves all partitions off these brokers.")
+    @Option(names = "--without", paramLabel = "POD", split = ",", description = "Moves all replicas off these members.")
     private final List<String> leaving = new ArrayList<>();
 
     @Option(
             names = "--factor",
             paramLabel = "TOPIC=N",
-            description = "Changes this topic's replication factor, and moves nothing for balance alone.")
+            description = "Changes this Kafka topic's replication factor, and moves nothing for balance alone.")
     private final Map<String, Integer> factors = new TreeMap<>();
 
     @Mixin

@@ -8,8 +8,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +49,7 @@ public final class Action {
     private String pending = "";
     private String failed = "";
     private List<Action> preconditions = List.of();
+    private @Nullable Predicate<Console> skip;
     private @Nullable Gauge gauge;
 
     public Action(Operation operation, @Nullable Document target) {
@@ -69,6 +72,7 @@ public final class Action {
         copy.pending = pending;
         copy.failed = failed;
         copy.preconditions = preconditions;
+        copy.skip = skip;
         copy.gauge = gauge;
         change.accept(copy);
         return copy;
@@ -144,6 +148,11 @@ public final class Action {
         return with(operation, copy -> copy.preconditions = List.copyOf(Lists.concat(preconditions, checks)));
     }
 
+    /** Sets when {@code apply} skips it, as for a command in a member that is down. It asks after the preconditions. */
+    public Action skippedIf(Predicate<Console> test) {
+        return with(operation, copy -> copy.skip = test);
+    }
+
     /** Marks a program without input that may take hours. It runs in the background of its pod, and survives a dropped connection. */
     public Action detached(Gauge progress) {
         return with(operation, copy -> copy.gauge = progress);
@@ -151,6 +160,11 @@ public final class Action {
 
     public List<Action> preconditions() {
         return preconditions;
+    }
+
+    /** See {@link #skippedIf}. */
+    public Optional<Predicate<Console>> skip() {
+        return Optional.ofNullable(skip);
     }
 
     /** Returns null unless it is {@link #detached}. */

@@ -104,6 +104,11 @@ public interface Administration {
         return null;
     }
 
+    /** Returns how to ask a member for data with too few replicas, which {@link #rebalance} adds; null if the servers do that. */
+    default @Nullable HealthCheck missingReplicas(Workload set) {
+        return null;
+    }
+
     /**
      * Undoes the temporary settings of an interrupted routine, according to the console's notes. It is safe to run twice, and asks no
      * server if nothing is owed.

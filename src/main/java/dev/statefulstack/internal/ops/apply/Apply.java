@@ -82,7 +82,9 @@ public final class Apply {
                 && certificates.isEmpty()
                 && suspension.isEmpty()
                 && secrets.in(State.MISSING, State.MANUAL, State.REFUSED).isEmpty()) {
-            drift.runAlone(new Session(cluster, diagnostics, options, user, out), user);
+            Session session = new Session(cluster, diagnostics, options, user, out);
+            new MissingReplicas(session, target.documents(), systems, out).restoreIfApproved(user);
+            drift.runAlone(session, user);
             return;
         }
         proposal.check(options);
@@ -108,6 +110,7 @@ public final class Apply {
                     session,
                     hasSteps(proposal, secrets),
                     () -> execute(session, rounds, proposal, secrets, certificates));
+            new MissingReplicas(session, target.documents(), systems, out).restore();
             drift.run(session);
             session.log.heading("applied");
         });

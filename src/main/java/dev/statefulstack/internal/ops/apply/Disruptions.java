@@ -36,7 +36,7 @@ final class Disruptions {
     private final Map<String, List<Document>> former = new HashMap<>();
     private final List<Step> steps;
 
-    /** Systems in which a server's own command has changed the members, until the manifests follow. */
+    /** Systems whose members leave, or in which a server's own command has changed the members, until the manifests follow. */
     private final Set<String> inTransition = new HashSet<>();
 
     /** The systems that an earlier step has disrupted. */
@@ -157,6 +157,9 @@ final class Disruptions {
             shrinking.add(after.toString());
             if (StoppedWorkloads.is(after)) {
                 stopping.add(system(after));
+            } else if (new Workload(after).replicas() > 0) {
+                // A member that is dead, or has never started, can leave. The system's preconditions protect its data.
+                inTransition.add(system(after));
             }
         }
         if (!verdict.remedy().downtime().isEmpty()) {

@@ -266,7 +266,9 @@ final class Execution {
                 if (index == schedule.firstApply() && position.equals(pending.getFirst())) {
                     runner.apply(unplanned());
                 }
-                if (!prunesWanted(step, action) && !deletesRecoveredPods(action)) {
+                if (SessionConsole.isNeedless(session, action)) {
+                    log.line("not needed: " + step.command(action));
+                } else if (!prunesWanted(step, action) && !deletesRecoveredPods(action)) {
                     deleteStuckPods(action);
                     perform(step, rollouts.prepare(action, index >= schedule.firstApply()));
                 }
@@ -310,26 +312,9 @@ final class Execution {
                         .filter(each -> each.sets().equals(guard.sets()))
                         .forEach(session.gate::pass);
             } else if (start.step() <= index) {
-                session.gate.pass(takesBackMembers(guard) ? guard.midway(Guard.Scope.STAYING) : guard);
+                session.gate.pass(guard);
             }
         }
-    }
-
-    /** Whether the step removes members that an abandoned operation has added. They may never have become ready. */
-    private boolean takesBackMembers(Guard guard) {
-        return !guard.isIrreversible()
-                && guard.sets().stream()
-                        .anyMatch(set -> resolution(set)
-                                .filter(each -> each.kind() == Kind.ABANDON)
-                                .filter(each -> replicas(each.goal().baseline(), set) <= new Workload(set).replicas()
-                                        && replicas(each.objects(), set) > new Workload(set).replicas())
-                                .isPresent());
-    }
-
-    private static int replicas(List<Document> objects, Document set) {
-        return Footprint.find(objects, set)
-                .map(each -> new Workload(each).replicas())
-                .orElse(0);
     }
 
     /** Whether older manifests would delete an object that the script has again. */

@@ -48,6 +48,11 @@ public record Guard(
         return new Guard(sets, former, rolling, scope.compareTo(narrower) > 0 ? scope : narrower, isIrreversible, true);
     }
 
+    /** Returns a copy with another scope. */
+    Guard narrowed(Scope narrower) {
+        return new Guard(sets, former, rolling, narrower, isIrreversible, isPatient);
+    }
+
     /** Whether the object is one of the system's StatefulSets. */
     public boolean has(@Nullable Document object) {
         return object != null

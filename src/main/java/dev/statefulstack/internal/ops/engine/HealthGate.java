@@ -61,7 +61,10 @@ public final class HealthGate {
             return;
         }
         if (!isSingle(all)) {
-            awaitServers(guard, all);
+            // While a member that leaves is down, the whole cluster cannot be healthy.
+            boolean lacksLeaver =
+                    guard.scope() == Guard.Scope.STAYING && all.stream().anyMatch(Members::lacksLeaver);
+            awaitServers(lacksLeaver ? guard.narrowed(Guard.Scope.MEMBERS) : guard, all);
         }
     }
 

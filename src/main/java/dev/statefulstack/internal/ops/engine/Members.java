@@ -106,6 +106,11 @@ public record Members(Workload set, List<String> names, List<Document> pods) {
         return !names.contains(pod) && set.pods().contains(pod);
     }
 
+    /** Whether one of the pods that leave is not ready, given that all others are. */
+    boolean lacksLeaver() {
+        return names.size() < set.replicas() && new WorkloadStatus(set.document()).ready() < set.replicas();
+    }
+
     int ready() {
         return names.size() - unavailable().size();
     }

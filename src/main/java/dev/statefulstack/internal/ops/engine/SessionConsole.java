@@ -30,18 +30,33 @@ public record SessionConsole(Session session, Notes notes) implements Console {
 
     /** Runs a routine, and forgets its notes when it has finished. */
     public static void run(Session session, Action action, Operation.Routine routine) {
-        List<String> command = routine.command();
-        Notes notes = new Notes(
-                session.records,
-                StackName.of(new Workload(Objects.requireNonNull(action.target()))),
-                OperationRecord.Section.REBALANCE,
-                Collections.singletonMap(
-                        OperationRecord.ARGUMENTS, command.stream().skip(2).collect(Collectors.joining("\n"))));
+        SessionConsole console = of(session, Objects.requireNonNull(action.target()), routine.command());
         session.waiter.workOn(Stream.ofNullable(action.target()).toList());
-        routine.body().accept(new SessionConsole(session, notes));
+        routine.body().accept(console);
         if (routine.ownsNotes()) {
-            notes.delete();
+            console.notes.delete();
         }
+    }
+
+    /** Asks the servers whether the action is {@linkplain Action#skippedIf skipped}. */
+    public static boolean isNeedless(Session session, Action action) {
+        Document set = action.target();
+        return set != null
+                && action.skip()
+                        .filter(test -> test.test(of(session, set, List.of())))
+                        .isPresent();
+    }
+
+    private static SessionConsole of(Session session, Document set, List<String> command) {
+        return new SessionConsole(
+                session,
+                new Notes(
+                        session.records,
+                        StackName.of(new Workload(set)),
+                        OperationRecord.Section.REBALANCE,
+                        Collections.singletonMap(
+                                OperationRecord.ARGUMENTS,
+                                command.stream().skip(2).collect(Collectors.joining("\n")))));
     }
 
     @Override
