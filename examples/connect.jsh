@@ -2,7 +2,7 @@
 //   mvn -q compile exec:java -Dexec.args="run examples/connect.jsh"
 
 var kafka = StatefulStack.kafka("kafka").namespace("shop");
-var db = StatefulStack.postgresql("db").namespace("shop").synchronousReplication().login("orders");
+var db = StatefulStack.postgresql("db").namespace("shop").login("orders");
 var connect = StatefulStack.kafkaConnect("connect").namespace("shop").uses(kafka).captures(db, "orders", "public.outbox");
 
 emit(Environment.only(kafka, db, connect).secure());

@@ -81,6 +81,14 @@ def survey() -> tuple[list[str], list[str]]:
     return fit, unfit
 
 
+def promotable(names: list[str]) -> list[str]:
+    """A standby streams for some seconds before it joins the quorum. A switchover to it would then leave no primary."""
+    if patroni("/config").get("synchronous_mode") != "quorum":
+        return names
+    quorum = {member["name"] for member in patroni("/cluster").get("members", []) if member["role"] == "quorum_standby"}
+    return [name for name in names if name in quorum]
+
+
 def switch_over(successor: str) -> bool:
     """Returns false after a refusal. Patroni reports an unknown status if it is still at work after 20 seconds."""
     say("switching over to " + successor)
@@ -116,9 +124,9 @@ def hand_over() -> None:
         # The server rejects sessions during the switchover's shutdown, in which Patroni must go on renewing the lock.
         with suppress(subprocess.SubprocessError):
             fit, unfit = survey()
-            if fit:
-                refusals += not switch_over(fit[refusals % len(fit)])
-            elif not unfit or time.monotonic() > start + COPY_SECONDS:
+            if successors := promotable(fit):
+                refusals += not switch_over(successors[refusals % len(successors)])
+            elif not (fit or unfit) or time.monotonic() > start + COPY_SECONDS:
                 break
         if not patroni("/leader"):
             return

@@ -35,7 +35,9 @@ def report(api: HTTPConnection, max_lag: str) -> str:
     age = time.time() - (datetime.fromisoformat(replayed).timestamp() if replayed else 0)
     cluster = get("/cluster")[1]
     replica, current = get("/replica")[0], get("/replica?lag=" + max_lag)[0]
-    return f"{cluster}\n{own}\nreplica {replica} {current} {int(age)}"
+    status, config = get("/config")
+    mode = json.loads(config).get("synchronous_mode") if status == 200 else "unknown"
+    return f"{cluster}\n{own}\nreplica {replica} {current} {int(age)}\nsynchronous_mode {mode}"
 
 
 try:

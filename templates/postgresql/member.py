@@ -5,6 +5,8 @@ from pathlib import Path
 from urllib.error import HTTPError
 from urllib.request import HTTPSHandler, ProxyHandler, Request, build_opener
 
+import strict_mode
+
 STACK = json.loads(Path(__file__).with_name("stack.json").read_text())
 NAME, SCOPE = os.environ["POD_NAME"], os.environ["PATRONI_SCOPE"]
 DATA, CONFIG = Path(os.environ["PGDATA"]), Path(os.environ["PATRONICTL_CONFIG_FILE"])
@@ -67,10 +69,9 @@ def configure(passwords, certificate, is_held):
     write(CONFIG, json.dumps(@{config}, ensure_ascii=False))
 
 
-def share():
+def share(settings):
     """Patroni reads these settings from its file only at the bootstrap, and from its store ever after."""
-    shared = json.dumps(STACK["shared"])
-    return run("timeout", "60", "patronictl", "edit-config", "--force", "--apply", "-", text=shared).returncode == 0
+    return run("timeout", "60", "patronictl", "edit-config", "--force", "--apply", "-", text=json.dumps(settings)).returncode == 0
 
 
 def sql(script, **values):
@@ -197,9 +198,20 @@ class Watcher:
         self.provided, self.next_look = None, 0
         self.patroni = build_opener(ProxyHandler({})@{tls-handler})
 
+    def get(self, path):
+        with self.patroni.open("@{scheme}://127.0.0.1:8008" + path, timeout=5) as answer:
+            return json.load(answer)
+
+    def adjust_strict_mode(self, status):
+        members = [member.split(".")[0] for member in MEMBERS.read_text().split()]
+        conf = (DATA / "postgresql.conf").read_text(errors="replace")
+        patch = strict_mode.changes(self.get("/config"), status, members, conf, time.time())
+        if patch:
+            say("%s %s" % ("has set" if share(patch) else "could not set", json.dumps(patch)))
+
     def watch(self):
         try:
-            self.patroni.open("@{scheme}://127.0.0.1:8008/primary", timeout=5).close()
+            status = self.get("/primary")
             is_primary = True
         except HTTPError:
             is_primary = False
@@ -220,7 +232,9 @@ class Watcher:
             self.next_look = time.monotonic() + 30
         if self.provided != secrets[0] and attempt(provide, secrets[0]):
             self.provided = secrets[0]
-        self.is_shared = self.is_shared or share()
+        self.is_shared = self.is_shared or share(STACK["shared"])
+        if strict_mode.STRICT not in STACK["shared"]:
+            attempt(self.adjust_strict_mode, status)
 
 
 def prepare_volume():
@@ -294,7 +308,7 @@ def main():
     gate = Gate()
     is_held = gate.is_active or awaits_primary()
     configure(*secrets, is_held)
-    is_shared = share()
+    is_shared = share(STACK["shared"])
     if (DATA / "standby.signal").exists():
         let_primary_go_first()
     patroni = os.fork()

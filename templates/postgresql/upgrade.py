@@ -275,6 +275,16 @@ def enable_old_cluster() -> None:
         (DATA / "global/pg_control.old").rename(DATA / "global/pg_control")
 
 
+def keep_settings() -> None:
+    if (DATA / "postgresql.auto.conf").exists():
+        shutil.copy(DATA / "postgresql.auto.conf", NEW)
+    if (DATA / "patroni.dynamic.json").exists():
+        dynamic = json.loads((DATA / "patroni.dynamic.json").read_text(encoding="utf-8"))
+        # Commits must not wait until a standby has copied the data, unless the stack demands it. See strict_mode.py.
+        dynamic["synchronous_mode_strict"] = STACK["shared"].get("synchronous_mode_strict", False)
+        (NEW / "patroni.dynamic.json").write_text(json.dumps(dynamic), encoding="utf-8")
+
+
 def upgrade() -> None:
     lock_volume()
     if not has_old_data():
@@ -290,9 +300,7 @@ def upgrade() -> None:
             print("recovered from an unclean shutdown")
     try:
         pg_upgrade()
-        for kept in "postgresql.auto.conf", "patroni.dynamic.json":
-            if (DATA / kept).exists():
-                shutil.copy(DATA / kept, NEW)
+        keep_settings()
         # A parameter of ALTER SYSTEM that no longer exists must fail before the rollback ends.
         run("postgres", "-C", "port", "-D", NEW, *OPTIONS.split())
     except SystemExit as failure:

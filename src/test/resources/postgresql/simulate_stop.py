@@ -31,6 +31,12 @@ def sleep(seconds):
 
 
 def patroni(path):
+    if path == "/config":
+        return {"synchronous_mode": "off" if own == "asynchronous" else "quorum"}
+    if path == "/cluster":
+        joins_at = {"joining": 7, "outside": 1000}
+        roles = {name: "quorum_standby" if state.now >= joins_at.get(name, 0) else "replica" for name in standbys}
+        return {"members": [{"name": name, "role": role, "tags": {"nofailover": True}} for name, role in roles.items()]}
     return {"pause": own == "paused"} if own != "standby" and state.now < state.leads_until else {}
 
 

@@ -4,10 +4,14 @@ import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.model.stack.DesiredState;
 import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Template;
+import dev.statefulstack.internal.text.values.Version;
+import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Setting;
+import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,18 +24,48 @@ final class FailoverSlots {
     static final Option<Boolean> OPTION = Option.of("failoverSlots");
     static final String SCRIPT = Patroni.FOLDER + "slots.py";
 
+    /** The first major version that copies slots to its standbys. */
+    static final int SINCE = 17;
+
     private static final String JOB = "captures.sh";
 
     private FailoverSlots() {}
 
     /** Returns the call that enables them; null if there is none. */
-    static @Nullable Setting<?> call(Options options) {
-        Setting<?> own = options.setting(OPTION);
-        return own != null ? own : options.setting(Publication.OPTION);
+    static @Nullable Setting<?> call(Settings settings) {
+        Setting<?> asked = explicitCall(settings.options());
+        return asked != null || major(settings) < SINCE ? asked : implyingCall(settings.options());
     }
 
-    static boolean areIn(Options options) {
-        return call(options) != null;
+    /** Returns the call of {@code failoverSlots} or of a capture; null if there is none. */
+    static @Nullable Setting<?> explicitCall(Options options) {
+        return Boolean.TRUE.equals(options.find(OPTION))
+                ? options.setting(OPTION)
+                : options.setting(Publication.OPTION);
+    }
+
+    /** Returns the call that sets {@code wal_level} to {@code logical}; null if there is none, or the user accepts lost slots. */
+    static @Nullable Setting<?> implyingCall(Options options) {
+        if (options.find(OPTION) != null || Replication.of(options) == Replication.ASYNCHRONOUS) {
+            return null;
+        }
+        for (Setting<KeyValue> line : options.given(PostgreSqlStack.CONFIG)) {
+            if (line.get().key().equals("wal_level") && line.get().value().equals("logical")) {
+                return line;
+            }
+        }
+        return null;
+    }
+
+    /** Returns the major version in the image's tag, or 0 if it has none. */
+    static int major(Settings settings) {
+        ImageReference image = settings.imageReference();
+        Version version = image == null ? null : image.version();
+        return version == null ? 0 : version.major();
+    }
+
+    static boolean areIn(Settings settings) {
+        return call(settings) != null;
     }
 
     static boolean areIn(Workload set) {

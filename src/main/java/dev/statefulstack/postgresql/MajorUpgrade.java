@@ -118,6 +118,8 @@ final class MajorUpgrade {
         List<String> others = pair.changesBesidesImages();
         if (pair.before().replicas() == 0) {
             return "start the stack with the old image first: the upgrade needs a running primary";
+        } else if (FailoverSlots.areIn(set) && !FailoverSlots.areIn(pair.before())) {
+            return "change only the image in a major upgrade. Call .withoutFailoverSlots() for it, and enable failover slots in the next change";
         } else if (!others.isEmpty()) {
             return "change only the image in a major upgrade. First apply the other changes with the old image: "
                     + String.join(", ", others);
@@ -144,7 +146,7 @@ final class MajorUpgrade {
                         "Back up the cluster: dump the databases of " + name + ", which has no .backup.",
                         List.of())
                 .withDowntime("about a minute plus the time of pg_upgrade, which the rehearsal prints"
-                        + (isSynchronous() ? "; writes also wait until a replica has copied the data" : ""));
+                        + (isStrict() ? "; writes also wait until a replica has copied the data" : ""));
         remedy.justBefore(
                 "upgrade-stop",
                 "Switch over to " + set.firstPod() + ", and stop " + name + ". The downtime begins.",
@@ -187,9 +189,8 @@ final class MajorUpgrade {
                                         "create_index", "blocks_done || ' blocks, ' || tuples_done || ' rows'"))));
     }
 
-    private boolean isSynchronous() {
-        return Nodes.text(Patroni.file(set, manifests), "shared", "synchronous_mode_strict")
-                .equals("true");
+    private boolean isStrict() {
+        return Replication.in(Patroni.file(set, manifests)) == Replication.STRICT;
     }
 
     private Action hasFreeSpace() {

@@ -20,6 +20,9 @@ final class MemberScripts {
                 .file(
                         Patroni.FOLDER + "collations.sh",
                         Template.load("postgresql/collations.sh").fill())
+                .file(
+                        Patroni.FOLDER + "strict_mode.py",
+                        Template.load("postgresql/strict_mode.py").fill())
                 .file(Patroni.FOLDER + "peers.py", peers(mode.membersUseTls()))
                 .file(
                         BEFORE_STOP,

@@ -82,6 +82,7 @@ public final class Patroni {
                             ExtensionChange.class,
                             LocaleChange.class,
                             SlotChange.class,
+                            ReplicationChange.class,
                             MajorUpgrade.class))
             .health(server -> runsIn(server.container()) ? PatroniHealth.of(server) : PostgreSql.health(server))
             .healthChecks((set, pod) -> Stream.concat(
@@ -103,7 +104,6 @@ public final class Patroni {
                     new FatalMessage(
                             "data directory was initialized by PostgreSQL version [0-9]+, and the image has",
                             MajorUpgrade.WRONG_IMAGE))
-            .projectDefaults("", ".synchronousReplication()")
             .otherImages(SPILO)
             .check(new PatroniCheck());
 

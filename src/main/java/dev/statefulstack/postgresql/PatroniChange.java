@@ -127,6 +127,7 @@ final class PatroniChange {
         if (was != null && is != null) {
             databases(PostgreSqlConfig.databasesIn(was), PostgreSqlConfig.databasesIn(is), now);
             limits(was, is, now);
+            new ReplicationChange(set, verdicts).check(was, is);
             new SlotChange(set, versions, verdicts).check(was, is, isSameMajor);
             tls(
                     !Nodes.items(was, "certificate").isEmpty(),

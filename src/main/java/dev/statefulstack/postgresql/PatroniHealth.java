@@ -31,6 +31,8 @@ final class PatroniHealth {
     /** The member is a running replica, except with the lag limit. The lag in /cluster is no substitute: it is up to loop_wait old. */
     private static final Pattern BEHIND = Pattern.compile("(?m)^replica 200 503 (\\d{1,12})$");
 
+    private static final Pattern QUORUM_MODE = Pattern.compile("(?m)^synchronous_mode quorum$");
+
     /** Older versions report a streaming replica as running. Source: patroni/patroni docs/releases.rst. */
     private static final Version REPORTS_STREAMING = Version.of(3, 0, 4);
 
@@ -62,7 +64,7 @@ final class PatroniHealth {
         return Patroni.ofStack(server.set()) == null ? check.unlessToolFails() : check;
     }
 
-    /** @param answer the cluster on one line, the member's own status on the next, then two status codes and the last commit's age */
+    /** @param answer the cluster on one line, the member's own status on the next, then two status codes and the last commit's age, then the mode */
     static List<Fact> facts(String answer, int wanted) {
         List<String> lines = answer.lines().filter(line -> line.startsWith("{")).toList();
         MapNode cluster = Patroni.json(lines.isEmpty() ? "" : lines.get(0));
@@ -81,7 +83,13 @@ final class PatroniHealth {
                     Fact.problem("automatic failover is paused").aboutCluster().why("run patronictl resume " + scope));
         }
         if (!hasPrimary) {
-            facts.add(Fact.degraded("no member is the primary").aboutCluster().next("patronictl", "list"));
+            Fact none = Fact.degraded("no member is the primary").aboutCluster().next("patronictl", "list");
+            facts.add(
+                    QUORUM_MODE.matcher(answer).find()
+                            ? none.why(
+                                    "Patroni promotes only a standby that is known to have every commit. If this lasts, bring the other"
+                                            + " members back. If their disks are lost, force a failover as the manual's page 'Lost disks' shows")
+                            : none);
             return facts;
         }
         if (members.size() < wanted) {
@@ -116,10 +124,10 @@ final class PatroniHealth {
                         .why(
                                 "it needs that WAL before it can take over. Look for a slow disk or network, or long queries on the replica")
                         .next("patronictl", "list"));
-            } else if (member.get("tags") == null && isAsynchronousBeside("quorum_standby", member, members)) {
+            } else if (member.get("tags") == null && isOutside("quorum_standby", member, members, answer)) {
                 facts.add(Fact.degraded("it is not yet a synchronous standby")
                         .about(name)
-                        .why("commits would wait if the other standbys stopped")
+                        .why("it cannot take over or confirm commits until it is")
                         .next("patronictl", "list"));
             } else if (Nodes.text(member, "pending_restart").equals("true")) {
                 facts.add(Fact.problem("it has a parameter that needs a restart")
@@ -154,15 +162,18 @@ final class PatroniHealth {
             return List.of(standby.unfitToLead("it has Patroni's tag nofailover. Choose another member"));
         }
         return List.of(
-                isAsynchronousBeside("(quorum|sync)_standby", member, members)
+                isOutside("(quorum|sync)_standby", member, members, answer)
                         ? standby.unfitToLead(
                                 "it is not a synchronous standby. Wait until it is, or choose another member")
                         : standby);
     }
 
-    private static boolean isAsynchronousBeside(String roles, @Nullable MapNode member, List<MapNode> members) {
+    /** Returns whether the member is an asynchronous standby, although the cluster wants standbys with these roles. */
+    private static boolean isOutside(String roles, @Nullable MapNode member, List<MapNode> members, String answer) {
         return Nodes.text(member, "role").equals("replica")
-                && members.stream().anyMatch(other -> Nodes.text(other, "role").matches(roles));
+                && (QUORUM_MODE.matcher(answer).find()
+                        || members.stream()
+                                .anyMatch(other -> Nodes.text(other, "role").matches(roles)));
     }
 
     private static boolean lags(String answer) {

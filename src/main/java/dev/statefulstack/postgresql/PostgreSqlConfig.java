@@ -127,12 +127,10 @@ final class PostgreSqlConfig {
     }
 
     private Map<String, @Nullable Object> shared(Map<String, @Nullable String> parameters) {
-        boolean isSynchronous = options.find(PostgreSqlStack.SYNCHRONOUS_REPLICATION) != null;
         Map<String, @Nullable Object> shared = Json.object("ttl", 30, "loop_wait", 5, "retry_timeout", 10);
         // Without it, the primary is demoted whenever the DCS is unavailable.
         shared.put("failsafe_mode", true);
-        shared.put("synchronous_mode", isSynchronous ? "quorum" : "off");
-        shared.put("synchronous_mode_strict", isSynchronous);
+        Replication.of(options).addTo(shared);
         // Patroni drops slots that it does not know, such as those of change data capture.
         shared.put("ignore_slots", List.of(Json.object("type", "logical")));
         shared.put("postgresql", Json.object("use_pg_rewind", true, "parameters", parameters));
@@ -226,7 +224,7 @@ final class PostgreSqlConfig {
             // Load balancers drop a connection that is idle for some minutes.
             all.put("tcp_keepalives_idle", "60");
         }
-        if (FailoverSlots.areIn(options)) {
+        if (FailoverSlots.areIn(settings)) {
             all.putAll(FailoverSlots.parameters());
         }
         Extension.of(options).forEach(extension -> extension.addTo(all));

@@ -186,8 +186,8 @@ public final class PostgreSqlImport extends ImportBase<PostgreSqlStack> {
             Env.SecretKey key = Patroni.password(set, roles.indexOf(owner));
             calls.add("database", name, owner, key.secret(), key.key());
         });
-        if (Nodes.text(file, "shared", "synchronous_mode_strict").equals("true")) {
-            calls.add("synchronousReplication");
+        if (file != null && Replication.in(file) != Replication.SYNCHRONOUS) {
+            calls.add(Replication.in(file) == Replication.STRICT ? "synchronousReplication" : "mayLoseWrites");
         }
         calls.note("custom parameters and pg_hba lines in " + PostgreSqlConfig.FILE
                 + ": set them with .config(key, value) and .hba(line)");

@@ -98,7 +98,7 @@ final class PostgreSqlLogins {
                 && security.logins().isEmpty()
                 && DatabaseLocale.byDatabase(settings.options()).isEmpty()
                 && !Pooler.isIn(settings)
-                && !FailoverSlots.areIn(settings.options())
+                && !FailoverSlots.areIn(settings)
                 && Extension.of(settings.options()).isEmpty()) {
             return null;
         }
@@ -107,7 +107,7 @@ final class PostgreSqlLogins {
         files.put(STATE, state());
         DesiredState logins = new DesiredState(
                 client(model.groups().getFirst()), files, List.of("python3", "-u", DesiredState.path(PROGRAM)));
-        return FailoverSlots.areIn(settings.options()) ? FailoverSlots.addTo(logins, settings.options()) : logins;
+        return FailoverSlots.areIn(settings) ? FailoverSlots.addTo(logins, settings.options()) : logins;
     }
 
     private String state() {

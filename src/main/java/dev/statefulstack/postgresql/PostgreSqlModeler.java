@@ -56,7 +56,7 @@ final class PostgreSqlModeler {
 
     CustomStack members(CustomStack members) {
         Probe alive = probe("/liveness");
-        CustomStack member = MemberScripts.addTo(members, config, mode, FailoverSlots.areIn(settings.options()))
+        CustomStack member = MemberScripts.addTo(members, config, mode, FailoverSlots.areIn(settings))
                 .user(settings.user(1000))
                 .readOnlyRoot()
                 .data(Patroni.VOLUME)

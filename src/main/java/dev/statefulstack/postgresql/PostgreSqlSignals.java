@@ -149,7 +149,7 @@ final class PostgreSqlSignals {
             alerts.addAll(ArchiveHealth.ALERTS);
             exporters.replaceAll(exporter -> ArchiveHealth.addTo(exporter, settings.name()));
         }
-        if (FailoverSlots.areIn(settings.options())) {
+        if (FailoverSlots.areIn(settings)) {
             alerts.addAll(SLOT_ALERTS);
         }
         List<Panel> panels = new ArrayList<>(PANELS);

@@ -36,6 +36,8 @@ import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Settings;
 import dev.statefulstack.stack.Sizing;
 import dev.statefulstack.stack.SupportsBackup;
+import dev.statefulstack.stack.SupportsWriteLoss;
+import dev.statefulstack.stack.WriteLoss;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -43,13 +45,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A PostgreSQL cluster with one primary, streaming standbys and automatic failover by Patroni. The stack generates the Services
+ * A PostgreSQL cluster with one primary, synchronous standbys and automatic failover by Patroni. The stack generates the Services
  * and RBAC permissions, and derives the memory and WAL parameters from the pod's resources.
  *
  * <p>It needs an existing Secret with the superuser password and the replication password.
  */
 @CheckReturnValue
-public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> implements SupportsBackup<PostgreSqlStack> {
+public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
+        implements SupportsBackup<PostgreSqlStack>, SupportsWriteLoss<PostgreSqlStack> {
     static final Option<Env.SecretKey> REPLICATION = Option.of("replicationPassword");
     static final Option<Database> DATABASE = Option.holding("database", "roles", database -> List.of(database.owner()));
     static final Option<KeyValue> CONFIG = Option.of("config");
@@ -326,17 +329,32 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
     }
 
     /**
-     * Enables synchronous replication: a commit returns only after a standby has flushed it to disk, and a failover promotes
-     * only a standby that has every commit. Writes block while no standby is running. Default: asynchronous replication, where a
-     * failover can lose minutes of commits.
+     * Replicates asynchronously, so commits are faster, and a failover can lose minutes of them. Default: with two or more members, a
+     * commit returns only after a standby has flushed it to disk.
+     */
+    @Override
+    public PostgreSqlStack mayLoseWrites() {
+        return unset(SYNCHRONOUS_REPLICATION).record(WriteLoss.ACCEPTED, true);
+    }
+
+    /** Undoes {@link #mayLoseWrites}, also that of the environment. */
+    @Override
+    public PostgreSqlStack withoutMayLoseWrites() {
+        return record(WriteLoss.REFUSED, false);
+    }
+
+    /**
+     * Makes commits wait for a standby even in a new, restored or upgraded cluster, until the first standby has copied the data. It needs
+     * three members, and overrides {@link #mayLoseWrites}. Default: the primary commits alone until then.
      */
     public PostgreSqlStack synchronousReplication() {
         return record(SYNCHRONOUS_REPLICATION, true);
     }
 
-    /** Undoes {@link #synchronousReplication}. */
+    /** @deprecated use {@link #mayLoseWrites()}, which generates the same manifests */
+    @Deprecated
     public PostgreSqlStack withoutSynchronousReplication() {
-        return unset(SYNCHRONOUS_REPLICATION);
+        return unset(SYNCHRONOUS_REPLICATION).record(WriteLoss.ACCEPTED.called("withoutSynchronousReplication"), true);
     }
 
     /**
@@ -354,15 +372,15 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack> impl
 
     /**
      * Enables logical replication, and lets the slots that have the option {@code failover} follow the primary. It needs PostgreSQL 17, and
-     * with several members {@link #synchronousReplication}.
+     * excludes {@link #mayLoseWrites}. From that version on, {@code .config("wal_level", "logical")} implies it.
      */
     public PostgreSqlStack failoverSlots() {
         return record(FailoverSlots.OPTION, true);
     }
 
-    /** Undoes {@link #failoverSlots}. */
+    /** Undoes {@link #failoverSlots}, also where {@code wal_level} implies it, and so accepts that a failover loses logical slots. */
     public PostgreSqlStack withoutFailoverSlots() {
-        return unset(FailoverSlots.OPTION);
+        return record(FailoverSlots.OPTION.called("withoutFailoverSlots"), false);
     }
 
     /** @deprecated use {@link #synchronousReplication()}, which generates the same manifests */

@@ -28,7 +28,7 @@ final class PostgreSqlValidator extends ChecksBase {
 
     static final Rule TOO_FEW = Rule.error(
             "postgres-writes-wait",
-            "with synchronous replication, a commit waits until a standby has it",
+            "with .synchronousReplication(), a commit waits even while no standby is running",
             "patroni/patroni patroni/ha.py, synchronous_mode_strict");
 
     static final Rule UNSAFE = Rule.error(
@@ -76,14 +76,15 @@ final class PostgreSqlValidator extends ChecksBase {
                             + " needs the primary's Service, and with etcd there is none",
                     "remove one of the two calls");
         }
-        if (options.find(PostgreSqlStack.SYNCHRONOUS_REPLICATION) != null && settings.replicas() < 3) {
+        if (options.find(PostgreSqlStack.SYNCHRONOUS_REPLICATION) != null
+                && settings.replicas() < Replication.LEAST_FOR_STRICT) {
             add(
                     TOO_FEW,
                     options.setting(PostgreSqlStack.SYNCHRONOUS_REPLICATION),
                     settings.replicas() == 2
                             ? "with two members, writes stop whenever one of them restarts"
                             : "there is no standby",
-                    "call .replicas(3)");
+                    "call .replicas(3), or remove the call: by default, commits wait for a standby whenever one is running");
         }
         if (memory() < 256L << 20) {
             add(
@@ -116,6 +117,7 @@ final class PostgreSqlValidator extends ChecksBase {
         String key = line.get().key();
         String value = line.get().value();
         int least = minimum(key);
+        Replication replication = Replication.of(options);
         if (!key.matches("[a-z_][a-z0-9_.]*") || !value.matches("[^\\p{Cc}\\p{Zl}\\p{Zp}]*")) {
             add(
                     ILLEGAL,
@@ -127,9 +129,7 @@ final class PostgreSqlValidator extends ChecksBase {
                     ILLEGAL,
                     line,
                     key + " is set by the stack or by Patroni",
-                    key.startsWith("ssl")
-                            ? "call .tls(secret)"
-                            : key.startsWith("sync") ? "call .synchronousReplication()" : "remove it");
+                    key.startsWith("ssl") ? "call .tls(secret)" : "remove it");
         } else if (key.matches(PostgreSqlBackup.OWN_PARAMETERS) && settings.backup() != null) {
             add(
                     ILLEGAL,
@@ -160,10 +160,15 @@ final class PostgreSqlValidator extends ChecksBase {
                     "write a number of at least " + least);
         } else if (key.equals("wal_level") && !value.matches("replica|logical")) {
             add(ILLEGAL, line, "streaming replication does not work with '" + value + "'", "write replica or logical");
-        } else if (key.matches("synchronous_commit|fsync")
-                && value.matches("(?i)off|false|no|0|local|remote_write")
-                && options.find(PostgreSqlStack.SYNCHRONOUS_REPLICATION) != null) {
+        } else if (replication == Replication.STRICT && Replication.isUndoneBy(key, value, true)) {
             add(UNSAFE, line, "it undoes .synchronousReplication()", "remove one of the two");
+        } else if (replication == Replication.SYNCHRONOUS
+                && Replication.isUndoneBy(key, value, settings.replicas() > 1)) {
+            add(
+                    UNSAFE.as(Severity.WARNING),
+                    line,
+                    "one failure can lose acknowledged commits",
+                    "remove it, or accept that with .mayLoseWrites()");
         } else if (key.matches(RECOVERY)) {
             reportNoEffect(line, "Patroni drops recovery parameters", "remove it");
         } else if (!key.contains(".")) {

@@ -82,7 +82,7 @@ record SlotChange(StatefulSetPair set, Versions versions, Verdicts verdicts) {
                     WAL_LEVEL,
                     spot,
                     "wal_level: logical -> replica",
-                    "keep " + (had ? ".failoverSlots()" : ".config(\"wal_level\", \"logical\")")
+                    "keep " + (had ? ".failoverSlots() or " : "") + ".config(\"wal_level\", \"logical\")"
                             + ". Or retire the consumers, and drop the logical slots on every member first: a former primary keeps its own");
         } else if (isLogical(was) && !(had && has) && isSameMajor && movesPrimary()) {
             verdicts.add(

@@ -3,9 +3,7 @@ package dev.statefulstack.postgresql;
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Names;
-import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Options;
@@ -30,7 +28,10 @@ final class SlotValidator extends ChecksBase {
             "a capture's login gets REPLICATION and BYPASSRLS, so it reads all databases, ignores row security, and cannot use the pooler",
             "statefulstack");
 
-    private static final int SINCE = 17;
+    private static final Rule NOT_COPIED = Rule.error(
+            "postgres-logical-slots-not-copied",
+            "every failover and rolling update loses the logical slots, so their consumers fail or miss changes",
+            "PostgreSQL documentation: logical replication failover");
 
     /** Patroni's default for max_replication_slots and max_wal_senders. */
     private static final String LIMIT = "10";
@@ -41,25 +42,31 @@ final class SlotValidator extends ChecksBase {
 
     void run() {
         Options options = settings.options();
-        Setting<?> call = FailoverSlots.call(options);
+        Setting<?> call = FailoverSlots.call(settings);
+        int major = FailoverSlots.major(settings);
+        boolean isTooOld = major > 0 && major < FailoverSlots.SINCE;
+        String tooOld = "PostgreSQL " + major + " cannot copy slots to its standbys";
         if (call == null) {
+            Setting<?> logical = FailoverSlots.implyingCall(options);
+            if (logical != null && isTooOld && settings.replicas() > 1) {
+                add(
+                        NOT_COPIED,
+                        logical,
+                        tooOld,
+                        "accept that with .withoutFailoverSlots(), and remove that call after an upgrade to "
+                                + FailoverSlots.SINCE + " or later");
+            }
             return;
         }
-        ImageReference image = settings.imageReference();
-        Version version = image == null ? null : image.version();
-        if (version != null && version.major() < SINCE) {
-            add(
-                    UNFIT,
-                    call,
-                    "PostgreSQL " + version.major() + " cannot copy slots to its standbys",
-                    "upgrade to " + SINCE + " or later first");
+        if (isTooOld) {
+            add(UNFIT, call, tooOld, "upgrade to " + FailoverSlots.SINCE + " or later first");
         }
-        if (settings.replicas() > 1 && options.find(PostgreSqlStack.SYNCHRONOUS_REPLICATION) == null) {
+        if (settings.replicas() > 1 && Replication.of(options) == Replication.ASYNCHRONOUS) {
             add(
                     UNFIT,
                     call,
-                    "replication is asynchronous, so a consumer can be ahead of the next primary",
-                    "call .synchronousReplication() on " + settings.name());
+                    "with .mayLoseWrites(), a consumer can be ahead of the next primary",
+                    "call .withoutMayLoseWrites() on " + settings.name());
         }
         options.given(PostgreSqlStack.CONFIG).forEach(this::checkParameter);
         Set<List<String>> checked = new HashSet<>();
@@ -91,7 +98,9 @@ final class SlotValidator extends ChecksBase {
                     UNFIT,
                     line,
                     needed == null ? "the members maintain this parameter" : "failover slots need the value " + needed,
-                    "remove the call");
+                    FailoverSlots.explicitCall(settings.options()) == null
+                            ? "remove the call, or add .withoutFailoverSlots(): wal_level=logical implies failover slots"
+                            : "remove the call");
         }
     }
 

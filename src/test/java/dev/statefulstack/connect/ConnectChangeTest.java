@@ -33,7 +33,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class ConnectChangeTest {
     private static final KafkaConnectStack SINK = CONNECT.connector("a", "Sink", Map.of("topics", "a"));
-    private static final PostgreSqlStack LOGICAL = DB.config("wal_level", "logical");
+    private static final PostgreSqlStack LOGICAL =
+            DB.config("wal_level", "logical").withoutFailoverSlots();
 
     private static Change between(Environment old, Environment now) {
         return Changes.between(Snapshot.ofText("old.yaml", old.yaml()), Snapshot.ofText("new.yaml", now.yaml()));

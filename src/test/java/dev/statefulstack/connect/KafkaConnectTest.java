@@ -30,10 +30,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class KafkaConnectTest {
     static final KafkaStack KAFKA = StatefulStack.kafka("kafka").namespace("shop");
     static final KafkaStack OLD = StatefulStack.kafka("old").namespace("shop");
-    static final PostgreSqlStack DB = StatefulStack.postgresql("db")
-            .namespace("shop")
-            .synchronousReplication()
-            .login("orders");
+    static final PostgreSqlStack DB =
+            StatefulStack.postgresql("db").namespace("shop").login("orders");
     static final KafkaConnectStack CONNECT =
             StatefulStack.kafkaConnect("connect").namespace("shop").uses(KAFKA);
     static final KafkaConnectStack CAPTURE = CONNECT.captures(DB, "orders", "public.outbox");
@@ -117,7 +115,7 @@ class KafkaConnectTest {
                         "connector-variable-unknown",
                         "DB_PASSWORD"),
                 arguments(shop(CONNECT.mirrors("a", Map.of())), "connector-illegal", "add it"),
-                unfit(DB.withoutSynchronousReplication(), ".synchronousReplication()"),
+                unfit(DB.mayLoseWrites(), ".withoutMayLoseWrites()"),
                 unfit(DB.image("example.com/patroni:16.14"), "upgrade to 17"),
                 unfit(DB.config("wal_level", "replica"), "remove"),
                 unfit(DB.config("synchronized_standby_slots", "db_1"), "remove"),

@@ -194,9 +194,9 @@ record LoadProfile(
         return new LoadProfile(system, protocol, stack, more, connections, writer);
     }
 
-    /** The defaults of these two acknowledge a write before a replica has it. */
+    /** Valkey acknowledges a write before a replica has it. */
     boolean replicatesAsynchronously() {
-        return system.matches("valkey|postgresql");
+        return system.equals("valkey");
     }
 
     boolean hasBootstrapSettings() {

@@ -23,13 +23,13 @@ class PostgreSqlCutOffNodesTest {
     @Test
     @Tag("extended")
     void asynchronous() throws IOException {
-        suffer(SHOP, Scenario::mayLoseWrites);
+        suffer(SHOP.mayLoseWrites(), Scenario::mayLoseWrites);
     }
 
     @Test
     @Tag("release")
     void synchronousReplication() throws IOException {
-        suffer(SHOP.synchronousReplication(), UnaryOperator.identity());
+        suffer(SHOP, UnaryOperator.identity());
     }
 
     private static void suffer(PostgreSqlStack stack, UnaryOperator<Scenario> promise) throws IOException {

@@ -195,9 +195,9 @@ class PostgreSqlNodesTest {
     }
 
     private static void failOver(Scenario scenario, PostgreSqlMembers members, PostgreSqlStack next) {
-        scenario.mayLoseWrites().loseDisk("shop-0");
-        scenario.mayLoseWrites().drainNodeOf(members.primary());
-        scenario.mayLoseWrites().update("an update", updated(next).yaml());
+        scenario.loseDisk("shop-0");
+        scenario.drainNodeOf(members.primary());
+        scenario.update("an update", updated(next).yaml());
         scenario.eventually(
                 "the update counts",
                 () -> assertThat(
@@ -208,7 +208,7 @@ class PostgreSqlNodesTest {
     }
 
     private static PostgreSqlStack updated(PostgreSqlStack stack) {
-        return stack.synchronousReplication().config("max_connections", "120");
+        return stack.config("max_connections", "120");
     }
 
     @Test
@@ -238,7 +238,7 @@ class PostgreSqlNodesTest {
     @Tag("extended")
     void severeFailures() throws IOException {
         try (Scenario scenario = new Scenario(SYSTEM)) {
-            PostgreSqlStack stack = SMALL.synchronousReplication().storage("1Gi");
+            PostgreSqlStack stack = SMALL.storage("1Gi");
             Failures failures = new Failures(scenario, "shop");
             // apply generates no password for PVCs that exist already.
             scenario.createSecrets(stack.yaml());
@@ -341,7 +341,7 @@ class PostgreSqlNodesTest {
             scenario.file("manifests.yaml", etcd.yaml() + "---\n" + stack.yaml());
             scenario.within(Budget.FULL_STOP)
                     .stage("the lock moves", new Applies(scenario, "--accept-risk service-deleted")::run);
-            scenario.mayLoseWrites().deleteByForce(members.primary());
+            scenario.deleteByForce(members.primary());
             scenario.within(Budget.FAILURE).stage("the etcd is away for a minute", () -> scenario.type("""
         kubectl -n production scale statefulset/etcd --replicas=0
         sleep 60
@@ -376,7 +376,7 @@ class PostgreSqlNodesTest {
             PostgreSqlMembers members = new PostgreSqlMembers(scenario, "shop");
             new PostgreSqlLoginClient(scenario, members, stack.clientView()).keepWriting();
 
-            scenario.mayLoseWrites().deleteByForce(members.primary());
+            scenario.deleteByForce(members.primary());
         }
     }
 

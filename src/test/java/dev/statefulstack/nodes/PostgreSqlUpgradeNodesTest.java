@@ -95,6 +95,9 @@ class PostgreSqlUpgradeNodesTest {
             members.handOverTo("shop-1");
             run.scenario.within(Budget.FULL_STOP).update("the upgrade", NEWER.yaml());
             isUpgraded(members, checksums, "shop-0", "shop-1", "shop-2");
+            assertThat(run.scenario.type("kubectl -n production logs shop-0 -c shop"))
+                    .as("the upgraded primary has committed alone until a standby streamed")
+                    .contains("has set {\"synchronous_mode_strict\": true}");
         }
     }
 

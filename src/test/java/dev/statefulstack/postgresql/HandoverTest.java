@@ -21,10 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** How the preStop hook and the commands choose the next primary. */
 class HandoverTest {
-    private static final PostgreSqlStack DB = StatefulStack.postgresql("db")
-            .namespace("shop")
-            .synchronousReplication()
-            .failoverSlots();
+    private static final PostgreSqlStack DB =
+            StatefulStack.postgresql("db").namespace("shop").failoverSlots();
     private static final Workload SET = Workload.statefulSetsIn(
                     Snapshot.ofText("db", DB.yaml()).documents())
             .getFirst();
@@ -46,6 +44,10 @@ class HandoverTest {
         "primary refused good, checkpoint to:refused to:good 3s",
         "primary refused uncopied, checkpoint to:refused to:refused to:refused hold:uncopied 5s",
         "primary uncopied, checkpoint hold:uncopied 61s",
+        "primary joining, checkpoint to:joining 7s",
+        "primary outside good, checkpoint to:good 2s",
+        "primary outside, checkpoint 61s",
+        "asynchronous outside, checkpoint to:outside 2s",
         "slow good, checkpoint to:good 90s",
         "hung good, checkpoint to:good 120s"
     })
@@ -77,6 +79,17 @@ class HandoverTest {
                 .extracting(Fact::kind)
                 .containsExactly(Fact.Kind.DEGRADED);
         assertThat(PatroniHealth.facts(ANSWER.formatted("quorum_standby"), 3)).isEmpty();
+    }
+
+    @Test
+    void aRolloutAlsoWaitsForTheOnlyStandby() {
+        String alone = ANSWER.formatted("replica").replaceAll(", \\{\"name\": \"db-2\".*?}", "");
+        assertThat(role(alone + "synchronous_mode quorum").obstacle()).contains("not a synchronous standby");
+        assertThat(PatroniHealth.facts(alone + "synchronous_mode quorum", 2))
+                .extracting(Fact::kind)
+                .containsExactly(Fact.Kind.DEGRADED);
+        assertThat(role(alone + "synchronous_mode off").obstacle()).isEmpty();
+        assertThat(PatroniHealth.facts(alone + "synchronous_mode off", 2)).isEmpty();
     }
 
     @Test

@@ -29,7 +29,8 @@ class PatroniHealthTest {
     void aMemberMayServeHttpUntilItsStackIsSecure() throws IOException {
         for (PostgreSqlStack stack : List.of(DB, DB.secure(Phase.PREPARE), DB.secure(Phase.SWITCH))) {
             assertThat(output(stack))
-                    .matches("\\{\"path\": \"/cluster\"}\n\\{\"path\": \"/patroni\"}\nreplica 200 503 \\d+\n");
+                    .matches(
+                            "\\{\"path\": \"/cluster\"}\n\\{\"path\": \"/patroni\"}\nreplica 200 503 \\d+\nsynchronous_mode None\n");
         }
     }
 

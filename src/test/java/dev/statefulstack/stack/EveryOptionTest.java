@@ -68,7 +68,7 @@ class EveryOptionTest {
             // The stack always has a value, which another call replaces.
             "namespace|clusterDomain|kubernetesVersion|replicas|firstOrdinal|image|version|storage|cpu|memory|prefer.*Spread",
             "clusterId|clusterIdFrom|clusterName|(client|internal|controller)Port|dataCenter/1|numTokens|repairInterval",
-            "replicationPassword|cookie|history|user|grace|minReady|drain|login/1",
+            "synchronousReplication|replicationPassword|cookie|history|user|grace|minReady|drain|login/1",
             // The state or the origin of one installation, which a shared stack does not have.
             "secure|insecure|stopped|ipv6|takesOver|bootstrapped|initialReplicas",
             // Facts about the image, which are the same in every environment.
