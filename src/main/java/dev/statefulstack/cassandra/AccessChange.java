@@ -53,23 +53,13 @@ final class AccessChange {
     }
 
     private static boolean authenticates(Node node) {
-        String name = setting(node, "authenticator") + setting(node, "authenticator.class_name");
+        String name = node.setting("authenticator") + node.setting("authenticator.class_name");
         return !name.isEmpty() && !name.endsWith(CassandraConfig.ALLOW_ALL_AUTHENTICATOR);
     }
 
     private static boolean requiresTls(Node node) {
         return CassandraSecurity.hasTls(node.container())
-                || (setting(node, "client_encryption_options.enabled").equals("true")
-                        && !setting(node, "client_encryption_options.optional").equals("true"));
-    }
-
-    private static String setting(Node node, String key) {
-        String prefix = CassandraConfig.SETTING + key + "=";
-        for (String option : node.env(CassandraConfig.EXTRA_OPTIONS).split("\\s+", -1)) {
-            if (option.startsWith(prefix)) {
-                return option.substring(prefix.length());
-            }
-        }
-        return "";
+                || (node.setting("client_encryption_options.enabled").equals("true")
+                        && !node.setting("client_encryption_options.optional").equals("true"));
     }
 }

@@ -12,6 +12,7 @@ import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.Verdicts;
 import dev.statefulstack.change.Versions;
+import dev.statefulstack.change.WriteLossChange;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
@@ -193,6 +194,7 @@ public final class CassandraChange implements SystemComparison {
         CassandraLogins.KEYSPACES.check(versions, verdicts);
         Set<String> joining = joining(versions);
         TreeSet<String> told = new TreeSet<>();
+        Set<String> unsyncedRings = new HashSet<>();
         for (StatefulSetPair set : versions.sets()) {
             Node before = node(set.before().document());
             Node after = node(set.after().document());
@@ -201,10 +203,18 @@ public final class CassandraChange implements SystemComparison {
                 new CassandraUpgrade(set, before, after, verdicts).check();
                 AccessChange.check(set, before, after, verdicts);
                 seeds(set, before, after, joining, told, verdicts);
+                if (syncsFirst(before) && !syncsFirst(after) && unsyncedRings.add(ring(after))) {
+                    WriteLossChange.reportWritesAtRisk(
+                            set, "the commit log is no longer synced before a write is acknowledged", verdicts);
+                }
             }
         }
         AutoRepairRollout.check(versions, verdicts);
         replaced(versions, verdicts);
+    }
+
+    private static boolean syncsFirst(Node node) {
+        return CommitLog.syncsFirst(node.setting(CommitLog.SYNC));
     }
 
     /** Reports a ring whose nodes are all replaced by new ones with the same cluster name, as when racks are added. */

@@ -5,6 +5,7 @@ import static dev.statefulstack.internal.model.stack.Framework.SPRING_BOOT;
 
 import dev.statefulstack.internal.model.stack.Connection;
 import dev.statefulstack.stack.Settings;
+import dev.statefulstack.stack.WriteLoss;
 
 /**
  * What an application gets from Cassandra: the first datacenter is its local one. Sources: Spring Boot 4.2.1 CassandraProperties;
@@ -13,6 +14,7 @@ import dev.statefulstack.stack.Settings;
 final class CassandraConnection {
     private static final String KEYSPACE = "KEYSPACE";
     private static final String DATACENTER = "LOCAL_DATACENTER";
+    private static final String CONSISTENCY = "CONSISTENCY";
 
     private CassandraConnection() {}
 
@@ -31,6 +33,12 @@ final class CassandraConnection {
                 .passCredentials(QUARKUS, "quarkus.cassandra.auth.")
                 .withoutCaProperty(
                         QUARKUS, "into a trust store, and set the driver's advanced.ssl-engine-factory to use it");
+        if (!WriteLoss.isAccepted(settings.options())) {
+            // With the Java driver's LOCAL_ONE, a write is acknowledged when one disk has it.
+            all = all.with(CONSISTENCY, "LOCAL_QUORUM")
+                    .pass(SPRING_BOOT, "spring.cassandra.request.consistency", CONSISTENCY)
+                    .pass(QUARKUS, "quarkus.cassandra.request.consistency-level", CONSISTENCY);
+        }
         // The driver reaches the nodes by their IP addresses, which no certificate has.
         return all.has(Connection.CA_FILE)
                 ? all.with(SPRING_BOOT, "spring.cassandra.ssl.verify-hostname", "false")

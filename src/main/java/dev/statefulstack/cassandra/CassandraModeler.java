@@ -23,6 +23,7 @@ import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Settings;
+import dev.statefulstack.stack.WriteLoss;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -361,6 +362,7 @@ final class CassandraModeler {
         Map<String, String> config = config(settings);
         config.putIfAbsent(
                 CassandraSizing.CONNECTIONS, Long.toString(new CassandraSizing(settings).defaultConnections()));
+        CommitLog.addTo(config, WriteLoss.isAccepted(settings.options()));
         options.add(CassandraConfig.ALLOW_SETTINGS);
         for (Map.Entry<String, String> line : config.entrySet()) {
             options.add(CassandraConfig.SETTING + line.getKey() + "=" + line.getValue());

@@ -27,6 +27,8 @@ import dev.statefulstack.stack.ServerBase;
 import dev.statefulstack.stack.Settings;
 import dev.statefulstack.stack.Sizing;
 import dev.statefulstack.stack.SupportsBackup;
+import dev.statefulstack.stack.SupportsWriteLoss;
+import dev.statefulstack.stack.WriteLoss;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -45,7 +47,8 @@ import org.jspecify.annotations.Nullable;
  * node would refuse to start.
  */
 @CheckReturnValue
-public final class CassandraStack extends ServerBase<CassandraStack> implements SupportsBackup<CassandraStack> {
+public final class CassandraStack extends ServerBase<CassandraStack>
+        implements SupportsBackup<CassandraStack>, SupportsWriteLoss<CassandraStack> {
 
     /** Half of the default {@code gc_grace_seconds}. */
     static final String DEFAULT_REPAIR_INTERVAL = "5d";
@@ -243,6 +246,21 @@ public final class CassandraStack extends ServerBase<CassandraStack> implements 
         return unset(CassandraOptions.CONFIG, key, "withoutConfig");
     }
 
+    /**
+     * Acknowledges writes before the commit log is synced, and leaves applications at their driver's consistency level. Writes are faster,
+     * and one crash can lose some. Default: a synced commit log, and {@code LOCAL_QUORUM}.
+     */
+    @Override
+    public CassandraStack mayLoseWrites() {
+        return record(WriteLoss.ACCEPTED, true);
+    }
+
+    /** Undoes {@link #mayLoseWrites}, also that of the environment. */
+    @Override
+    public CassandraStack withoutMayLoseWrites() {
+        return record(WriteLoss.REFUSED, false);
+    }
+
     /** Adds a JVM option, such as {@code -Dcassandra.ring_delay_ms=60000}. */
     public CassandraStack jvmOption(String option) {
         return put(JvmOptions.OPTION, option, option);
@@ -408,6 +426,7 @@ public final class CassandraStack extends ServerBase<CassandraStack> implements 
         return Rule.in(
                 TopologyValidator.class,
                 CassandraValidator.class,
+                CommitLogValidator.class,
                 CassandraSecurityValidator.class,
                 SettingRules.class);
     }
@@ -436,6 +455,7 @@ public final class CassandraStack extends ServerBase<CassandraStack> implements 
     protected void check(Settings settings, Report report) {
         new TopologyValidator(settings, report).run();
         new CassandraValidator(settings, report).run();
+        new CommitLogValidator(settings, report).run();
         new CassandraSecurityValidator(settings, report).run();
     }
 

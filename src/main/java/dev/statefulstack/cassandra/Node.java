@@ -33,6 +33,17 @@ final class Node extends ServerContainer {
         return variable(variable) == null ? otherwise : env(variable);
     }
 
+    /** The value of a {@code cassandra.yaml} key that a system property overrides; empty if none does. */
+    String setting(String key) {
+        String prefix = CassandraConfig.SETTING + key + "=";
+        for (String option : env(CassandraConfig.EXTRA_OPTIONS).split("\\s+", -1)) {
+            if (option.startsWith(prefix)) {
+                return option.substring(prefix.length());
+            }
+        }
+        return "";
+    }
+
     Document document() {
         return set().document();
     }

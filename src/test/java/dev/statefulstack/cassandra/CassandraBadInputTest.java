@@ -265,6 +265,11 @@ class CassandraBadInputTest {
                 error(GOOD.config("native_transport_port", "1"), "cassandra-config-computed", "9042"),
                 error(GOOD.config("initial_token", "0"), "cassandra-config-computed", ".numTokens(n)"),
                 error(GOOD.config("commitlog_directory", "/x"), "cassandra-config-computed", ".storage(size)"),
+                error(
+                        GOOD.config("commitlog_sync", "batch").config("commitlog_sync_period", "10s"),
+                        "cassandra-commitlog-conflict",
+                        "takes no period"),
+                warning(GOOD.config("commitlog_sync", "periodic"), "cassandra-writes-unsafe", ".mayLoseWrites()"),
                 warning(GOOD.config("auto_bootstrap", "false"), "cassandra-auto-bootstrap-off", "nodetool rebuild"),
                 warning(
                         GOOD.config("read_request_timeot", "7s"),

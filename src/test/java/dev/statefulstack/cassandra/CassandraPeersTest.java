@@ -48,7 +48,9 @@ class CassandraPeersTest {
         expected.put(
                 "JVM_EXTRA_OPTS",
                 "-XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics"
-                        + " -Dcassandra.config.allow_system_properties=true -Dcassandra.settings.native_transport_max_concurrent_connections=16384");
+                        + " -Dcassandra.config.allow_system_properties=true"
+                        + " -Dcassandra.settings.commitlog_sync=batch -Dcassandra.settings.commitlog_sync_period=0ms"
+                        + " -Dcassandra.settings.native_transport_max_concurrent_connections=16384");
 
         assertThat(env(THREE, "cassandra")).containsExactlyEntriesOf(expected);
     }

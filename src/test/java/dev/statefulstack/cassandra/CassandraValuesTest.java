@@ -39,7 +39,9 @@ class CassandraValuesTest {
                 .containsEntry(
                         "JVM_EXTRA_OPTS",
                         "-XX:-HeapDumpOnOutOfMemoryError -XX:MaxDirectMemorySize=2048M -Dcassandra.config.allow_system_properties=true"
-                                + " -Dcassandra.settings.cdc_enabled=true -Dcassandra.settings.native_transport_max_concurrent_connections=16384");
+                                + " -Dcassandra.settings.cdc_enabled=true"
+                                + " -Dcassandra.settings.commitlog_sync=batch -Dcassandra.settings.commitlog_sync_period=0ms"
+                                + " -Dcassandra.settings.native_transport_max_concurrent_connections=16384");
     }
 
     /** A node that had the tables once does not start without them, so they stay where repairs are switched off. */
@@ -52,7 +54,9 @@ class CassandraValuesTest {
                 .containsEntry(
                         "JVM_EXTRA_OPTS",
                         "-XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics"
-                                + " -Dcassandra.config.allow_system_properties=true -Dcassandra.settings.native_transport_max_concurrent_connections=16384");
+                                + " -Dcassandra.config.allow_system_properties=true"
+                                + " -Dcassandra.settings.commitlog_sync=batch -Dcassandra.settings.commitlog_sync_period=0ms"
+                                + " -Dcassandra.settings.native_transport_max_concurrent_connections=16384");
         assertThat(GOOD.image("cassandra:5.0.7").yaml()).doesNotContain("repair");
     }
 

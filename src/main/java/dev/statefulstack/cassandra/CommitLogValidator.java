@@ -1,0 +1,50 @@
+package dev.statefulstack.cassandra;
+
+import dev.statefulstack.check.Report;
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.stack.ChecksBase;
+import dev.statefulstack.stack.KeyValue;
+import dev.statefulstack.stack.Setting;
+import dev.statefulstack.stack.Settings;
+import dev.statefulstack.stack.WriteLoss;
+import java.util.Map;
+
+/** Validates the user's settings for the {@link CommitLog}. */
+final class CommitLogValidator extends ChecksBase {
+    private static final Rule CONFLICT = Rule.fatal(
+            "cassandra-commitlog-conflict",
+            "the server exits if a mode that syncs before it answers also has a period",
+            "apache/cassandra config/DatabaseDescriptor.java");
+    private static final Rule UNSAFE = Rule.warning(
+            "cassandra-writes-unsafe",
+            "a node acknowledges a write before it is on the disk, so a crash can lose the node's copy",
+            "apache/cassandra conf/cassandra.yaml, commitlog_sync");
+
+    CommitLogValidator(Settings settings, Report report) {
+        super(settings, report);
+    }
+
+    void run() {
+        Map<String, String> config = settings.options().sorted(CassandraOptions.CONFIG);
+        String mode = config.getOrDefault(CommitLog.SYNC, "");
+        String period = CommitLog.periodKey(config);
+        for (Setting<KeyValue> line : settings.options().given(CassandraOptions.CONFIG)) {
+            String key = line.get().key();
+            boolean choosesPeriodic =
+                    mode.isEmpty() ? key.equals(period) : key.equals(CommitLog.SYNC) && mode.equals(CommitLog.PERIODIC);
+            if (key.equals(period) && CommitLog.syncsFirst(mode)) {
+                add(
+                        CONFLICT,
+                        line,
+                        CommitLog.SYNC + " is " + mode + ", which takes no period",
+                        "remove one of the two");
+            } else if (choosesPeriodic && !WriteLoss.isAccepted(settings.options())) {
+                add(
+                        UNSAFE,
+                        line,
+                        "the commit log is synced periodically",
+                        "remove it, or accept that with .mayLoseWrites()");
+            }
+        }
+    }
+}
