@@ -219,6 +219,8 @@ spec:
           value: orders
         - name: RING_LOCAL_DATACENTER
           value: dc1
+        - name: RING_CONSISTENCY
+          value: LOCAL_QUORUM
         - name: QUARKUS_CASSANDRA_CONTACT_POINTS
           value: ring.shop.svc.cluster.local:9042
         - name: QUARKUS_CASSANDRA_LOCAL_DATACENTER
@@ -229,6 +231,8 @@ spec:
           value: $(RING_USERNAME)
         - name: QUARKUS_CASSANDRA_AUTH_PASSWORD
           value: $(RING_PASSWORD)
+        - name: QUARKUS_CASSANDRA_REQUEST_CONSISTENCY_LEVEL
+          value: LOCAL_QUORUM
         - name: SEARCH_ADDRESS
           value: search.shop.svc.cluster.local:9200
         - name: SEARCH_PROTOCOL

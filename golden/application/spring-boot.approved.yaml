@@ -229,6 +229,8 @@ spec:
           value: orders
         - name: RING_LOCAL_DATACENTER
           value: dc1
+        - name: RING_CONSISTENCY
+          value: LOCAL_QUORUM
         - name: SPRING_CASSANDRA_CONTACTPOINTS
           value: ring.shop.svc.cluster.local:9042
         - name: SPRING_CASSANDRA_LOCALDATACENTER
@@ -243,6 +245,8 @@ spec:
           value: cassandra
         - name: SPRING_SSL_BUNDLE_PEM_CASSANDRA_TRUSTSTORE_CERTIFICATE
           value: file:/etc/statefulstack/servers/ring/ca/ca.crt
+        - name: SPRING_CASSANDRA_REQUEST_CONSISTENCY
+          value: LOCAL_QUORUM
         - name: SPRING_CASSANDRA_SSL_VERIFYHOSTNAME
           value: "false"
         - name: SEARCH_ADDRESS

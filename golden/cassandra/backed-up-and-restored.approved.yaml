@@ -1785,7 +1785,7 @@ spec:
         - name: MAX_DIRECT_MEMORY_SIZE
           value: 2048M
         - name: JVM_EXTRA_OPTS
-          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics -Dcassandra.config.allow_system_properties=true -Dcassandra.settings.native_transport_max_concurrent_connections=16384
+          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics -Dcassandra.config.allow_system_properties=true -Dcassandra.settings.commitlog_sync=batch -Dcassandra.settings.commitlog_sync_period=0ms -Dcassandra.settings.native_transport_max_concurrent_connections=16384
         resources:
           limits:
             memory: 8Gi
@@ -1950,7 +1950,7 @@ spec:
         - name: MAX_DIRECT_MEMORY_SIZE
           value: 2048M
         - name: JVM_EXTRA_OPTS
-          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics -Dcassandra.config.allow_system_properties=true -Dcassandra.settings.native_transport_max_concurrent_connections=16384
+          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics -Dcassandra.config.allow_system_properties=true -Dcassandra.settings.commitlog_sync=batch -Dcassandra.settings.commitlog_sync_period=0ms -Dcassandra.settings.native_transport_max_concurrent_connections=16384
         resources:
           limits:
             memory: 768Mi
@@ -2149,7 +2149,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: cassandra-first-backup-782ff401
+  name: cassandra-first-backup-6123b24e
   namespace: production
   labels:
     app.kubernetes.io/instance: cassandra
@@ -2260,7 +2260,7 @@ spec:
         - name: MAX_DIRECT_MEMORY_SIZE
           value: 2048M
         - name: JVM_EXTRA_OPTS
-          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics -Dcassandra.config.allow_system_properties=true -Dcassandra.settings.native_transport_max_concurrent_connections=16384
+          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics -Dcassandra.config.allow_system_properties=true -Dcassandra.settings.commitlog_sync=batch -Dcassandra.settings.commitlog_sync_period=0ms -Dcassandra.settings.native_transport_max_concurrent_connections=16384
         - name: KUBERNETES_CA
           valueFrom:
             configMapKeyRef:
@@ -2496,7 +2496,7 @@ spec:
             - name: MAX_DIRECT_MEMORY_SIZE
               value: 2048M
             - name: JVM_EXTRA_OPTS
-              value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics -Dcassandra.config.allow_system_properties=true -Dcassandra.settings.native_transport_max_concurrent_connections=16384
+              value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics -Dcassandra.config.allow_system_properties=true -Dcassandra.settings.commitlog_sync=batch -Dcassandra.settings.commitlog_sync_period=0ms -Dcassandra.settings.native_transport_max_concurrent_connections=16384
             - name: KUBERNETES_CA
               valueFrom:
                 configMapKeyRef:
@@ -2733,7 +2733,7 @@ spec:
             - name: MAX_DIRECT_MEMORY_SIZE
               value: 2048M
             - name: JVM_EXTRA_OPTS
-              value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics -Dcassandra.config.allow_system_properties=true -Dcassandra.settings.native_transport_max_concurrent_connections=16384
+              value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics -Dcassandra.config.allow_system_properties=true -Dcassandra.settings.commitlog_sync=batch -Dcassandra.settings.commitlog_sync_period=0ms -Dcassandra.settings.native_transport_max_concurrent_connections=16384
             - name: KUBERNETES_CA
               valueFrom:
                 configMapKeyRef:

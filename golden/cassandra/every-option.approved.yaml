@@ -761,7 +761,7 @@ spec:
         - name: MAX_DIRECT_MEMORY_SIZE
           value: 16384M
         - name: JVM_EXTRA_OPTS
-          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics -Dcassandra.ring_delay_ms=60000 -Dcassandra.config.allow_system_properties=true -Dcassandra.settings.authenticator=PasswordAuthenticator -Dcassandra.settings.authorizer=CassandraAuthorizer -Dcassandra.settings.client_encryption_options.enabled=false -Dcassandra.settings.native_transport_max_concurrent_connections=98304
+          value: -XX:-HeapDumpOnOutOfMemoryError -Dcassandra.autorepair.enable=true -XX:-UseBASE64Intrinsics -Dcassandra.ring_delay_ms=60000 -Dcassandra.config.allow_system_properties=true -Dcassandra.settings.authenticator=PasswordAuthenticator -Dcassandra.settings.authorizer=CassandraAuthorizer -Dcassandra.settings.client_encryption_options.enabled=false -Dcassandra.settings.commitlog_sync=batch -Dcassandra.settings.commitlog_sync_period=0ms -Dcassandra.settings.native_transport_max_concurrent_connections=98304
         - name: TZ
           value: UTC
         - name: CASSANDRA_BROADCAST_RPC_ADDRESS

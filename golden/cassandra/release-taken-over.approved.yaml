@@ -731,7 +731,7 @@ spec:
         - name: MAX_DIRECT_MEMORY_SIZE
           value: 2048M
         - name: JVM_EXTRA_OPTS
-          value: -XX:-HeapDumpOnOutOfMemoryError -XX:-UseBASE64Intrinsics -Dcassandra.config.allow_system_properties=true -Dcassandra.settings.authenticator=PasswordAuthenticator -Dcassandra.settings.authorizer=CassandraAuthorizer -Dcassandra.settings.native_transport_max_concurrent_connections=16384
+          value: -XX:-HeapDumpOnOutOfMemoryError -XX:-UseBASE64Intrinsics -Dcassandra.config.allow_system_properties=true -Dcassandra.settings.authenticator=PasswordAuthenticator -Dcassandra.settings.authorizer=CassandraAuthorizer -Dcassandra.settings.commitlog_sync=batch -Dcassandra.settings.commitlog_sync_period=0ms -Dcassandra.settings.native_transport_max_concurrent_connections=16384
         resources:
           limits:
             memory: 8Gi

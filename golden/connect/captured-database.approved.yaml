@@ -93,7 +93,7 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: db-config-programs-6123539e20
+  name: db-config-programs-e475114ec7
   namespace: shop
   labels:
     app.kubernetes.io/instance: db
@@ -193,6 +193,14 @@ data:
         return fit, unfit
 
 
+    def promotable(names: list[str]) -> list[str]:
+        """A standby streams for some seconds before it joins the quorum. A switchover to it would then leave no primary."""
+        if patroni("/config").get("synchronous_mode") != "quorum":
+            return names
+        quorum = {member["name"] for member in patroni("/cluster").get("members", []) if member["role"] == "quorum_standby"}
+        return [name for name in names if name in quorum]
+
+
     def switch_over(successor: str) -> bool:
         """Returns false after a refusal. Patroni reports an unknown status if it is still at work after 20 seconds."""
         say("switching over to " + successor)
@@ -228,9 +236,9 @@ data:
             # The server rejects sessions during the switchover's shutdown, in which Patroni must go on renewing the lock.
             with suppress(subprocess.SubprocessError):
                 fit, unfit = survey()
-                if fit:
-                    refusals += not switch_over(fit[refusals % len(fit)])
-                elif not unfit or time.monotonic() > start + COPY_SECONDS:
+                if successors := promotable(fit):
+                    refusals += not switch_over(successors[refusals % len(successors)])
+                elif not (fit or unfit) or time.monotonic() > start + COPY_SECONDS:
                     break
             if not patroni("/leader"):
                 return
@@ -270,6 +278,8 @@ data:
     from pathlib import Path
     from urllib.error import HTTPError
     from urllib.request import HTTPSHandler, ProxyHandler, Request, build_opener
+
+    import strict_mode
 
     STACK = json.loads(Path(__file__).with_name("stack.json").read_text())
     NAME, SCOPE = os.environ["POD_NAME"], os.environ["PATRONI_SCOPE"]
@@ -333,10 +343,9 @@ data:
         write(CONFIG, json.dumps(members_tls.secured(config, RUN), ensure_ascii=False))
 
 
-    def share():
+    def share(settings):
         """Patroni reads these settings from its file only at the bootstrap, and from its store ever after."""
-        shared = json.dumps(STACK["shared"])
-        return run("timeout", "60", "patronictl", "edit-config", "--force", "--apply", "-", text=shared).returncode == 0
+        return run("timeout", "60", "patronictl", "edit-config", "--force", "--apply", "-", text=json.dumps(settings)).returncode == 0
 
 
     def sql(script, **values):
@@ -463,9 +472,20 @@ data:
             self.provided, self.next_look = None, 0
             self.patroni = build_opener(ProxyHandler({}), members_tls.handler())
 
+        def get(self, path):
+            with self.patroni.open("https://127.0.0.1:8008" + path, timeout=5) as answer:
+                return json.load(answer)
+
+        def adjust_strict_mode(self, status):
+            members = [member.split(".")[0] for member in MEMBERS.read_text().split()]
+            conf = (DATA / "postgresql.conf").read_text(errors="replace")
+            patch = strict_mode.changes(self.get("/config"), status, members, conf, time.time())
+            if patch:
+                say("%s %s" % ("has set" if share(patch) else "could not set", json.dumps(patch)))
+
         def watch(self):
             try:
-                self.patroni.open("https://127.0.0.1:8008/primary", timeout=5).close()
+                status = self.get("/primary")
                 is_primary = True
             except HTTPError:
                 is_primary = False
@@ -486,7 +506,9 @@ data:
                 self.next_look = time.monotonic() + 30
             if self.provided != secrets[0] and attempt(provide, secrets[0]):
                 self.provided = secrets[0]
-            self.is_shared = self.is_shared or share()
+            self.is_shared = self.is_shared or share(STACK["shared"])
+            if strict_mode.STRICT not in STACK["shared"]:
+                attempt(self.adjust_strict_mode, status)
 
 
     def prepare_volume():
@@ -560,7 +582,7 @@ data:
         gate = Gate()
         is_held = gate.is_active or awaits_primary()
         configure(*secrets, is_held)
-        is_shared = share()
+        is_shared = share(STACK["shared"])
         if (DATA / "standby.signal").exists():
             let_primary_go_first()
         patroni = os.fork()
@@ -788,11 +810,48 @@ data:
         if subprocess.run(["pg_isready", "-q"], check=False).returncode not in (1, 2):
             check()
         print("slots checked")
+  etc.patroni.strict_mode.py: |
+    """Decides whether commits wait while no standby streams. member.py applies the answer on the primary.
+
+    With three members, they do, so that no commit is on one disk only. With fewer, one member's restart would stop the writes.
+    Strict mode begins when a standby streams, because a new, restored or upgraded primary is alone until its data is copied.
+    This cannot be a setting in stack.json, which would restart all members when their number changes.
+
+    Source: patroni/patroni docs/replication_modes.rst.
+    """
+
+    import re
+    from typing import Any
+
+    LEAST_MEMBERS = 3
+    STRICT = "synchronous_mode_strict"
+    # A scale-down sets this time, because the standbys can stop before the primary sees the new list of members.
+    NOT_BEFORE = "strict_mode_not_before"
+    WAITS_FOR_ANYONE = re.compile(r"(?m)^synchronous_standby_names = .*\*")
+
+
+    def changes(config: dict[str, Any], status: dict[str, Any], members: list[str], postgresql_conf: str, now: float) -> dict[str, Any]:
+        """Returns a patch for Patroni's dynamic configuration, given the primary's status. It is empty if nothing needs to change."""
+        has_standby = any(
+            each["application_name"] in members and (each["state"], each["sync_state"]) == ("streaming", "quorum")
+            for each in status.get("replication", [])
+        )
+        has_enough = len(members) >= LEAST_MEMBERS
+        is_shrinking = has_enough and now < (config.get(NOT_BEFORE) or 0)
+        is_strict = has_enough and not is_shrinking and (has_standby or config.get(STRICT) is True)
+        # Patroni 4.1 keeps strict mode's "*" until a standby streams. Only a cycle without synchronous mode removes it.
+        is_stuck = not is_strict and not has_standby and WAITS_FOR_ANYONE.search(postgresql_conf)
+        wanted = {
+            "synchronous_mode": "off" if is_stuck else "quorum",
+            STRICT: is_strict,
+            NOT_BEFORE: config[NOT_BEFORE] if is_shrinking else None,
+        }
+        return {key: value for key, value in wanted.items() if config.get(key) != value}
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: db-config-b32e0e30e6
+  name: db-config-fb1fba2623
   namespace: shop
   labels:
     app.kubernetes.io/instance: db
@@ -824,7 +883,6 @@ data:
         "retry_timeout": 10,
         "failsafe_mode": true,
         "synchronous_mode": "quorum",
-        "synchronous_mode_strict": true,
         "ignore_slots": [
           {
             "type": "logical"
@@ -1800,7 +1858,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: db-patroni
       annotations:
-        statefulstack.dev/config-checksum: dcac4b0bf15493d94b7b1f7dc6c06795d9a29fb96710280ed257f9476d426214
+        statefulstack.dev/config-checksum: "2c48f36e954ec752a8e844e3f31e0b284d55df940be851f82aae9f8edde7de46"
     spec:
       terminationGracePeriodSeconds: 300
       serviceAccountName: db
@@ -1868,6 +1926,10 @@ spec:
           readOnly: true
           mountPath: /etc/patroni/collations.sh
           subPath: etc.patroni.collations.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/patroni/strict_mode.py
+          subPath: etc.patroni.strict_mode.py
         - name: config
           readOnly: true
           mountPath: /etc/patroni/peers.py
@@ -1952,9 +2014,9 @@ spec:
         projected:
           sources:
           - configMap:
-              name: db-config-b32e0e30e6
+              name: db-config-fb1fba2623
           - configMap:
-              name: db-config-programs-6123539e20
+              name: db-config-programs-e475114ec7
       - name: secret-etc-patroni-tls
         secret:
           secretName: db-tls
@@ -2026,7 +2088,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: db-reconcile-c6e7bf51
+  name: db-reconcile-07e391c2
   namespace: shop
   labels:
     app.kubernetes.io/instance: db

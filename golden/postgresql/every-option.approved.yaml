@@ -90,7 +90,7 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-config-programs-91052d3845
+  name: shop-config-programs-40fee55745
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -189,6 +189,14 @@ data:
         return fit, unfit
 
 
+    def promotable(names: list[str]) -> list[str]:
+        """A standby streams for some seconds before it joins the quorum. A switchover to it would then leave no primary."""
+        if patroni("/config").get("synchronous_mode") != "quorum":
+            return names
+        quorum = {member["name"] for member in patroni("/cluster").get("members", []) if member["role"] == "quorum_standby"}
+        return [name for name in names if name in quorum]
+
+
     def switch_over(successor: str) -> bool:
         """Returns false after a refusal. Patroni reports an unknown status if it is still at work after 20 seconds."""
         say("switching over to " + successor)
@@ -224,9 +232,9 @@ data:
             # The server rejects sessions during the switchover's shutdown, in which Patroni must go on renewing the lock.
             with suppress(subprocess.SubprocessError):
                 fit, unfit = survey()
-                if fit:
-                    refusals += not switch_over(fit[refusals % len(fit)])
-                elif not unfit or time.monotonic() > start + COPY_SECONDS:
+                if successors := promotable(fit):
+                    refusals += not switch_over(successors[refusals % len(successors)])
+                elif not (fit or unfit) or time.monotonic() > start + COPY_SECONDS:
                     break
             if not patroni("/leader"):
                 return
@@ -265,6 +273,8 @@ data:
     from pathlib import Path
     from urllib.error import HTTPError
     from urllib.request import HTTPSHandler, ProxyHandler, Request, build_opener
+
+    import strict_mode
 
     STACK = json.loads(Path(__file__).with_name("stack.json").read_text())
     NAME, SCOPE = os.environ["POD_NAME"], os.environ["PATRONI_SCOPE"]
@@ -328,10 +338,9 @@ data:
         write(CONFIG, json.dumps(config, ensure_ascii=False))
 
 
-    def share():
+    def share(settings):
         """Patroni reads these settings from its file only at the bootstrap, and from its store ever after."""
-        shared = json.dumps(STACK["shared"])
-        return run("timeout", "60", "patronictl", "edit-config", "--force", "--apply", "-", text=shared).returncode == 0
+        return run("timeout", "60", "patronictl", "edit-config", "--force", "--apply", "-", text=json.dumps(settings)).returncode == 0
 
 
     def sql(script, **values):
@@ -458,9 +467,20 @@ data:
             self.provided, self.next_look = None, 0
             self.patroni = build_opener(ProxyHandler({}))
 
+        def get(self, path):
+            with self.patroni.open("http://127.0.0.1:8008" + path, timeout=5) as answer:
+                return json.load(answer)
+
+        def adjust_strict_mode(self, status):
+            members = [member.split(".")[0] for member in MEMBERS.read_text().split()]
+            conf = (DATA / "postgresql.conf").read_text(errors="replace")
+            patch = strict_mode.changes(self.get("/config"), status, members, conf, time.time())
+            if patch:
+                say("%s %s" % ("has set" if share(patch) else "could not set", json.dumps(patch)))
+
         def watch(self):
             try:
-                self.patroni.open("http://127.0.0.1:8008/primary", timeout=5).close()
+                status = self.get("/primary")
                 is_primary = True
             except HTTPError:
                 is_primary = False
@@ -481,7 +501,9 @@ data:
                 self.next_look = time.monotonic() + 30
             if self.provided != secrets[0] and attempt(provide, secrets[0]):
                 self.provided = secrets[0]
-            self.is_shared = self.is_shared or share()
+            self.is_shared = self.is_shared or share(STACK["shared"])
+            if strict_mode.STRICT not in STACK["shared"]:
+                attempt(self.adjust_strict_mode, status)
 
 
     def prepare_volume():
@@ -555,7 +577,7 @@ data:
         gate = Gate()
         is_held = gate.is_active or awaits_primary()
         configure(*secrets, is_held)
-        is_shared = share()
+        is_shared = share(STACK["shared"])
         if (DATA / "standby.signal").exists():
             let_primary_go_first()
         patroni = os.fork()
@@ -612,6 +634,43 @@ data:
       export PGHOST="${PGHOST:?no member is the primary}" PGPASSWORD
     fi
     exec "$@"
+  etc.patroni.strict_mode.py: |
+    """Decides whether commits wait while no standby streams. member.py applies the answer on the primary.
+
+    With three members, they do, so that no commit is on one disk only. With fewer, one member's restart would stop the writes.
+    Strict mode begins when a standby streams, because a new, restored or upgraded primary is alone until its data is copied.
+    This cannot be a setting in stack.json, which would restart all members when their number changes.
+
+    Source: patroni/patroni docs/replication_modes.rst.
+    """
+
+    import re
+    from typing import Any
+
+    LEAST_MEMBERS = 3
+    STRICT = "synchronous_mode_strict"
+    # A scale-down sets this time, because the standbys can stop before the primary sees the new list of members.
+    NOT_BEFORE = "strict_mode_not_before"
+    WAITS_FOR_ANYONE = re.compile(r"(?m)^synchronous_standby_names = .*\*")
+
+
+    def changes(config: dict[str, Any], status: dict[str, Any], members: list[str], postgresql_conf: str, now: float) -> dict[str, Any]:
+        """Returns a patch for Patroni's dynamic configuration, given the primary's status. It is empty if nothing needs to change."""
+        has_standby = any(
+            each["application_name"] in members and (each["state"], each["sync_state"]) == ("streaming", "quorum")
+            for each in status.get("replication", [])
+        )
+        has_enough = len(members) >= LEAST_MEMBERS
+        is_shrinking = has_enough and now < (config.get(NOT_BEFORE) or 0)
+        is_strict = has_enough and not is_shrinking and (has_standby or config.get(STRICT) is True)
+        # Patroni 4.1 keeps strict mode's "*" until a standby streams. Only a cycle without synchronous mode removes it.
+        is_stuck = not is_strict and not has_standby and WAITS_FOR_ANYONE.search(postgresql_conf)
+        wanted = {
+            "synchronous_mode": "off" if is_stuck else "quorum",
+            STRICT: is_strict,
+            NOT_BEFORE: config[NOT_BEFORE] if is_shrinking else None,
+        }
+        return {key: value for key, value in wanted.items() if config.get(key) != value}
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -877,7 +936,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: shop-patroni
       annotations:
-        statefulstack.dev/config-checksum: d9b7b3ba6aec65fd5d380889a390aacbff02f3df9c02c3ea04c699fd3ffe47c3
+        statefulstack.dev/config-checksum: "3f3b2eac3734737d0f89cb210d975e10a26de1c2bed6a513becef1705abb71b2"
     spec:
       terminationGracePeriodSeconds: 300
       serviceAccountName: shop
@@ -945,6 +1004,10 @@ spec:
           readOnly: true
           mountPath: /etc/patroni/collations.sh
           subPath: etc.patroni.collations.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/patroni/strict_mode.py
+          subPath: etc.patroni.strict_mode.py
         - name: config
           readOnly: true
           mountPath: /etc/patroni/peers.py
@@ -1020,7 +1083,7 @@ spec:
           - configMap:
               name: shop-config-9461385980
           - configMap:
-              name: shop-config-programs-91052d3845
+              name: shop-config-programs-40fee55745
       - name: secret-etc-patroni-tls
         secret:
           secretName: shop-tls

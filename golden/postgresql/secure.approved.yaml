@@ -93,7 +93,7 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-config-programs-1a305bfc75
+  name: shop-config-programs-83edba8127
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -193,6 +193,14 @@ data:
         return fit, unfit
 
 
+    def promotable(names: list[str]) -> list[str]:
+        """A standby streams for some seconds before it joins the quorum. A switchover to it would then leave no primary."""
+        if patroni("/config").get("synchronous_mode") != "quorum":
+            return names
+        quorum = {member["name"] for member in patroni("/cluster").get("members", []) if member["role"] == "quorum_standby"}
+        return [name for name in names if name in quorum]
+
+
     def switch_over(successor: str) -> bool:
         """Returns false after a refusal. Patroni reports an unknown status if it is still at work after 20 seconds."""
         say("switching over to " + successor)
@@ -228,9 +236,9 @@ data:
             # The server rejects sessions during the switchover's shutdown, in which Patroni must go on renewing the lock.
             with suppress(subprocess.SubprocessError):
                 fit, unfit = survey()
-                if fit:
-                    refusals += not switch_over(fit[refusals % len(fit)])
-                elif not unfit or time.monotonic() > start + COPY_SECONDS:
+                if successors := promotable(fit):
+                    refusals += not switch_over(successors[refusals % len(successors)])
+                elif not (fit or unfit) or time.monotonic() > start + COPY_SECONDS:
                     break
             if not patroni("/leader"):
                 return
@@ -270,6 +278,8 @@ data:
     from pathlib import Path
     from urllib.error import HTTPError
     from urllib.request import HTTPSHandler, ProxyHandler, Request, build_opener
+
+    import strict_mode
 
     STACK = json.loads(Path(__file__).with_name("stack.json").read_text())
     NAME, SCOPE = os.environ["POD_NAME"], os.environ["PATRONI_SCOPE"]
@@ -333,10 +343,9 @@ data:
         write(CONFIG, json.dumps(members_tls.secured(config, RUN), ensure_ascii=False))
 
 
-    def share():
+    def share(settings):
         """Patroni reads these settings from its file only at the bootstrap, and from its store ever after."""
-        shared = json.dumps(STACK["shared"])
-        return run("timeout", "60", "patronictl", "edit-config", "--force", "--apply", "-", text=shared).returncode == 0
+        return run("timeout", "60", "patronictl", "edit-config", "--force", "--apply", "-", text=json.dumps(settings)).returncode == 0
 
 
     def sql(script, **values):
@@ -463,9 +472,20 @@ data:
             self.provided, self.next_look = None, 0
             self.patroni = build_opener(ProxyHandler({}), members_tls.handler())
 
+        def get(self, path):
+            with self.patroni.open("https://127.0.0.1:8008" + path, timeout=5) as answer:
+                return json.load(answer)
+
+        def adjust_strict_mode(self, status):
+            members = [member.split(".")[0] for member in MEMBERS.read_text().split()]
+            conf = (DATA / "postgresql.conf").read_text(errors="replace")
+            patch = strict_mode.changes(self.get("/config"), status, members, conf, time.time())
+            if patch:
+                say("%s %s" % ("has set" if share(patch) else "could not set", json.dumps(patch)))
+
         def watch(self):
             try:
-                self.patroni.open("https://127.0.0.1:8008/primary", timeout=5).close()
+                status = self.get("/primary")
                 is_primary = True
             except HTTPError:
                 is_primary = False
@@ -486,7 +506,9 @@ data:
                 self.next_look = time.monotonic() + 30
             if self.provided != secrets[0] and attempt(provide, secrets[0]):
                 self.provided = secrets[0]
-            self.is_shared = self.is_shared or share()
+            self.is_shared = self.is_shared or share(STACK["shared"])
+            if strict_mode.STRICT not in STACK["shared"]:
+                attempt(self.adjust_strict_mode, status)
 
 
     def prepare_volume():
@@ -560,7 +582,7 @@ data:
         gate = Gate()
         is_held = gate.is_active or awaits_primary()
         configure(*secrets, is_held)
-        is_shared = share()
+        is_shared = share(STACK["shared"])
         if (DATA / "standby.signal").exists():
             let_primary_go_first()
         patroni = os.fork()
@@ -664,11 +686,48 @@ data:
       export PGHOST="${PGHOST:?no member is the primary}" PGPASSWORD PGSSLMODE=verify-ca PGSSLROOTCERT=/etc/patroni/tls/ca.crt PGCHANNELBINDING=require
     fi
     exec "$@"
+  etc.patroni.strict_mode.py: |
+    """Decides whether commits wait while no standby streams. member.py applies the answer on the primary.
+
+    With three members, they do, so that no commit is on one disk only. With fewer, one member's restart would stop the writes.
+    Strict mode begins when a standby streams, because a new, restored or upgraded primary is alone until its data is copied.
+    This cannot be a setting in stack.json, which would restart all members when their number changes.
+
+    Source: patroni/patroni docs/replication_modes.rst.
+    """
+
+    import re
+    from typing import Any
+
+    LEAST_MEMBERS = 3
+    STRICT = "synchronous_mode_strict"
+    # A scale-down sets this time, because the standbys can stop before the primary sees the new list of members.
+    NOT_BEFORE = "strict_mode_not_before"
+    WAITS_FOR_ANYONE = re.compile(r"(?m)^synchronous_standby_names = .*\*")
+
+
+    def changes(config: dict[str, Any], status: dict[str, Any], members: list[str], postgresql_conf: str, now: float) -> dict[str, Any]:
+        """Returns a patch for Patroni's dynamic configuration, given the primary's status. It is empty if nothing needs to change."""
+        has_standby = any(
+            each["application_name"] in members and (each["state"], each["sync_state"]) == ("streaming", "quorum")
+            for each in status.get("replication", [])
+        )
+        has_enough = len(members) >= LEAST_MEMBERS
+        is_shrinking = has_enough and now < (config.get(NOT_BEFORE) or 0)
+        is_strict = has_enough and not is_shrinking and (has_standby or config.get(STRICT) is True)
+        # Patroni 4.1 keeps strict mode's "*" until a standby streams. Only a cycle without synchronous mode removes it.
+        is_stuck = not is_strict and not has_standby and WAITS_FOR_ANYONE.search(postgresql_conf)
+        wanted = {
+            "synchronous_mode": "off" if is_stuck else "quorum",
+            STRICT: is_strict,
+            NOT_BEFORE: config[NOT_BEFORE] if is_shrinking else None,
+        }
+        return {key: value for key, value in wanted.items() if config.get(key) != value}
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-config-ccc3921177
+  name: shop-config-6877eb4a19
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -699,8 +758,7 @@ data:
         "loop_wait": 5,
         "retry_timeout": 10,
         "failsafe_mode": true,
-        "synchronous_mode": "off",
-        "synchronous_mode_strict": false,
+        "synchronous_mode": "quorum",
         "ignore_slots": [
           {
             "type": "logical"
@@ -1548,7 +1606,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: shop-patroni
       annotations:
-        statefulstack.dev/config-checksum: b383d004d93fc0638880ca059c56cfceedb98c348f14629e7e7f10f719a7800b
+        statefulstack.dev/config-checksum: de7b15f419e2fdfeeabddcb1cd8208a4067c1497b93fcefb9901d1b41d83aa1f
     spec:
       terminationGracePeriodSeconds: 300
       serviceAccountName: shop
@@ -1616,6 +1674,10 @@ spec:
           readOnly: true
           mountPath: /etc/patroni/collations.sh
           subPath: etc.patroni.collations.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/patroni/strict_mode.py
+          subPath: etc.patroni.strict_mode.py
         - name: config
           readOnly: true
           mountPath: /etc/patroni/peers.py
@@ -1696,9 +1758,9 @@ spec:
         projected:
           sources:
           - configMap:
-              name: shop-config-ccc3921177
+              name: shop-config-6877eb4a19
           - configMap:
-              name: shop-config-programs-1a305bfc75
+              name: shop-config-programs-83edba8127
       - name: secret-etc-patroni-tls
         secret:
           secretName: shop-tls
@@ -1770,7 +1832,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-reconcile-6cc846eb
+  name: shop-reconcile-c5ff8dbd
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
