@@ -948,6 +948,7 @@
                 <include>dev/statefulstack/stack/StackBase.java</include>
                 <include>dev/statefulstack/stack/StackProvider.java</include>
                 <include>dev/statefulstack/stack/SupportsBackup.java</include>
+                <include>dev/statefulstack/stack/SupportsWriteLoss.java</include>
                 <include>dev/statefulstack/tree/Position.java</include>
                 <include>dev/statefulstack/valkey/ValkeyStack.java</include>
                 <include>dev/statefulstack/zookeeper/ZooKeeperStack.java</include>

@@ -53,6 +53,7 @@ import dev.statefulstack.stack.ServerBase;
 import dev.statefulstack.stack.StackBase;
 import dev.statefulstack.stack.StackProvider;
 import dev.statefulstack.stack.SupportsBackup;
+import dev.statefulstack.stack.SupportsWriteLoss;
 import static dev.statefulstack.script.Scripts.emit;
 
 // For .edit(StatefulSet.class, ...) and its like. Our Probe and Toleration stand before those of the model.

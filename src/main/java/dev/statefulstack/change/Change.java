@@ -278,6 +278,7 @@ public final class Change {
                 WrongTypes.class,
                 DataRisks.class,
                 DevelopmentChange.class,
+                WriteLossChange.class,
                 SecurePhaseChange.class,
                 SecurityChange.class,
                 BackupChange.class,

@@ -250,6 +250,14 @@ public final class Environment {
                 CommonOptions.SECURE, phase == null ? null : SecureState.of(phase), CallSite.ofUser(), phase));
     }
 
+    /**
+     * Lets every stack that {@linkplain SupportsWriteLoss has the choice} lose acknowledged writes in a failure, in return for speed or a
+     * quicker failover. The other stacks are unchanged.
+     */
+    public Environment mayLoseWrites() {
+        return with(shared.set(WriteLoss.ACCEPTED, true, CallSite.ofUser()));
+    }
+
     /** Backs up every stack that supports it, and RabbitMQ's definitions. An info names what is left out, such as Kafka. */
     public Environment backup(Backup store) {
         return with(shared.set(CommonOptions.BACKUP, CommonOptions.backup(store), CallSite.ofUser(), store));
