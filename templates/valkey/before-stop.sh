@@ -3,15 +3,19 @@
 
 here() { ask 127.0.0.1 6379 "$@"; }
 
-# caught_up SENTINEL: whether every replica that this Sentinel may choose has all data. There must be one.
+# pause MILLISECONDS: writers wait, readers go on. A pause ends by itself, in case this script is killed.
+pause() { here client pause "$1" write >/dev/null; }
+
+# caught_up SENTINEL: whether every replica that this Sentinel may choose has all data, and stays. There must be one.
 caught_up() {
   info=$(here info replication | tr -d '\r')
   offset=$(echo "$info" | field master_repl_offset)
-  ask "$1" 26379 sentinel replicas @{name} | sed -n '/^ip$/{n;p;}; /^flags$/{n;p;}' | {
+  replicas_of "$1" | {
     found=1
-    while read -r name && read -r flags; do
+    while read -r name flags; do
       [ "$flags" = slave ] || continue # Sentinel does not choose one that is down
       echo "$info" | grep -q "^slave[0-9].*ip=$name,.*offset=$offset," || exit 1
+      [ "$(ask "$name" 6379 info replication </dev/null | field slave_priority)" != 0 ] || exit 1
       found=0
     done
     exit $found
@@ -24,10 +28,15 @@ hand_over() {
     caught_up "$1" && break
     sleep 0.2
   done
-  caught_up "$1" && [ "$(ask "$1" 26379 sentinel failover @{name})" = OK ] || return
-  for _ in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20; do
+  pause 6000 && caught_up "$1" || return
+  # A request without an answer may have arrived too. Writers wait as long as the failover can still succeed.
+  ask "$1" 26379 sentinel failover @{name} >/dev/null
+  timeout=$(($(date +%s) + 4))
+  while pause 6000 && [ "$(date +%s)" -lt $timeout ]; do
+    state=$(ask "$1" 26379 sentinel master @{name} | field flags)
     new=$(ask "$1" 26379 sentinel get-master-addr-by-name @{name} | head -n 1)
     [ "${new:-$SELF}" = "$SELF" ] || return 0
+    case $state in *failover_in_progress*) timeout=$(($(date +%s) + 4)) ;; ?*) break ;; esac
     sleep 0.2
   done
   return 1
@@ -45,13 +54,19 @@ is_needed() {
 end=$(($(date +%s) + 30))
 # A replica stays ready in a later resync, so Kubernetes does not wait for it.
 while [ "$(date +%s)" -lt $((end - 10)) ] && is_needed; do sleep 1; done
+# In a scale-down, the primary may be stopping too. It skips a replica with this priority. One that it has chosen already hands over.
+if here info replication | grep -q '^master_link_status:up'; then
+  here config set replica-priority 0 >/dev/null
+  while sleep 0.9 && [ "$(date +%s)" -lt $end ] && find_primary 1 && $is_failing_over; do :; done
+fi
 while [ "$(date +%s)" -lt $end ]; do
   for sentinel in $sentinels; do
     here info replication | grep -q '^connected_slaves:[1-9]' || exit 0 # a replica, or alone
     # A paused primary still pings. A ping after the promotion would put the other replicas ahead, and force their full resync.
     here config set repl-ping-replica-period 1000000 >/dev/null
-    here client pause 6000 write >/dev/null # writers wait, readers go on
+    pause 6000
     if hand_over "$sentinel"; then
+      pause 30000
       # The other replicas follow at once: Sentinel can need half a minute for a pod that has a new address.
       for replica in $(echo "$info" | sed -n 's/^slave[0-9]*:ip=\([^,]*\),.*/\1/p'); do
         [ "$replica" = "$new" ] || ask "$replica" 6379 replicaof "$new" 6379

@@ -1,5 +1,4 @@
 # candidate.sh PID: keeps the replica with that PID a candidate for promotion while its primary waits with an empty volume.
-# Sentinel skips a replica that lost its primary 50 seconds before Sentinel did, as it has when the Sentinels are new too.
 . @{folder}lib.sh
 
 while sleep 30 && kill -0 "$1" 2>/dev/null; do
@@ -7,9 +6,7 @@ while sleep 30 && kill -0 "$1" 2>/dev/null; do
   case $info in *master_link_down_since_seconds*) ;; *) continue ;; esac
   down=$(echo "$info" | field master_link_down_since_seconds)
   follows=$(echo "$info" | field master_host)
-  if [ "${down:-0}" -gt 50 ] && [ ! -e "${marker:?}" ] && is_empty "$follows" &&
-    [ "$(ask 127.0.0.1 6379 info replication | field master_host)" = "$follows" ]; then
-    # This resets the time, and keeps the data.
-    printf 'multi\nreplicaof no one\nreplicaof %s 6379\nexec\n' "$follows" | ask 127.0.0.1 6379 >/dev/null
+  if [ "${down:-0}" -gt 50 ] && [ ! -e "${marker:?}" ] && is_empty "$follows"; then
+    renew_candidate 127.0.0.1 "$follows"
   fi
 done

@@ -11,19 +11,20 @@ ask() {
 # field NAME: the line after NAME, or what follows "NAME:".
 field() { tr -d '\r' | sed -n "/^$1\$/{n;p;}; s/^$1://p"; }
 
-# find_primary N: sets $primary and $replicas as the Sentinel with the newest configuration sees them.
-# Fails if fewer than N Sentinels answer.
+# find_primary N: sets $primary and its $flags as the Sentinel with the newest configuration sees them.
+# Fails if fewer than N Sentinels answer. While $is_failing_over, a Sentinel can still name the former primary.
 find_primary() {
-  answers=0 newest=-1
+  answers=0 newest=-1 is_failing_over=false
   for sentinel in $sentinels; do
     reply=$(ask "$sentinel" 26379 sentinel master @{name}) || continue
     epoch=$(echo "$reply" | field config-epoch)
     [ -n "$epoch" ] || continue
     answers=$((answers + 1))
+    case $reply in *failover_in_progress*) is_failing_over=true ;; esac
     [ "$epoch" -gt "$newest" ] || continue
     newest=$epoch
     primary=$(echo "$reply" | field ip)
-    replicas=$(echo "$reply" | field num-slaves)
+    flags=$(echo "$reply" | field flags)
   done
   [ "$answers" -ge "$1" ]
 }
@@ -36,6 +37,16 @@ is_named_primary() {
     return
   done
   return 1
+}
+
+# replicas_of SENTINEL: a line with the name and the flags of each replica. One that Sentinel reaches has only the flag "slave".
+replicas_of() { ask "$1" 26379 sentinel replicas @{name} | sed -n '/^ip$/{n;h;}; /^flags$/{n;H;g;s/\n/ /p;}'; }
+
+# renew_candidate HOST PRIMARY: Sentinel skips a replica that lost its primary 50 seconds before Sentinel did, as it has when the
+# Sentinel is new. This resets the time, and keeps the data.
+renew_candidate() {
+  [ "$(ask "$1" 6379 info replication | field master_host)" = "$2" ] &&
+    printf 'multi\nreplicaof no one\nreplicaof %s 6379\nexec\n' "$2" | ask "$1" 6379 >/dev/null
 }
 
 # The kubelet updates the file when the number of servers changes.

@@ -33,3 +33,6 @@ if [ -z "$written" ] || [ -z "$applied" ]; then
   fail "its lag behind the primary $(own master_host) is unknown"
 fi
 [ $((written - applied)) -le 1048576 ] || behind $((written - applied)) "it is applying the primary's writes"
+
+# Until the rewrite after a full resync has finished, its files have the former data. As the primary, it would restart with that.
+case "$(own aof_rewrite_in_progress)$(own aof_rewrite_scheduled)" in *1*) fail "it is writing its append-only file" ;; esac

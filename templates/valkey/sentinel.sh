@@ -3,7 +3,15 @@ set -eu
 . @{folder}lib.sh
 . @{folder}settings.sh
 
-file=/data/sentinel.conf
+# Three Sentinels never reach a quorum of four, so they promote a replica only on request. That quorum is in a file of its own,
+# because older manifests would keep it after a rollback. They then find no file, and ask the other Sentinels.
+if $is_durable; then
+  quorum=4 file=/data/durable.conf
+  [ ! -s /data/sentinel.conf ] || mv /data/sentinel.conf $file
+else
+  quorum=2 file=/data/sentinel.conf
+  [ -s $file ] || [ ! -s /data/durable.conf ] || mv /data/durable.conf $file
+fi
 if [ ! -s $file ]; then
   # The first start, or the volume is lost: ask the other Sentinels, then the servers.
   find_primary 1 || for server in $(servers); do
@@ -13,14 +21,14 @@ if [ ! -s $file ]; then
   done
   primary=${primary:-@{first}}
   {
-    echo "sentinel monitor @{name} $primary 6379 2"
+    echo "sentinel monitor @{name} $primary 6379 $quorum"
     # Sentinel learns of replicas only from the primary, and one that has lost its disk does not start.
     servers | grep -vxF "$primary" | sed 's/.*/sentinel known-replica @{name} & 6379/'
   } >$file.new
   mv $file.new $file
 fi
-# Sentinel also wrote the old password and ports into it.
-sed -i '/^sentinel /!d' $file
+# Sentinel also wrote the old password, ports and quorum into it.
+sed -i -e '/^sentinel /!d' -e "/^sentinel monitor /s/[0-9]*\$/$quorum/" $file
 
 exec @{program}-server $file --sentinel - <<END
 @{tls}dir /data

@@ -23,6 +23,11 @@ survey() {
   done
 }
 
+# The Sentinels of a durable stack wait for the primary, so one that has lost its files asks them for a failover.
+step_down() {
+  ! $is_durable || [ "$primary" != "$SELF" ] || sh @{folder}promote.sh "${SELF%%.*}" lossless >/dev/null || true
+}
+
 may_start_empty() {
   if [ "$primary" != "$SELF" ] && [ "$(ask "$primary" 6379 info replication | field role)" = master ]; then
     # Sentinel never promotes a replica with this priority. gate.sh resets it after the copy.
@@ -37,6 +42,7 @@ may_start_empty() {
       return
     fi
   fi
+  [ -z "$data" ] || step_down
   line="this volume is empty; waiting for ${unknown:-a primary}; has data: ${data:-none}"
   [ "$line" != "$said" ] || return 1
   if [ -n "$unknown" ] && [ -z "$data" ] && [ "$primary" = "$SELF" ]; then
@@ -64,10 +70,12 @@ may_start_with_data() {
     waited=$((waited + 1))
     ask "$primary" 6379 ping >/dev/null || is_empty "$primary" || [ "$waited" -gt 60 ]
   elif exists /data/*/*.manifest; then
-    ! yields
+    # Only these files have every acknowledged write, unless this pod was killed while it handed over.
+    if $is_durable; then ! $is_failing_over; else ! yields; fi
   else
-    # A snapshot is older than what a running replica has. Sentinel promotes that one soon.
-    survey && [ -z "$data" ]
+    # A snapshot is older than what a running replica has, so that one must take over.
+    survey
+    [ -z "$data" ] || { step_down && return 1; }
   fi
 }
 
@@ -96,7 +104,11 @@ echo "the primary is $primary"
 [ "$primary" = "$SELF" ] || ! $raises_buffer || prepare_old_primary
 [ "$primary" = "$SELF" ] || set -- --replicaof "$primary" 6379
 [ -z "$priority" ] || set -- "$@" --replica-priority "$priority"
-sh @{folder}candidate.sh $$ &
+if $is_durable; then
+  sh @{folder}report.sh $$ &
+else
+  sh @{folder}candidate.sh $$ &
+fi
 set -- @{program}-server @{folder}@{system}.conf --replica-announce-ip "$SELF" "$@" -
 ! $has_disk || set -- sh @{folder}aof.sh "$@"
 exec "$@" <<END

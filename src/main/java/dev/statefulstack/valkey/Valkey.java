@@ -5,6 +5,8 @@ import dev.statefulstack.change.Relocation;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.Shutdown;
 import dev.statefulstack.change.StatefulSetPair;
+import dev.statefulstack.change.Verdicts;
+import dev.statefulstack.change.Versions;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.health.FatalMessage;
 import dev.statefulstack.internal.model.health.HealthCheck;
@@ -104,8 +106,10 @@ public final class Valkey {
                 .health(Valkey::health)
                 .administration(new ValkeyAdministration())
                 // The line has no errno: each attempt fills the space that the previous one released.
-                .logMessages(LogMessage.volumeFull("Short write while writing to the AOF file")
-                        .until("AOF write error looks solved"))
+                .logMessages(
+                        LogMessage.volumeFull("Short write while writing to the AOF file")
+                                .until("AOF write error looks solved"),
+                        ValkeyPromotion.WAITING)
                 .replicated(Valkey::isReplicated)
                 // Clients of replicated servers ask the Sentinels.
                 .clientServices((set, group) -> isReplicated(set) ? List.of() : List.of(group))
@@ -136,7 +140,7 @@ public final class Valkey {
                                         "Or, as {copy} has the data: delete {pod} and its PVC, and it does a full resync"))
                 .projectDefaults("", ".memory(\"4Gi\")")
                 .scaleDown(Valkey::shrink)
-                .comparing(ValkeyCapacities::compare, ValkeyCapacities.RULES)
+                .comparing(Valkey::compare, ValkeyCapacities.RULES)
                 .relocation(Valkey::relocation)
                 .shutdown(Valkey::shutdown)
                 .upgrading(Valkey::upgrade)
@@ -145,6 +149,11 @@ public final class Valkey {
                 .otherImages("redis-stack(-server)?|valkey-bundle|(redis|valkey)-cluster")
                 .check(new ValkeyCheck())
                 .rules(IGNORED, CLUSTER_MODE, SECOND_PRIMARY);
+    }
+
+    private static void compare(Versions versions, Verdicts verdicts) {
+        ValkeyCapacities.compare(versions, verdicts);
+        ValkeyDurability.compare(versions, verdicts);
     }
 
     /** The directory of the server's certificate; empty without TLS. */
@@ -185,7 +194,13 @@ public final class Valkey {
         program.addAll(isSentinel ? List.of("-p", "26379", "info", "sentinel") : List.of("info"));
         String container = server.text("name");
         HealthCheck check = isSentinel
-                ? HealthCheck.of(container, program, "(?m)^master0:", ValkeyHealth::ofSentinel)
+                ? HealthCheck.of(
+                        container,
+                        program,
+                        "(?m)^master0:",
+                        ValkeyFiles.isMounted(server.container(), ValkeyPromotion.SCRIPT)
+                                ? ValkeyPromotion::ofSentinel
+                                : ValkeyHealth::ofSentinel)
                 : HealthCheck.of(
                         container,
                         program,

@@ -7,6 +7,7 @@ import dev.statefulstack.internal.model.health.DenialCheck;
 import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.health.Handover;
 import dev.statefulstack.internal.model.health.LoginShell;
+import dev.statefulstack.internal.model.health.Promotion;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.health.RoleCheck;
@@ -81,6 +82,11 @@ final class ValkeyAdministration implements Administration {
     @Override
     public Handover handover() {
         return Handover.ON_STOP;
+    }
+
+    @Override
+    public @Nullable Promotion promotion(Workload set, String pod) {
+        return ValkeyPromotion.in(set, pod);
     }
 
     @Override

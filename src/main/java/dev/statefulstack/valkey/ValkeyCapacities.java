@@ -14,6 +14,7 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.systems.system.CapacityBase;
 import dev.statefulstack.stack.ConfigContract;
 import java.util.List;
+import java.util.Locale;
 
 /** The limits of a server that a change can lower. */
 final class ValkeyCapacities {
@@ -38,7 +39,7 @@ final class ValkeyCapacities {
 
     /** The policies {@code volatile-*} evict only keys with an expiry, which may be too few. */
     static boolean evicts(String policy) {
-        return policy.contains("allkeys-");
+        return policy.toLowerCase(Locale.ROOT).contains("allkeys-");
     }
 
     /** Unlike the health check, it takes no error for an answer. */
@@ -119,7 +120,7 @@ final class ValkeyCapacities {
     }
 
     /** Returns a directive of a stack's configuration file; empty if there is none. */
-    private static String directive(Documents all, Workload set, String name) {
+    static String directive(Documents all, Workload set, String name) {
         String system = set.document().system();
         if (!set.document().isGenerated() || !Valkey.SPEC.images().contains(system)) {
             return "";

@@ -40,6 +40,11 @@ final class ValkeyContract {
             failover(contract, settings, files);
         }
         commands(contract, settings, files);
+        if (files.isDurable) {
+            String unsynced = "a power loss can lose acknowledged writes, although the stack has no .mayLoseWrites()";
+            contract.impairs("appendfsync", "everysec|no", unsynced);
+            contract.impairs("no-appendfsync-on-rewrite", "yes", unsynced);
+        }
 
         contract.limits(MEMORY, 50, "the backlog leaves little memory for data", Size.inBytes("repl-backlog-size"));
         if (settings.options().find(ValkeyStack.WITHOUT_DISK) == null) {

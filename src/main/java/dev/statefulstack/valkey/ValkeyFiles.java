@@ -26,7 +26,7 @@ final class ValkeyFiles {
         SENTINEL
     }
 
-    /** The number of Sentinels; their quorum is two. */
+    /** The number of Sentinels. sentinel.sh sets their quorum. */
     static final int SENTINELS = 3;
 
     /** The port of the bootstrap gate, on which an empty server answers its peers. */
@@ -53,6 +53,9 @@ final class ValkeyFiles {
     /** The prefix of the image's binaries: {@code valkey} or {@code redis}. */
     final String program;
 
+    /** See {@link ValkeyDurability}. */
+    final boolean isDurable;
+
     private final String system;
     private final Settings settings;
     private final ValkeySecurityMode mode;
@@ -70,6 +73,7 @@ final class ValkeyFiles {
         this.settings = settings;
         this.mode = ValkeySecurityMode.of(settings.security());
         this.hasDisk = settings.options().find(ValkeyStack.WITHOUT_DISK) == null;
+        this.isDurable = ValkeyDurability.isDurable(settings.options());
         ImageReference image = settings.imageReference();
         this.program = image != null && image.lastSegment().equals("redis") ? "redis" : "valkey";
         Version version = image == null ? null : image.version();
@@ -197,14 +201,16 @@ final class ValkeyFiles {
     /** Returns what the scripts need from the stack's options. */
     String variables(Role role) {
         ValkeySizing sizing = new ValkeySizing(settings);
+        String durability = BackupMethod.setting("is_durable", isDurable);
         if (role != Role.SERVER) {
-            return BackupMethod.setting("maxclients", sizing.sentinelClients());
+            return durability + BackupMethod.setting("maxclients", sizing.sentinelClients());
         }
         String priority = "100";
         for (KeyValue line : settings.options().values(ValkeyStack.CONFIG)) {
             priority = line.key().matches("(?i)(replica|slave)-priority") ? line.value() : priority;
         }
-        return BackupMethod.setting("has_disk", hasDisk)
+        return durability
+                + BackupMethod.setting("has_disk", hasDisk)
                 + BackupMethod.setting("raises_buffer", sizing.customBuffer() == null)
                 + BackupMethod.setting("replica_priority", priority.replaceAll("[\"'\\s]", ""));
     }
@@ -239,8 +245,9 @@ final class ValkeyFiles {
         return new CatchUp("sh " + path(RESPONDS) + " 6379", "sh " + path("ready.sh"));
     }
 
-    String beforeStop() {
-        return Template.load("valkey/before-stop.sh").fill("folder", folder, "name", settings.name());
+    /** A script that also needs the name under which the Sentinels know the primary. */
+    String failoverScript(String name) {
+        return Template.load("valkey/" + name).fill("folder", folder, "name", settings.name());
     }
 
     String sentinel() {
@@ -284,10 +291,13 @@ final class ValkeyFiles {
         Map<String, String> lines = new LinkedHashMap<>();
         lines.put("dir", "/data");
         lines.put("protected-mode", "no");
-        // RDB snapshots would only duplicate the AOF. Each write is in the AOF before it is acknowledged, and on disk a
-        // second later.
+        // RDB snapshots would only duplicate the AOF. Each write is in the AOF before it is acknowledged.
         lines.put("save", "\"\"");
         lines.put("appendonly", hasDisk ? "yes" : "no");
+        if (isDurable) {
+            // Upstream's default syncs a second later.
+            lines.put("appendfsync", "always");
+        }
         lines.putAll(new ValkeySizing(settings).directives());
         if (!hasDisk) {
             lines.put("maxmemory-policy", "allkeys-lru");
@@ -298,8 +308,8 @@ final class ValkeyFiles {
             lines.put("repl-diskless-sync-delay", "0");
         }
         if (requiresReplica()) {
-            // A primary that is partitioned from all replicas rejects writes after five seconds, because they would be
-            // lost.
+            // A primary that is partitioned from all replicas rejects writes after five seconds, because a failover
+            // would lose them.
             lines.put("min-replicas-to-write", "1");
             lines.put("min-replicas-max-lag", "5");
         }

@@ -1,5 +1,6 @@
 package dev.statefulstack.valkey;
 
+import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.monitoring.Alert;
 import dev.statefulstack.monitoring.CapacityAlerts;
 import dev.statefulstack.monitoring.Panel;
@@ -11,14 +12,6 @@ import java.util.List;
 /** Alerts and panels for the exporters, each of which has its server's ordinal. Source: oliver006/redis_exporter v1.86.0. */
 final class ValkeySignals {
     private static final List<Alert> ALERTS = List.of(
-            Alert.critical(
-                    "NoPrimary",
-                    3,
-                    "count(redis_up{$own})\nunless on () redis_instance_info{$own,role=\"master\"}"
-                            // The primary's exporter may be down.
-                            + "\nunless on () redis_master_link_up{$own} == 1",
-                    "No server is the primary.",
-                    "Clients cannot write. A failover needs two running Sentinels."),
             Alert.warning(
                             "ReplicaCutOff",
                             5,
@@ -68,8 +61,26 @@ final class ValkeySignals {
     private ValkeySignals() {}
 
     static Signals of(String system, Settings settings) {
-        Signals signals = new Signals(system.equals("redis") ? "Redis" : "Valkey", ALERTS, PANELS);
+        Signals signals = new Signals(
+                system.equals("redis") ? "Redis" : "Valkey",
+                Lists.concat(List.of(noPrimary(settings)), ALERTS),
+                PANELS);
         return settings.replicas() == 1 ? signals : signals.with(List.of(sentinelConnections(settings)));
+    }
+
+    private static Alert noPrimary(Settings settings) {
+        return Alert.critical(
+                "NoPrimary",
+                3,
+                "count(redis_up{$own})\nunless on () redis_instance_info{$own,role=\"master\"}"
+                        // The primary's exporter may be down.
+                        + "\nunless on () redis_master_link_up{$own} == 1",
+                "No server is the primary.",
+                settings.replicas() > 1 && ValkeyDurability.isDurable(settings.options())
+                        ? "Clients cannot write until the primary returns. "
+                                + ValkeyPromotion.advice(
+                                        settings.name(), settings.target().namespace())
+                        : "Clients cannot write. A failover needs two running Sentinels.");
     }
 
     /** No exporter reads the Sentinels, but only connections fill their memory. Measured with TLS: half of it is 80% of maxclients. */

@@ -44,6 +44,8 @@ import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Settings;
 import dev.statefulstack.stack.Sizing;
 import dev.statefulstack.stack.SupportsBackup;
+import dev.statefulstack.stack.SupportsWriteLoss;
+import dev.statefulstack.stack.WriteLoss;
 import dev.statefulstack.valkey.ValkeyFiles.Role;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -54,12 +56,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Valkey or Redis with a primary, replicas, and three Sentinels for automatic failover.
+ * Valkey or Redis with a primary, replicas, and three Sentinels that name the primary.
+ *
+ * <p>It syncs each write, and waits for an unavailable primary unless it {@link #mayLoseWrites}.
  *
  * <p>It always requires a password. With {@code replicas(1)}, it is a single server without Sentinels.
  */
 @CheckReturnValue
-public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements SupportsBackup<ValkeyStack> {
+public final class ValkeyStack extends SystemStackBase<ValkeyStack>
+        implements SupportsBackup<ValkeyStack>, SupportsWriteLoss<ValkeyStack> {
     static final Option<Boolean> WITHOUT_DISK = Option.of("withoutDisk");
     static final Option<String> PROXY = Option.of("proxy");
     static final Option<String> METRICS = Option.of("metrics");
@@ -146,10 +151,25 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
 
     /**
      * Disables persistence, for a cache: a restarted server resyncs from the others. When memory is full, the least recently used
-     * keys are evicted ({@code allkeys-lru}).
+     * keys are evicted ({@code allkeys-lru}). It implies {@link #mayLoseWrites}.
      */
     public ValkeyStack withoutDisk() {
         return record(WITHOUT_DISK, true);
+    }
+
+    /**
+     * Lets the Sentinels promote a replica five seconds after the primary stops answering, and syncs writes once a second. A failure
+     * can then lose acknowledged writes.
+     */
+    @Override
+    public ValkeyStack mayLoseWrites() {
+        return record(WriteLoss.ACCEPTED, true);
+    }
+
+    /** Undoes {@link #mayLoseWrites}, also that of the stack's environment. A cache still implies it. */
+    @Override
+    public ValkeyStack withoutMayLoseWrites() {
+        return record(WriteLoss.REFUSED, false);
     }
 
     /**
@@ -385,11 +405,12 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
                 .file(files.path("settings.sh"), files.variables(ValkeyFiles.Role.SERVER))
                 .port("bootstrap-gate", ValkeyFiles.GATE_PORT, Port.Role.PEER)
                 .file(files.path("gate.sh"), files.gate())
-                .file(files.path("candidate.sh"), files.script("candidate.sh"))
-                .file(files.path("successor.sh"), files.script("successor.sh"))
                 .file(files.path("ready.sh"), files.script("ready.sh"))
                 .file(files.path("alive.sh"), files.script("alive.sh"))
-                .file(files.path("before-stop.sh"), files.beforeStop());
+                .file(files.path("before-stop.sh"), files.failoverScript("before-stop.sh"));
+        for (String script : files.isDurable ? List.of("report.sh") : List.of("candidate.sh", "successor.sh")) {
+            server = server.file(files.path(script), files.script(script));
+        }
         return files.withCommand(server, Role.SERVER, SH, files.path("start.sh"))
                 .startup(Lifecycle.patient(responds.every(5)))
                 .readiness(files.catchUp().probe(SH).timeout(15).failures(2))
@@ -426,7 +447,11 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack> implements S
     /** What a Sentinel needs, and a pod that queries Sentinels. */
     private CustomStack withSentinelSupport(CustomStack pod, Settings settings) {
         ValkeyFiles files = files(settings);
-        return pod.env("SELF", Peers.self("{host}"))
+        CustomStack supported = files.isDurable
+                ? pod.file(files.path(ValkeyPromotion.SCRIPT), files.failoverScript(ValkeyPromotion.SCRIPT))
+                : pod;
+        return supported
+                .env("SELF", Peers.self("{host}"))
                 // Sentinel blocks while it waits for DNS.
                 .env("RES_OPTIONS", "timeout:1 attempts:2")
                 .file(files.path("lib.sh"), files.library())

@@ -93,7 +93,7 @@ final class ValkeyValidator extends ChecksBase {
             ordinal(settings.monitoring(), "call .withoutMonitoring()");
         }
         security();
-        if (settings.replicas() == 2) {
+        if (settings.replicas() == 2 && !ValkeyDurability.isDurable(options)) {
             add(TWO, settings.replicasSetting(), "there are two servers", "use .replicas(3), or .replicas(1)");
         }
         if (options.find(ValkeyStack.WITHOUT_DISK) != null) {

@@ -30,10 +30,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A cluster that runs from manifests of the {@link LastRelease} takes those of today, as {@code plan} sees it. */
 class OldClustersTest {
-    /** Dangers that any new pod template or image has, by rule, with the reason. {@code plan} has the steps for each. */
+    /** Dangers of any new pod template or image, or of a new default, by rule, with the reason. {@code plan} has the steps or the call. */
     private static final Map<String, String> KNOWN = Map.of(
             "sets-roll-together",
             "each rack of Cassandra is a set, and all sets change",
+            "automatic-failover-ends",
+            "Valkey and Redis with disks now wait for their primary",
             "es-masters-last",
             "the masters of Elasticsearch are a set, and get their new version last");
 

@@ -3,7 +3,6 @@ package dev.statefulstack.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.kube.Await;
-import dev.statefulstack.stack.Environment;
 import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -87,7 +86,10 @@ class LostNodeNodesTest {
         Budget budget = system.isOneOf(TestedSystem.RABBITMQ) ? Budget.SILENT_PEER : Budget.FAILURE;
         try (Scenario scenario = RunningStack.newScenario(system, "lost")) {
             RunningStack running = new RunningStack(scenario, system);
-            running.start(system.durableStack(), Environment::secure);
+            // By default, Valkey waits for its primary: see ValkeyDurabilityNodesTest.
+            running.start(
+                    system.durableStack(),
+                    shop -> system == TestedSystem.VALKEY ? shop.secure().mayLoseWrites() : shop.secure());
             String node = scenario.kubectl("get pod " + leader(scenario) + " -o jsonpath={.spec.nodeName}");
             scenario.stage("the application leaves the node", () -> {
                 scenario.kubectl("cordon " + node);

@@ -15,8 +15,11 @@ import org.junit.jupiter.api.Test;
 @Tag("extended")
 class ValkeyFrozenNodesTest {
     private static final String PROXY = "cache-proxy.production.svc.cluster.local:6379";
-    private static final ValkeyStack PROXIED =
-            StatefulStack.valkey("cache").namespace("production").replicas(3).proxy("haproxy:3.2");
+    private static final ValkeyStack PROXIED = StatefulStack.valkey("cache")
+            .namespace("production")
+            .replicas(3)
+            .mayLoseWrites()
+            .proxy("haproxy:3.2");
 
     @Test
     void aFrozenPrimaryIsReplacedAndRejoins() throws IOException {

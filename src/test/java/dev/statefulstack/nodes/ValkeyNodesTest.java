@@ -19,7 +19,7 @@ class ValkeyNodesTest {
     static final String SENTINELS = "cache@cache-sentinel.production.svc.cluster.local:26379";
     private static final String SERVER = "cache-0.cache-headless.production.svc.cluster.local:6379";
     private static final String EARLY = "orders:early";
-    private static final ValkeyStack THREE =
+    static final ValkeyStack THREE =
             StatefulStack.valkey("cache").namespace("production").replicas(3);
     private static final ValkeyStack SECURE =
             Refusals.withTestClients(THREE.secure().login("orders"));
@@ -40,8 +40,8 @@ class ValkeyNodesTest {
             // The pods that stay must pick it up during the next two stages.
             scenario.secrets("--renew", WITH_MAILER.yaml(), "cache-tls");
             // First, while that member is the primary.
-            scenario.mayLoseWrites().loseDisk("cache-0");
-            scenario.mayLoseWrites().deleteByForce(primary(orders));
+            scenario.loseDisk("cache-0");
+            scenario.deleteByForce(primary(orders));
             awaitCertificate(scenario);
             scenario.drainNodeOf(primary(orders));
             scenario.update("a login is removed", SECURE.yaml());
@@ -73,8 +73,8 @@ class ValkeyNodesTest {
             Client client = start(scenario);
             keepWriting(scenario, client);
             // First, while that member is the primary.
-            scenario.mayLoseWrites().loseDisk("cache-0");
-            scenario.mayLoseWrites().deleteByForce(primary(client));
+            scenario.loseDisk("cache-0");
+            scenario.deleteByForce(primary(client));
             scenario.drainNodeOf(primary(client));
             scenario.update("an update", THREE.memory("768Mi").yaml());
             assertThat(client.insist("read", SENTINELS, "early")).isEqualTo("kept");
@@ -143,8 +143,6 @@ class ValkeyNodesTest {
                             scenario.type("kubectl -n production delete pod " + lost + " --grace-period=1");
                         });
                     });
-            // The container that it kills may be the primary, which then yields to a replica.
-            scenario.mayLoseWrites();
             failures.badChangeAndRevert(
                     stack.config("loadmodule", "/missing.so").yaml(), stack.yaml());
         }
@@ -210,14 +208,14 @@ class ValkeyNodesTest {
         return start(scenario, Golden.read("valkey", "three-servers"));
     }
 
-    private static Client start(Scenario scenario, String yaml) throws IOException {
+    static Client start(Scenario scenario, String yaml) throws IOException {
         scenario.start(yaml);
         Client client = scenario.client("redis", scenario.secret("cache", "password"));
         client.insist("write", SENTINELS, "early", "kept");
         return client;
     }
 
-    private static void keepWriting(Scenario scenario, Client client) {
+    static void keepWriting(Scenario scenario, Client client) {
         scenario.eventually("the Sentinels agree", () -> allAgree(client));
         scenario.afterEachStage(() -> allAgree(client));
         scenario.keepWriting(

@@ -9,6 +9,7 @@ import dev.statefulstack.internal.model.health.Forwarding;
 import dev.statefulstack.internal.model.health.Handover;
 import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.model.health.LoginShell;
+import dev.statefulstack.internal.model.health.Promotion;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.health.RoleCheck;
@@ -128,6 +129,11 @@ final class Leaders {
         @Override
         public Handover handover() {
             return real.handover();
+        }
+
+        @Override
+        public Promotion promotion(Workload set, String pod) {
+            return real.promotion(set, pod);
         }
 
         @Override

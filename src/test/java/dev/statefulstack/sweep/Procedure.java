@@ -100,6 +100,13 @@ record Procedure(String name, String before, Command command) {
         });
     }
 
+    static Procedure promotion(String yaml, String risk) {
+        return new Procedure("", yaml, (cluster, user, out) -> {
+            Switchover.run(cluster, stack(cluster), "", Servers.DIAGNOSTICS, accepting(risk), user, out);
+            return true;
+        });
+    }
+
     static Procedure restart(String name, String yaml) {
         return new Procedure(name, yaml, (cluster, user, out) -> {
             RollingRestart.run(cluster, stack(cluster), Servers.DIAGNOSTICS, YES, user, out);

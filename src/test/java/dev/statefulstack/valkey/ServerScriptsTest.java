@@ -81,6 +81,27 @@ class ServerScriptsTest {
                 .isEqualTo(result);
     }
 
+    @ParameterizedTest
+    @CsvSource({"aof_rewrite_in_progress", "aof_rewrite_scheduled"})
+    void aReplicaMustHaveItsCopyOnDisk(String field) throws Exception {
+        String own = REPLICA + "loading:0 master_sync_in_progress:0 master_link_status:up " + field + ":1";
+        assertThat(run(script("ready.sh"), own, "master_repl_offset:5"))
+                .isEqualTo("1 it is writing its append-only file");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, true", "0, false"})
+    void aStoppingPrimaryDoesNotHandOverToAStoppingReplica(int priority, boolean handsOver) throws Exception {
+        String hook = Template.load("valkey/before-stop.sh").fill("folder", folder + "/", "name", "cache");
+        run(
+                hook,
+                "role:master connected_slaves:1 slave0:ip=peer,state=online,offset=7,lag=0 master_repl_offset:7",
+                "slave_priority:" + priority);
+
+        assertThat(Files.readString(folder.resolve("asked")).contains("sentinel failover"))
+                .isEqualTo(handsOver);
+    }
+
     @Test
     void aStoppingPrimarySendsNothingToItsReplicasDuringTheFailover() throws Exception {
         run(
@@ -101,11 +122,12 @@ class ServerScriptsTest {
         Files.writeString(folder.resolve("127.0.0.1"), own.replace(" ", "\r\n") + "\r\n");
         Files.writeString(folder.resolve("peer"), peer.replace(" ", "\r\n") + "\r\n");
         Files.writeString(folder.resolve("lib.sh"), Files.readString(Path.of("templates/valkey/lib.sh")) + """
-                SELF=self
+                SELF=self sentinels=sentinel
                 ask() { echo "$*" >>asked; cat "$1"; }
                 servers() { echo self peer; }
-                sleep() { echo waits; exit; }
+                sleep() { [ "$1" != 1 ] || { echo waits; exit; }; }
                 """);
+        Files.writeString(folder.resolve("sentinel"), "ip\npeer\nflags\nslave\n");
         Files.writeString(folder.resolve("aof"), "");
         Process shell = new ProcessBuilder("sh", "-c", script, "sh", "aof")
                 .directory(folder.toFile())

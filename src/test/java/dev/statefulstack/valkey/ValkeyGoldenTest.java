@@ -23,6 +23,7 @@ public class ValkeyGoldenTest implements Golden.Cases {
         stacks.put("three-servers", cache);
         stacks.put("one-server", cache.replicas(1));
         stacks.put("without-disk", cache.withoutDisk());
+        stacks.put("may-lose-writes", cache.mayLoseWrites());
         stacks.put("proxies", cache.proxy("haproxy:3.2"));
         stacks.put("certificate-from-an-issuer", cache.tls("cache-tls").certificateFrom(Issuer.named("company-ca")));
         stacks.put(

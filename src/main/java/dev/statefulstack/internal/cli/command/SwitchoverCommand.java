@@ -1,8 +1,12 @@
 package dev.statefulstack.internal.cli.command;
 
+import dev.statefulstack.internal.model.action.Console;
+import dev.statefulstack.internal.model.health.Promotion;
 import dev.statefulstack.internal.ops.engine.Options;
 import dev.statefulstack.internal.ops.members.Switchover;
 import dev.statefulstack.internal.systems.catalog.Systems;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +26,7 @@ import picocli.CommandLine.ParentCommand;
         versionProvider = Commands.Version.class,
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
-            "0:the member leads, and the stack is healthy",
+            "0:the member leads, and the stack is healthy; with --accept-risk, a primary is available",
             "1:the switchover was refused, has failed or timed out",
             "2:the command line is wrong, the system has no switchover, or the cluster cannot be read",
             "3:it has paused for an approval"
@@ -40,6 +44,13 @@ final class SwitchoverCommand implements Callable<Integer> {
             description = "The member that takes over. Not for Valkey. Default: the one with the least lag")
     private String to = "";
 
+    @Option(
+            names = "--accept-risk",
+            paramLabel = Promotion.RISK,
+            description =
+                    "Promotes a replica of Valkey or Redis while the primary is unavailable. The writes that it lacks are lost.")
+    private final List<String> acceptedRisks = new ArrayList<>();
+
     @Mixin
     private final DisruptionOptions flags = new DisruptionOptions();
 
@@ -47,7 +58,7 @@ final class SwitchoverCommand implements Callable<Integer> {
     public Integer call() {
         Commands commands = Objects.requireNonNull(main);
         return Terminal.exitCode(commands, "switchover", () -> {
-            Options options = flags.options();
+            Options options = flags.with(false, false, List.of(), acceptedRisks, Console.DEFAULT_THROTTLE);
             StackInput.Named named = input.one(commands.err);
             Switchover.run(
                     named.cluster(),

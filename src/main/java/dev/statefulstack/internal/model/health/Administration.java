@@ -79,6 +79,11 @@ public interface Administration {
         return null;
     }
 
+    /** Returns how this member replaces an unavailable primary; null if it cannot, or if the stack does that by itself. */
+    default @Nullable Promotion promotion(Workload set, String pod) {
+        return null;
+    }
+
     /** Returns how to ask the primary what would not follow it to another member; null if everything does. */
     default @Nullable HealthCheck lostWithPrimary(Workload set) {
         return null;

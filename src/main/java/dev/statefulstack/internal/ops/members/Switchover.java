@@ -7,6 +7,7 @@ import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.model.health.Handover;
+import dev.statefulstack.internal.model.health.Promotion;
 import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Cluster;
@@ -48,7 +49,7 @@ public final class Switchover {
     }
 
     /**
-     * Returns when another member leads, and the stack is healthy again.
+     * Returns when another member leads, and the stack is healthy again. With an accepted risk, it is a {@link ForcedPromotion}.
      *
      * @param to the pod that takes over; empty for the one with the least lag
      * @throws StoppedException otherwise
@@ -64,13 +65,23 @@ public final class Switchover {
         RunningStack stack = new RunningStack(cluster.kube(), found);
         Switchover switchover = of(stack).orElseThrow(() -> unsupported(stack));
         switchover.checkSuccessor(to);
+        ForcedPromotion promotion = new ForcedPromotion(stack);
+        Session session = new Session(cluster, diagnostics, options, user, out);
+        if (!options.acceptedRisks().isEmpty()) {
+            promotion.run(session, user, out);
+            return;
+        }
         out.println(cluster.contextLine());
         stack.check(found, OperationRecord.Section.RESTART, options);
         Roles roles = stack.roles(found);
         String primary = roles.leader()
                 .orElseThrow(() -> RunningStack.refusal(
                         "the " + stack.leaderTerm() + " of " + found + " is unknown: " + stack.noLeader(roles),
-                        "run statefulstack doctor --ask-servers -n " + found.namespace()));
+                        "run statefulstack doctor --ask-servers -n " + found.namespace()
+                                + (promotion.isPossible()
+                                        ? "\n  To promote a replica, and lose the writes that it lacks, add --accept-risk "
+                                                + Promotion.RISK
+                                        : "")));
         if (primary.equals(to)) {
             out.println(Printable.line(
                     to + " is the " + stack.leaderTerm() + " of " + found + " already, so nothing changes."));
@@ -86,7 +97,6 @@ public final class Switchover {
         if (!user.approves()) {
             throw StoppedException.paused("nothing was changed. To switch over, answer yes or add --yes");
         }
-        Session session = new Session(cluster, diagnostics, options, user, out);
         session.locked(
                 List.of(stack.name()),
                 () -> StoppedException.within(

@@ -63,6 +63,19 @@ class StatusTest {
     }
 
     @Test
+    void itPrintsThePromotionWhileValkeyWaitsForItsPrimary() {
+        shop.answering(
+                "info sentinel",
+                "master0:name=cache,status=sdown,address=cache-0.cache-headless.shop.svc.cluster.local:6379,slaves=2,sentinels=3");
+
+        Status status = shop.status(List.of(shop.stack("cache")), NOW);
+
+        assertThat(status.text(false, ""))
+                .containsOnlyOnce("statefulstack switchover cache -n shop --accept-risk writes-lost");
+        assertThat(status.isWell()).isFalse();
+    }
+
+    @Test
     void jsonTellsNoValueFromAnUnknownOne() {
         shop.failing("exec db-0 .*-- df", new Kube.Result(1, "", "df: I/O error"));
 

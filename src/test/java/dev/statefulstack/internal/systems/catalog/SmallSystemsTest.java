@@ -88,7 +88,7 @@ class SmallSystemsTest {
                         "secret-name-unusual",
                         "the pods need a Secret named 'hunter2'",
                         "requirements"),
-                warning(VALKEY.replicas(2), "valkey-two-servers", "two servers"),
+                warning(VALKEY.mayLoseWrites().replicas(2), "valkey-two-servers", "two servers"),
                 warning(VALKEY.withoutDisk().storage("20Gi"), "option-without-effect", "no disk"),
                 warning(VALKEY.replicas(1).proxy("haproxy:3.2"), "option-without-effect", "single server"),
                 error(

@@ -1,0 +1,132 @@
+package dev.statefulstack.internal.ops.members;
+
+import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.check.Printable;
+import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.health.Administration;
+import dev.statefulstack.internal.model.health.Promotion;
+import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
+import dev.statefulstack.internal.ops.engine.RunningStack;
+import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.ops.engine.User;
+import dev.statefulstack.internal.ops.live.Answers;
+import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.ops.live.Roles;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replaces an unavailable primary at the user's risk.
+ *
+ * <ol>
+ *   <li>Most of the members that watch the primary and answer must report it as unavailable. The primary itself is not asked: kubectl
+ *       may reach one that is cut off from its replicas.
+ *   <li>After the approval, they must report the same under the stack's lock.
+ *   <li>One of them promotes a replica, and the members' roles confirm it.
+ * </ol>
+ *
+ * <p>The stack is unhealthy by definition, and an unfinished operation may be waiting for this, so neither is a reason to refuse.
+ */
+record ForcedPromotion(RunningStack stack) {
+    /** A call to a Kubernetes node without power hangs until it times out. */
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+    private record Outage(String primary, Action promotion) {}
+
+    /** Whether the stack waits for its primary, instead of failing over by itself. */
+    boolean isPossible() {
+        return stack.found().members().stream().anyMatch(member -> promotion(member) != null);
+    }
+
+    private @Nullable Promotion promotion(LiveStack.Member member) {
+        Administration system = stack.found().administration();
+        return system == null ? null : system.promotion(member.asStarted(), member.name());
+    }
+
+    void run(Session session, User user, PrintStream out) {
+        LiveStack found = stack.found();
+        if (!session.options.acceptedRisks().stream().allMatch(Promotion.RISK::equals)) {
+            throw new UnusableInputException(
+                    "--accept-risk: switchover has only one risk\n  fix: write --accept-risk " + Promotion.RISK);
+        }
+        if (found.isStopped()) {
+            throw RunningStack.refusal(found + " is stopped", "remove .stopped(), and run statefulstack apply");
+        }
+        if (!isPossible()) {
+            throw new UnusableInputException("--accept-risk: " + found
+                    + " has no replica that waits for a promotion by hand\n  fix: remove --accept-risk");
+        }
+        out.println(session.cluster.contextLine());
+        Outage outage = outage(found).orElse(null);
+        if (outage == null) {
+            out.println(Printable.line("The primary of " + found + " is available, so nothing changes."));
+            return;
+        }
+        String primary = outage.primary();
+        out.println(Printable.line("Promotion in " + found + ": a replica replaces the unavailable " + primary + "."));
+        out.println(Printable.line(
+                "Acknowledged writes that the replica lacks are lost: " + primary + " discards them when it returns."));
+        out.println(Printable.line("  " + RunningStack.line(session.cluster.context(), outage.promotion())));
+        out.flush();
+        if (!user.approves()) {
+            throw StoppedException.paused("nothing was changed. To promote a replica, answer yes or add --yes");
+        }
+        session.locked(
+                List.of(stack.name()),
+                () -> StoppedException.within(
+                        "stopped: ", "\nstatefulstack status shows the primary.", () -> promote(session, primary)));
+    }
+
+    private void promote(Session session, String primary) {
+        session.run(outage(stack.now())
+                .filter(outage -> outage.primary().equals(primary))
+                .orElseThrow(() ->
+                        StoppedException.failed(primary + " is back or has been replaced, so nothing was changed"))
+                .promotion());
+        List<String> leaders = new ArrayList<>();
+        session.waiter.until(session.options.timeout(), List.of(stack.found().namespace()), () -> {
+            leaders.addAll(Roles.ask(stack.kube(), stack.now(), PATIENCE).leaders());
+            leaders.remove(primary);
+            return leaders.isEmpty() ? Poll.pending("no other member is the primary yet") : Poll.DONE;
+        });
+        session.log.heading("promoted " + String.join(", ", leaders));
+    }
+
+    /** Empty if the primary is available. */
+    private Optional<Outage> outage(LiveStack now) {
+        Map<Answers.Query, Promotion> witnesses = new LinkedHashMap<>();
+        for (LiveStack.Member member : now.members()) {
+            Promotion promotion = member.isRunning() ? promotion(member) : null;
+            if (promotion != null) {
+                witnesses.put(new Answers.Query(member, promotion.question()), promotion);
+            }
+        }
+        Answers answers = new Answers(stack.kube(), PATIENCE);
+        answers.fetch(List.copyOf(witnesses.keySet()));
+        witnesses.keySet().removeIf(query -> !answers.to(query).isGiven());
+        if (witnesses.isEmpty()) {
+            throw RunningStack.refusal(
+                    "no member that watches the primary of " + now + " answers",
+                    "run statefulstack doctor --ask-servers -n " + now.namespace());
+        }
+        List<Outage> reports = new ArrayList<>();
+        witnesses.forEach((query, promotion) -> promotion
+                .unavailable()
+                .apply(answers.to(query).text())
+                .ifPresent(pod -> reports.add(new Outage(pod, promotion.action().apply(pod)))));
+        return reports.stream()
+                .filter(report -> witnesses.size()
+                        < 2
+                                * reports.stream()
+                                        .filter(other -> other.primary().equals(report.primary()))
+                                        .count())
+                .findFirst();
+    }
+}

@@ -1,0 +1,75 @@
+package dev.statefulstack.valkey;
+
+import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.model.health.Fact;
+import dev.statefulstack.internal.model.health.LogMessage;
+import dev.statefulstack.internal.model.health.Promotion;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Server;
+import dev.statefulstack.internal.model.manifest.Workload;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** How a {@linkplain ValkeyDurability durable} stack reports an unavailable primary, and how the user replaces it. */
+final class ValkeyPromotion {
+    /** Only the pods of a durable stack have it. */
+    static final String SCRIPT = "promote.sh";
+
+    /** The groups are the pod, the stack and the namespace. */
+    private static final String HOST = "(([a-z0-9-]+)-\\d+)\\.[a-z0-9-]+\\.([a-z0-9-]+)\\.svc\\b";
+
+    private static final Pattern DOWN = Pattern.compile("(?m)^master0:.*status=[so]down,address=" + HOST);
+
+    /** Source: report.sh. */
+    private static final Pattern LOGGED = Pattern.compile("waiting for the primary " + HOST);
+
+    /** A replica logs the first when its primary is back, and the second when it is promoted. */
+    static final LogMessage WAITING = LogMessage.of(
+                    LOGGED.pattern(),
+                    line -> LOGGED.matcher(line)
+                            .results()
+                            .map(ValkeyPromotion::fact)
+                            .toList())
+            .until("(master|primary) (replied to PING|MODE enabled)");
+
+    private ValkeyPromotion() {}
+
+    /** Returns what the {@code INFO} of a durable stack's Sentinel proves. */
+    static List<Fact> ofSentinel(String answer) {
+        return down(answer).map(host -> List.of(fact(host))).orElseGet(() -> ValkeyHealth.ofSentinel(answer));
+    }
+
+    private static Optional<MatchResult> down(String answer) {
+        return DOWN.matcher(answer).results().findFirst();
+    }
+
+    /** The command is in the first sentence, because {@code status} prints no other, nor does {@code doctor} beside another cause. */
+    private static Fact fact(MatchResult host) {
+        return Fact.degraded("the primary " + host.group(1) + " is unavailable, and writes wait for it. "
+                        + advice(host.group(2), host.group(3)))
+                .why("only its volume is known to have every acknowledged write, so bring it back if you can")
+                .aboutCluster();
+    }
+
+    static String advice(String stack, String namespace) {
+        return "To promote a replica, and lose the writes that it lacks: " + Promotion.command(namespace, stack);
+    }
+
+    /** Returns null unless the pod is a Sentinel of a durable stack. */
+    static @Nullable Promotion in(Workload set, String pod) {
+        Server server = Server.of(set);
+        if (!ValkeyAdministration.component(set).equals("sentinel")
+                || !ValkeyFiles.isMounted(server.container(), SCRIPT)) {
+            return null;
+        }
+        String script = Nodes.contains(server.container(), "/etc/redis/" + SCRIPT) ? "/etc/redis/" : "/etc/valkey/";
+        return new Promotion(
+                Valkey.health(server),
+                answer -> down(answer).map(host -> host.group(1)),
+                primary -> Actions.exec(set, pod, server.text("name"), "sh", script + SCRIPT, primary)
+                        .repeatedWhile("(?m)^waiting: "));
+    }
+}
