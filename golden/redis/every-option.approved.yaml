@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-programs-214a81884b
+  name: cache-config-programs-ff9c894eac
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -91,15 +91,19 @@ data:
 
     here() { ask 127.0.0.1 6379 "$@"; }
 
-    # caught_up SENTINEL: whether every replica that this Sentinel may choose has all data. There must be one.
+    # pause MILLISECONDS: writers wait, readers go on. A pause ends by itself, in case this script is killed.
+    pause() { here client pause "$1" write >/dev/null; }
+
+    # caught_up SENTINEL: whether every replica that this Sentinel may choose has all data, and stays. There must be one.
     caught_up() {
       info=$(here info replication | tr -d '\r')
       offset=$(echo "$info" | field master_repl_offset)
-      ask "$1" 26379 sentinel replicas cache | sed -n '/^ip$/{n;p;}; /^flags$/{n;p;}' | {
+      replicas_of "$1" | {
         found=1
-        while read -r name && read -r flags; do
+        while read -r name flags; do
           [ "$flags" = slave ] || continue # Sentinel does not choose one that is down
           echo "$info" | grep -q "^slave[0-9].*ip=$name,.*offset=$offset," || exit 1
+          [ "$(ask "$name" 6379 info replication </dev/null | field slave_priority)" != 0 ] || exit 1
           found=0
         done
         exit $found
@@ -112,10 +116,15 @@ data:
         caught_up "$1" && break
         sleep 0.2
       done
-      caught_up "$1" && [ "$(ask "$1" 26379 sentinel failover cache)" = OK ] || return
-      for _ in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20; do
+      pause 6000 && caught_up "$1" || return
+      # A request without an answer may have arrived too. Writers wait as long as the failover can still succeed.
+      ask "$1" 26379 sentinel failover cache >/dev/null
+      timeout=$(($(date +%s) + 4))
+      while pause 6000 && [ "$(date +%s)" -lt $timeout ]; do
+        state=$(ask "$1" 26379 sentinel master cache | field flags)
         new=$(ask "$1" 26379 sentinel get-master-addr-by-name cache | head -n 1)
         [ "${new:-$SELF}" = "$SELF" ] || return 0
+        case $state in *failover_in_progress*) timeout=$(($(date +%s) + 4)) ;; ?*) break ;; esac
         sleep 0.2
       done
       return 1
@@ -133,13 +142,19 @@ data:
     end=$(($(date +%s) + 30))
     # A replica stays ready in a later resync, so Kubernetes does not wait for it.
     while [ "$(date +%s)" -lt $((end - 10)) ] && is_needed; do sleep 1; done
+    # In a scale-down, the primary may be stopping too. It skips a replica with this priority. One that it has chosen already hands over.
+    if here info replication | grep -q '^master_link_status:up'; then
+      here config set replica-priority 0 >/dev/null
+      while sleep 0.9 && [ "$(date +%s)" -lt $end ] && find_primary 1 && $is_failing_over; do :; done
+    fi
     while [ "$(date +%s)" -lt $end ]; do
       for sentinel in $sentinels; do
         here info replication | grep -q '^connected_slaves:[1-9]' || exit 0 # a replica, or alone
         # A paused primary still pings. A ping after the promotion would put the other replicas ahead, and force their full resync.
         here config set repl-ping-replica-period 1000000 >/dev/null
-        here client pause 6000 write >/dev/null # writers wait, readers go on
+        pause 6000
         if hand_over "$sentinel"; then
+          pause 30000
           # The other replicas follow at once: Sentinel can need half a minute for a pod that has a new address.
           for replica in $(echo "$info" | sed -n 's/^slave[0-9]*:ip=\([^,]*\),.*/\1/p'); do
             [ "$replica" = "$new" ] || ask "$replica" 6379 replicaof "$new" 6379
@@ -149,22 +164,6 @@ data:
         here client unpause >/dev/null
         sleep 1
       done
-    done
-  etc.redis.candidate.sh: |
-    # candidate.sh PID: keeps the replica with that PID a candidate for promotion while its primary waits with an empty volume.
-    # Sentinel skips a replica that lost its primary 50 seconds before Sentinel did, as it has when the Sentinels are new too.
-    . /etc/redis/lib.sh
-
-    while sleep 30 && kill -0 "$1" 2>/dev/null; do
-      info=$(ask 127.0.0.1 6379 info replication)
-      case $info in *master_link_down_since_seconds*) ;; *) continue ;; esac
-      down=$(echo "$info" | field master_link_down_since_seconds)
-      follows=$(echo "$info" | field master_host)
-      if [ "${down:-0}" -gt 50 ] && [ ! -e "${marker:?}" ] && is_empty "$follows" &&
-        [ "$(ask 127.0.0.1 6379 info replication | field master_host)" = "$follows" ]; then
-        # This resets the time, and keeps the data.
-        printf 'multi\nreplicaof no one\nreplicaof %s 6379\nexec\n' "$follows" | ask 127.0.0.1 6379 >/dev/null
-      fi
     done
   etc.redis.gate.sh: |
     # gate.sh PID: tells the other servers that this one is empty, until the server with that PID is the primary or has copied one.
@@ -213,19 +212,20 @@ data:
     # field NAME: the line after NAME, or what follows "NAME:".
     field() { tr -d '\r' | sed -n "/^$1\$/{n;p;}; s/^$1://p"; }
 
-    # find_primary N: sets $primary and $replicas as the Sentinel with the newest configuration sees them.
-    # Fails if fewer than N Sentinels answer.
+    # find_primary N: sets $primary and its $flags as the Sentinel with the newest configuration sees them.
+    # Fails if fewer than N Sentinels answer. While $is_failing_over, a Sentinel can still name the former primary.
     find_primary() {
-      answers=0 newest=-1
+      answers=0 newest=-1 is_failing_over=false
       for sentinel in $sentinels; do
         reply=$(ask "$sentinel" 26379 sentinel master cache) || continue
         epoch=$(echo "$reply" | field config-epoch)
         [ -n "$epoch" ] || continue
         answers=$((answers + 1))
+        case $reply in *failover_in_progress*) is_failing_over=true ;; esac
         [ "$epoch" -gt "$newest" ] || continue
         newest=$epoch
         primary=$(echo "$reply" | field ip)
-        replicas=$(echo "$reply" | field num-slaves)
+        flags=$(echo "$reply" | field flags)
       done
       [ "$answers" -ge "$1" ]
     }
@@ -240,6 +240,16 @@ data:
       return 1
     }
 
+    # replicas_of SENTINEL: a line with the name and the flags of each replica. One that Sentinel reaches has only the flag "slave".
+    replicas_of() { ask "$1" 26379 sentinel replicas cache | sed -n '/^ip$/{n;h;}; /^flags$/{n;H;g;s/\n/ /p;}'; }
+
+    # renew_candidate HOST PRIMARY: Sentinel skips a replica that lost its primary 50 seconds before Sentinel did, as it has when the
+    # Sentinel is new. This resets the time, and keeps the data.
+    renew_candidate() {
+      [ "$(ask "$1" 6379 info replication | field master_host)" = "$2" ] &&
+        printf 'multi\nreplicaof no one\nreplicaof %s 6379\nexec\n' "$2" | ask "$1" 6379 >/dev/null
+    }
+
     # The kubelet updates the file when the number of servers changes.
     servers() { cat /etc/statefulstack/members/hosts; }
 
@@ -248,6 +258,49 @@ data:
 
     # is_empty HOST: whether its bootstrap gate answers. A stale DNS record may lead to that of another pod.
     is_empty() { ask "$1" 24680 config get dbfilename | grep -qxF "empty-${1%%.*}"; }
+  etc.redis.promote.sh: |
+    # shellcheck shell=sh disable=SC2154
+    # promote.sh POD [lossless]: asks one Sentinel to replace this unavailable primary. Repeat it while it prints "waiting".
+    # With "lossless", every other server must be empty or a candidate, because the one that is missing may have the newest writes.
+    . /etc/redis/lib.sh
+
+    waiting() { echo "waiting: $1" && exit 1; }
+
+    find_primary 1 || waiting "no Sentinel answers"
+    # Failovers by several Sentinels at once promote several replicas.
+    ! $is_failing_over || waiting "a failover is in progress"
+    [ "${primary%%.*}" = "$1" ] || { echo "the primary is ${primary%%.*}" && exit 0; }
+
+    # A Sentinel chooses only among the replicas that it reaches, so take the one that reaches the most.
+    margin=0 most=-1
+    for sentinel in $sentinels; do
+      reply=$(ask "$sentinel" 26379 sentinel master cache)
+      [ "$(echo "$reply" | field ip)" = "$primary" ] || continue
+      milliseconds=$(echo "$reply" | field s-down-time)
+      [ -n "$milliseconds" ] || { margin=$((margin - 1)) && continue; }
+      margin=$((margin + 1))
+      view=$(replicas_of "$sentinel")
+      reached=$(echo "$view" | grep -c ' slave$')
+      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view down_for=$((milliseconds / 1000))
+    done
+    [ "$margin" -gt 0 ] || { echo "the Sentinels reach $1, so nothing was promoted" && exit 1; }
+
+    renewed=''
+    for server in $(servers); do
+      [ "$server" != "$primary" ] || continue
+      info=$(ask "$server" 6379 info)
+      if [ "${2:-}" = lossless ] && ! is_empty "$server"; then
+        [ "$(echo "$info" | field loading)" = 0 ] || waiting "${server%%.*} has not loaded its data"
+        ! echo "$chosen_view" | grep "^$server " | grep -qv ' slave$' || waiting "Sentinel does not reach ${server%%.*}"
+      fi
+      silence=$(echo "$info" | field master_link_down_since_seconds)
+      if [ "${silence:-0}" -gt $((down_for + 45)) ] && renew_candidate "$server" "$primary"; then
+        renewed=${server%%.*}
+      fi
+    done
+    [ -z "$renewed" ] || waiting "Sentinel must see $renewed as a candidate again"
+
+    waiting "Sentinel has answered $(ask "$chosen" 26379 sentinel failover cache)"
   etc.redis.ready.sh: |
     # shellcheck shell=sh
     # Succeeds if the server has caught up: it has loaded its data, and is the primary or has the primary's writes.
@@ -284,6 +337,19 @@ data:
       fail "its lag behind the primary $(own master_host) is unknown"
     fi
     [ $((written - applied)) -le 1048576 ] || behind $((written - applied)) "it is applying the primary's writes"
+
+    # Until the rewrite after a full resync has finished, its files have the former data. As the primary, it would restart with that.
+    case "$(own aof_rewrite_in_progress)$(own aof_rewrite_scheduled)" in *1*) fail "it is writing its append-only file" ;; esac
+  etc.redis.report.sh: |
+    # shellcheck shell=sh
+    # report.sh PID: while the replica with that PID waits for its primary, repeats that in the log. doctor reads only the last minute.
+    . /etc/redis/lib.sh
+
+    while sleep 30 && kill -0 "$1" 2>/dev/null; do
+      if ask 127.0.0.1 6379 info replication | grep -q '^master_link_status:down' && find_primary 1; then
+        case ${flags:?} in *s_down*) echo "waiting for the primary ${primary:?}" ;; esac
+      fi
+    done
   etc.redis.responds.sh: |
     # shellcheck shell=sh
     # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
@@ -317,6 +383,11 @@ data:
       done
     }
 
+    # The Sentinels of a durable stack wait for the primary, so one that has lost its files asks them for a failover.
+    step_down() {
+      ! $is_durable || [ "$primary" != "$SELF" ] || sh /etc/redis/promote.sh "${SELF%%.*}" lossless >/dev/null || true
+    }
+
     may_start_empty() {
       if [ "$primary" != "$SELF" ] && [ "$(ask "$primary" 6379 info replication | field role)" = master ]; then
         # Sentinel never promotes a replica with this priority. gate.sh resets it after the copy.
@@ -331,6 +402,7 @@ data:
           return
         fi
       fi
+      [ -z "$data" ] || step_down
       line="this volume is empty; waiting for ${unknown:-a primary}; has data: ${data:-none}"
       [ "$line" != "$said" ] || return 1
       if [ -n "$unknown" ] && [ -z "$data" ] && [ "$primary" = "$SELF" ]; then
@@ -358,10 +430,12 @@ data:
         waited=$((waited + 1))
         ask "$primary" 6379 ping >/dev/null || is_empty "$primary" || [ "$waited" -gt 60 ]
       elif exists /data/*/*.manifest; then
-        ! yields
+        # Only these files have every acknowledged write, unless this pod was killed while it handed over.
+        if $is_durable; then ! $is_failing_over; else ! yields; fi
       else
-        # A snapshot is older than what a running replica has. Sentinel promotes that one soon.
-        survey && [ -z "$data" ]
+        # A snapshot is older than what a running replica has, so that one must take over.
+        survey
+        [ -z "$data" ] || { step_down && return 1; }
       fi
     }
 
@@ -390,45 +464,22 @@ data:
     [ "$primary" = "$SELF" ] || ! $raises_buffer || prepare_old_primary
     [ "$primary" = "$SELF" ] || set -- --replicaof "$primary" 6379
     [ -z "$priority" ] || set -- "$@" --replica-priority "$priority"
-    sh /etc/redis/candidate.sh $$ &
+    if $is_durable; then
+      sh /etc/redis/report.sh $$ &
+    else
+      sh /etc/redis/candidate.sh $$ &
+    fi
     set -- redis-server /etc/redis/redis.conf --replica-announce-ip "$SELF" "$@" -
     ! $has_disk || set -- sh /etc/redis/aof.sh "$@"
     exec "$@" <<END
     requirepass '$REDISCLI_AUTH'
     masterauth '$REDISCLI_AUTH'
     END
-  etc.redis.successor.sh: |
-    # shellcheck shell=sh
-    # successor.sh AOF...: prints a running server that can take over from this restarted primary, or already has. Fails if there is none.
-    . /etc/redis/lib.sh
-
-    its() { echo "$info" | field "$1"; }
-
-    last_write=$(stat -c %Y "$@" | sort -n | tail -n 1)
-
-    is_in_sync() {
-      [ "$(its master_host) $(its loading) $(its master_sync_in_progress)" = "$SELF 0 0" ] || return
-      [ "$(its slave_priority)" != 0 ] || return
-      silence=$(its master_link_down_since_seconds)
-      silence=${silence:-$(its master_last_io_seconds_ago)}
-      # It is -1 if the replica has had no link since its start. One that lost it before the last write lacks data; times are rounded.
-      [ "$silence" -ge 0 ] && [ $(($(date +%s) - silence + 2)) -ge "${last_write:-0}" ]
-    }
-
-    for server in $(servers); do
-      [ "$server" != "$SELF" ] || continue
-      info=$(ask "$server" 6379 info) || continue
-      if [ "$(its role)" = master ] || is_in_sync; then
-        echo "${server%%.*}"
-        exit 0
-      fi
-    done
-    exit 1
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-b7ddebef01
+  name: cache-config-e1b1274d5f
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -453,6 +504,7 @@ data:
     protected-mode no
     save ""
     appendonly yes
+    appendfsync always
     maxmemory 663900652
     maxclients 2000
     client-output-buffer-limit replica 268435456 0 0
@@ -462,6 +514,7 @@ data:
     min-replicas-to-write 1
     min-replicas-max-lag 5
   etc.redis.settings.sh: |
+    is_durable='true'
     has_disk='true'
     raises_buffer='true'
     replica_priority='100'
@@ -551,7 +604,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-programs-ac55618b4f
+  name: cache-sentinel-config-programs-49ee79d49a
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -583,19 +636,20 @@ data:
     # field NAME: the line after NAME, or what follows "NAME:".
     field() { tr -d '\r' | sed -n "/^$1\$/{n;p;}; s/^$1://p"; }
 
-    # find_primary N: sets $primary and $replicas as the Sentinel with the newest configuration sees them.
-    # Fails if fewer than N Sentinels answer.
+    # find_primary N: sets $primary and its $flags as the Sentinel with the newest configuration sees them.
+    # Fails if fewer than N Sentinels answer. While $is_failing_over, a Sentinel can still name the former primary.
     find_primary() {
-      answers=0 newest=-1
+      answers=0 newest=-1 is_failing_over=false
       for sentinel in $sentinels; do
         reply=$(ask "$sentinel" 26379 sentinel master cache) || continue
         epoch=$(echo "$reply" | field config-epoch)
         [ -n "$epoch" ] || continue
         answers=$((answers + 1))
+        case $reply in *failover_in_progress*) is_failing_over=true ;; esac
         [ "$epoch" -gt "$newest" ] || continue
         newest=$epoch
         primary=$(echo "$reply" | field ip)
-        replicas=$(echo "$reply" | field num-slaves)
+        flags=$(echo "$reply" | field flags)
       done
       [ "$answers" -ge "$1" ]
     }
@@ -610,6 +664,16 @@ data:
       return 1
     }
 
+    # replicas_of SENTINEL: a line with the name and the flags of each replica. One that Sentinel reaches has only the flag "slave".
+    replicas_of() { ask "$1" 26379 sentinel replicas cache | sed -n '/^ip$/{n;h;}; /^flags$/{n;H;g;s/\n/ /p;}'; }
+
+    # renew_candidate HOST PRIMARY: Sentinel skips a replica that lost its primary 50 seconds before Sentinel did, as it has when the
+    # Sentinel is new. This resets the time, and keeps the data.
+    renew_candidate() {
+      [ "$(ask "$1" 6379 info replication | field master_host)" = "$2" ] &&
+        printf 'multi\nreplicaof no one\nreplicaof %s 6379\nexec\n' "$2" | ask "$1" 6379 >/dev/null
+    }
+
     # The kubelet updates the file when the number of servers changes.
     servers() { cat /etc/statefulstack/members/hosts; }
 
@@ -618,6 +682,49 @@ data:
 
     # is_empty HOST: whether its bootstrap gate answers. A stale DNS record may lead to that of another pod.
     is_empty() { ask "$1" 24680 config get dbfilename | grep -qxF "empty-${1%%.*}"; }
+  etc.redis.promote.sh: |
+    # shellcheck shell=sh disable=SC2154
+    # promote.sh POD [lossless]: asks one Sentinel to replace this unavailable primary. Repeat it while it prints "waiting".
+    # With "lossless", every other server must be empty or a candidate, because the one that is missing may have the newest writes.
+    . /etc/redis/lib.sh
+
+    waiting() { echo "waiting: $1" && exit 1; }
+
+    find_primary 1 || waiting "no Sentinel answers"
+    # Failovers by several Sentinels at once promote several replicas.
+    ! $is_failing_over || waiting "a failover is in progress"
+    [ "${primary%%.*}" = "$1" ] || { echo "the primary is ${primary%%.*}" && exit 0; }
+
+    # A Sentinel chooses only among the replicas that it reaches, so take the one that reaches the most.
+    margin=0 most=-1
+    for sentinel in $sentinels; do
+      reply=$(ask "$sentinel" 26379 sentinel master cache)
+      [ "$(echo "$reply" | field ip)" = "$primary" ] || continue
+      milliseconds=$(echo "$reply" | field s-down-time)
+      [ -n "$milliseconds" ] || { margin=$((margin - 1)) && continue; }
+      margin=$((margin + 1))
+      view=$(replicas_of "$sentinel")
+      reached=$(echo "$view" | grep -c ' slave$')
+      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view down_for=$((milliseconds / 1000))
+    done
+    [ "$margin" -gt 0 ] || { echo "the Sentinels reach $1, so nothing was promoted" && exit 1; }
+
+    renewed=''
+    for server in $(servers); do
+      [ "$server" != "$primary" ] || continue
+      info=$(ask "$server" 6379 info)
+      if [ "${2:-}" = lossless ] && ! is_empty "$server"; then
+        [ "$(echo "$info" | field loading)" = 0 ] || waiting "${server%%.*} has not loaded its data"
+        ! echo "$chosen_view" | grep "^$server " | grep -qv ' slave$' || waiting "Sentinel does not reach ${server%%.*}"
+      fi
+      silence=$(echo "$info" | field master_link_down_since_seconds)
+      if [ "${silence:-0}" -gt $((down_for + 45)) ] && renew_candidate "$server" "$primary"; then
+        renewed=${server%%.*}
+      fi
+    done
+    [ -z "$renewed" ] || waiting "Sentinel must see $renewed as a candidate again"
+
+    waiting "Sentinel has answered $(ask "$chosen" 26379 sentinel failover cache)"
   etc.redis.responds.sh: |
     # shellcheck shell=sh
     # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
@@ -631,7 +738,15 @@ data:
     . /etc/redis/lib.sh
     . /etc/redis/settings.sh
 
-    file=/data/sentinel.conf
+    # Three Sentinels never reach a quorum of four, so they promote a replica only on request. That quorum is in a file of its own,
+    # because older manifests would keep it after a rollback. They then find no file, and ask the other Sentinels.
+    if $is_durable; then
+      quorum=4 file=/data/durable.conf
+      [ ! -s /data/sentinel.conf ] || mv /data/sentinel.conf $file
+    else
+      quorum=2 file=/data/sentinel.conf
+      [ -s $file ] || [ ! -s /data/durable.conf ] || mv /data/durable.conf $file
+    fi
     if [ ! -s $file ]; then
       # The first start, or the volume is lost: ask the other Sentinels, then the servers.
       find_primary 1 || for server in $(servers); do
@@ -641,14 +756,14 @@ data:
       done
       primary=${primary:-cache-0.cache-headless.production.svc.cluster.local}
       {
-        echo "sentinel monitor cache $primary 6379 2"
+        echo "sentinel monitor cache $primary 6379 $quorum"
         # Sentinel learns of replicas only from the primary, and one that has lost its disk does not start.
         servers | grep -vxF "$primary" | sed 's/.*/sentinel known-replica cache & 6379/'
       } >$file.new
       mv $file.new $file
     fi
-    # Sentinel also wrote the old password and ports into it.
-    sed -i '/^sentinel /!d' $file
+    # Sentinel also wrote the old password, ports and quorum into it.
+    sed -i -e '/^sentinel /!d' -e "/^sentinel monitor /s/[0-9]*\$/$quorum/" $file
 
     exec redis-server $file --sentinel - <<END
     port 0
@@ -673,7 +788,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-d997f64759
+  name: cache-sentinel-config-34afbaf150
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -687,6 +802,7 @@ metadata:
     statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
 data:
   etc.redis.settings.sh: |
+    is_durable='true'
     maxclients='2218'
 ---
 apiVersion: v1
@@ -852,7 +968,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: "9f4b86450830226470b40e65020f6ffcb7e981ba3e49ba6bcddb9995a5a7a1fd"
+        statefulstack.dev/config-checksum: "20569c03b704984756d17aecd88937a3d47a0130af82b2966fbcb57f2d984521"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -907,6 +1023,10 @@ spec:
           subPath: etc.redis.aof.sh
         - name: config
           readOnly: true
+          mountPath: /etc/redis/promote.sh
+          subPath: etc.redis.promote.sh
+        - name: config
+          readOnly: true
           mountPath: /etc/redis/lib.sh
           subPath: etc.redis.lib.sh
         - name: config
@@ -923,14 +1043,6 @@ spec:
           subPath: etc.redis.gate.sh
         - name: config
           readOnly: true
-          mountPath: /etc/redis/candidate.sh
-          subPath: etc.redis.candidate.sh
-        - name: config
-          readOnly: true
-          mountPath: /etc/redis/successor.sh
-          subPath: etc.redis.successor.sh
-        - name: config
-          readOnly: true
           mountPath: /etc/redis/ready.sh
           subPath: etc.redis.ready.sh
         - name: config
@@ -941,6 +1053,10 @@ spec:
           readOnly: true
           mountPath: /etc/redis/before-stop.sh
           subPath: etc.redis.before-stop.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/redis/report.sh
+          subPath: etc.redis.report.sh
         - name: secret-etc-redis-tls
           readOnly: true
           mountPath: /etc/redis/tls
@@ -1000,9 +1116,9 @@ spec:
         projected:
           sources:
           - configMap:
-              name: cache-config-b7ddebef01
+              name: cache-config-e1b1274d5f
           - configMap:
-              name: cache-config-programs-214a81884b
+              name: cache-config-programs-ff9c894eac
       - name: secret-etc-redis-tls
         secret:
           secretName: cache-tls
@@ -1334,7 +1450,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: ac330e2736a2320103e96dcae484d248fda07e2bcb7b006c7939cb6169ec5475
+        statefulstack.dev/config-checksum: "7435cb9a2866965b1ca325ce4c82492112df16be2e1e738a0838ceaee64d613d"
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1372,6 +1488,10 @@ spec:
         volumeMounts:
         - name: data
           mountPath: /data
+        - name: config
+          readOnly: true
+          mountPath: /etc/redis/promote.sh
+          subPath: etc.redis.promote.sh
         - name: config
           readOnly: true
           mountPath: /etc/redis/lib.sh
@@ -1427,9 +1547,9 @@ spec:
         projected:
           sources:
           - configMap:
-              name: cache-sentinel-config-d997f64759
+              name: cache-sentinel-config-34afbaf150
           - configMap:
-              name: cache-sentinel-config-programs-ac55618b4f
+              name: cache-sentinel-config-programs-49ee79d49a
       - name: secret-etc-redis-tls
         secret:
           secretName: cache-tls

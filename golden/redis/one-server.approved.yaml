@@ -86,7 +86,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-e03504fcb8
+  name: cache-config-3054e20fea
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -105,6 +105,7 @@ data:
     protected-mode no
     save ""
     appendonly yes
+    appendfsync always
     maxmemory 663900652
     maxclients 10000
     shutdown-on-sigterm force
@@ -188,7 +189,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: c5d201d3fe820b7f5c8c0f6393ecafe0c6a01b3dcd35dbfbce5b764e85552ec4
+        statefulstack.dev/config-checksum: "8c30d2a3baf80190a8630b348fbff998d32fbbc01ba70f2249d56f24b65948c6"
     spec:
       terminationGracePeriodSeconds: 30
       automountServiceAccountToken: false
@@ -280,7 +281,7 @@ spec:
         projected:
           sources:
           - configMap:
-              name: cache-config-e03504fcb8
+              name: cache-config-3054e20fea
           - configMap:
               name: cache-config-programs-d701bd6b4f
       securityContext:

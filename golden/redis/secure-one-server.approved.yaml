@@ -192,7 +192,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-c5a8ced295
+  name: cache-config-3326344316
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -220,6 +220,7 @@ data:
     protected-mode no
     save ""
     appendonly yes
+    appendfsync always
     maxmemory 663900652
     maxclients 10000
     shutdown-on-sigterm force
@@ -309,7 +310,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: "78402a4249e824a7eeff7ddbe82459b227d618a53ac7a64ee5e606cd2a8f41f5"
+        statefulstack.dev/config-checksum: a4d44e2aa89359a0ef29c3bf9dfbafdedf810908fb925acd5f916238cc1a00a7
     spec:
       terminationGracePeriodSeconds: 30
       automountServiceAccountToken: false
@@ -441,7 +442,7 @@ spec:
         projected:
           sources:
           - configMap:
-              name: cache-config-c5a8ced295
+              name: cache-config-3326344316
           - configMap:
               name: cache-config-programs-7751042483
       - name: secret-etc-redis-tls

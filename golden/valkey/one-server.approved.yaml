@@ -86,7 +86,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-fe989293cd
+  name: cache-config-c51366c1a0
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -105,6 +105,7 @@ data:
     protected-mode no
     save ""
     appendonly yes
+    appendfsync always
     maxmemory 663900652
     maxclients 10000
     shutdown-on-sigterm force
@@ -188,7 +189,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "35c3ee3e2bd2fb9d6ddb3f5a2eedb8d2287cada7279215592821b8582329935c"
+        statefulstack.dev/config-checksum: "1e743691bea07fd4ea830667fcc06c1313c544327881e5a74fddad60fb9ae8a1"
     spec:
       terminationGracePeriodSeconds: 30
       automountServiceAccountToken: false
@@ -280,7 +281,7 @@ spec:
         projected:
           sources:
           - configMap:
-              name: cache-config-fe989293cd
+              name: cache-config-c51366c1a0
           - configMap:
               name: cache-config-programs-f09dadbcf0
       securityContext:

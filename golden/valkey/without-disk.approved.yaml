@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-programs-cad8e02538
+  name: cache-config-programs-b4e40b8469
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -32,15 +32,19 @@ data:
 
     here() { ask 127.0.0.1 6379 "$@"; }
 
-    # caught_up SENTINEL: whether every replica that this Sentinel may choose has all data. There must be one.
+    # pause MILLISECONDS: writers wait, readers go on. A pause ends by itself, in case this script is killed.
+    pause() { here client pause "$1" write >/dev/null; }
+
+    # caught_up SENTINEL: whether every replica that this Sentinel may choose has all data, and stays. There must be one.
     caught_up() {
       info=$(here info replication | tr -d '\r')
       offset=$(echo "$info" | field master_repl_offset)
-      ask "$1" 26379 sentinel replicas cache | sed -n '/^ip$/{n;p;}; /^flags$/{n;p;}' | {
+      replicas_of "$1" | {
         found=1
-        while read -r name && read -r flags; do
+        while read -r name flags; do
           [ "$flags" = slave ] || continue # Sentinel does not choose one that is down
           echo "$info" | grep -q "^slave[0-9].*ip=$name,.*offset=$offset," || exit 1
+          [ "$(ask "$name" 6379 info replication </dev/null | field slave_priority)" != 0 ] || exit 1
           found=0
         done
         exit $found
@@ -53,10 +57,15 @@ data:
         caught_up "$1" && break
         sleep 0.2
       done
-      caught_up "$1" && [ "$(ask "$1" 26379 sentinel failover cache)" = OK ] || return
-      for _ in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20; do
+      pause 6000 && caught_up "$1" || return
+      # A request without an answer may have arrived too. Writers wait as long as the failover can still succeed.
+      ask "$1" 26379 sentinel failover cache >/dev/null
+      timeout=$(($(date +%s) + 4))
+      while pause 6000 && [ "$(date +%s)" -lt $timeout ]; do
+        state=$(ask "$1" 26379 sentinel master cache | field flags)
         new=$(ask "$1" 26379 sentinel get-master-addr-by-name cache | head -n 1)
         [ "${new:-$SELF}" = "$SELF" ] || return 0
+        case $state in *failover_in_progress*) timeout=$(($(date +%s) + 4)) ;; ?*) break ;; esac
         sleep 0.2
       done
       return 1
@@ -74,13 +83,19 @@ data:
     end=$(($(date +%s) + 30))
     # A replica stays ready in a later resync, so Kubernetes does not wait for it.
     while [ "$(date +%s)" -lt $((end - 10)) ] && is_needed; do sleep 1; done
+    # In a scale-down, the primary may be stopping too. It skips a replica with this priority. One that it has chosen already hands over.
+    if here info replication | grep -q '^master_link_status:up'; then
+      here config set replica-priority 0 >/dev/null
+      while sleep 0.9 && [ "$(date +%s)" -lt $end ] && find_primary 1 && $is_failing_over; do :; done
+    fi
     while [ "$(date +%s)" -lt $end ]; do
       for sentinel in $sentinels; do
         here info replication | grep -q '^connected_slaves:[1-9]' || exit 0 # a replica, or alone
         # A paused primary still pings. A ping after the promotion would put the other replicas ahead, and force their full resync.
         here config set repl-ping-replica-period 1000000 >/dev/null
-        here client pause 6000 write >/dev/null # writers wait, readers go on
+        pause 6000
         if hand_over "$sentinel"; then
+          pause 30000
           # The other replicas follow at once: Sentinel can need half a minute for a pod that has a new address.
           for replica in $(echo "$info" | sed -n 's/^slave[0-9]*:ip=\([^,]*\),.*/\1/p'); do
             [ "$replica" = "$new" ] || ask "$replica" 6379 replicaof "$new" 6379
@@ -93,7 +108,6 @@ data:
     done
   etc.valkey.candidate.sh: |
     # candidate.sh PID: keeps the replica with that PID a candidate for promotion while its primary waits with an empty volume.
-    # Sentinel skips a replica that lost its primary 50 seconds before Sentinel did, as it has when the Sentinels are new too.
     . /etc/valkey/lib.sh
 
     while sleep 30 && kill -0 "$1" 2>/dev/null; do
@@ -101,10 +115,8 @@ data:
       case $info in *master_link_down_since_seconds*) ;; *) continue ;; esac
       down=$(echo "$info" | field master_link_down_since_seconds)
       follows=$(echo "$info" | field master_host)
-      if [ "${down:-0}" -gt 50 ] && [ ! -e "${marker:?}" ] && is_empty "$follows" &&
-        [ "$(ask 127.0.0.1 6379 info replication | field master_host)" = "$follows" ]; then
-        # This resets the time, and keeps the data.
-        printf 'multi\nreplicaof no one\nreplicaof %s 6379\nexec\n' "$follows" | ask 127.0.0.1 6379 >/dev/null
+      if [ "${down:-0}" -gt 50 ] && [ ! -e "${marker:?}" ] && is_empty "$follows"; then
+        renew_candidate 127.0.0.1 "$follows"
       fi
     done
   etc.valkey.gate.sh: |
@@ -148,19 +160,20 @@ data:
     # field NAME: the line after NAME, or what follows "NAME:".
     field() { tr -d '\r' | sed -n "/^$1\$/{n;p;}; s/^$1://p"; }
 
-    # find_primary N: sets $primary and $replicas as the Sentinel with the newest configuration sees them.
-    # Fails if fewer than N Sentinels answer.
+    # find_primary N: sets $primary and its $flags as the Sentinel with the newest configuration sees them.
+    # Fails if fewer than N Sentinels answer. While $is_failing_over, a Sentinel can still name the former primary.
     find_primary() {
-      answers=0 newest=-1
+      answers=0 newest=-1 is_failing_over=false
       for sentinel in $sentinels; do
         reply=$(ask "$sentinel" 26379 sentinel master cache) || continue
         epoch=$(echo "$reply" | field config-epoch)
         [ -n "$epoch" ] || continue
         answers=$((answers + 1))
+        case $reply in *failover_in_progress*) is_failing_over=true ;; esac
         [ "$epoch" -gt "$newest" ] || continue
         newest=$epoch
         primary=$(echo "$reply" | field ip)
-        replicas=$(echo "$reply" | field num-slaves)
+        flags=$(echo "$reply" | field flags)
       done
       [ "$answers" -ge "$1" ]
     }
@@ -173,6 +186,16 @@ data:
         return
       done
       return 1
+    }
+
+    # replicas_of SENTINEL: a line with the name and the flags of each replica. One that Sentinel reaches has only the flag "slave".
+    replicas_of() { ask "$1" 26379 sentinel replicas cache | sed -n '/^ip$/{n;h;}; /^flags$/{n;H;g;s/\n/ /p;}'; }
+
+    # renew_candidate HOST PRIMARY: Sentinel skips a replica that lost its primary 50 seconds before Sentinel did, as it has when the
+    # Sentinel is new. This resets the time, and keeps the data.
+    renew_candidate() {
+      [ "$(ask "$1" 6379 info replication | field master_host)" = "$2" ] &&
+        printf 'multi\nreplicaof no one\nreplicaof %s 6379\nexec\n' "$2" | ask "$1" 6379 >/dev/null
     }
 
     # The kubelet updates the file when the number of servers changes.
@@ -219,6 +242,9 @@ data:
       fail "its lag behind the primary $(own master_host) is unknown"
     fi
     [ $((written - applied)) -le 1048576 ] || behind $((written - applied)) "it is applying the primary's writes"
+
+    # Until the rewrite after a full resync has finished, its files have the former data. As the primary, it would restart with that.
+    case "$(own aof_rewrite_in_progress)$(own aof_rewrite_scheduled)" in *1*) fail "it is writing its append-only file" ;; esac
   etc.valkey.responds.sh: |
     # shellcheck shell=sh
     # responds.sh PORT: succeeds if the local server handles connections. One that loads, runs a script or has reached maxclients does.
@@ -252,6 +278,11 @@ data:
       done
     }
 
+    # The Sentinels of a durable stack wait for the primary, so one that has lost its files asks them for a failover.
+    step_down() {
+      ! $is_durable || [ "$primary" != "$SELF" ] || sh /etc/valkey/promote.sh "${SELF%%.*}" lossless >/dev/null || true
+    }
+
     may_start_empty() {
       if [ "$primary" != "$SELF" ] && [ "$(ask "$primary" 6379 info replication | field role)" = master ]; then
         # Sentinel never promotes a replica with this priority. gate.sh resets it after the copy.
@@ -266,6 +297,7 @@ data:
           return
         fi
       fi
+      [ -z "$data" ] || step_down
       line="this volume is empty; waiting for ${unknown:-a primary}; has data: ${data:-none}"
       [ "$line" != "$said" ] || return 1
       if [ -n "$unknown" ] && [ -z "$data" ] && [ "$primary" = "$SELF" ]; then
@@ -293,10 +325,12 @@ data:
         waited=$((waited + 1))
         ask "$primary" 6379 ping >/dev/null || is_empty "$primary" || [ "$waited" -gt 60 ]
       elif exists /data/*/*.manifest; then
-        ! yields
+        # Only these files have every acknowledged write, unless this pod was killed while it handed over.
+        if $is_durable; then ! $is_failing_over; else ! yields; fi
       else
-        # A snapshot is older than what a running replica has. Sentinel promotes that one soon.
-        survey && [ -z "$data" ]
+        # A snapshot is older than what a running replica has, so that one must take over.
+        survey
+        [ -z "$data" ] || { step_down && return 1; }
       fi
     }
 
@@ -325,7 +359,11 @@ data:
     [ "$primary" = "$SELF" ] || ! $raises_buffer || prepare_old_primary
     [ "$primary" = "$SELF" ] || set -- --replicaof "$primary" 6379
     [ -z "$priority" ] || set -- "$@" --replica-priority "$priority"
-    sh /etc/valkey/candidate.sh $$ &
+    if $is_durable; then
+      sh /etc/valkey/report.sh $$ &
+    else
+      sh /etc/valkey/candidate.sh $$ &
+    fi
     set -- valkey-server /etc/valkey/valkey.conf --replica-announce-ip "$SELF" "$@" -
     ! $has_disk || set -- sh /etc/valkey/aof.sh "$@"
     exec "$@" <<END
@@ -363,7 +401,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-b6c32afb9f
+  name: cache-config-24bbc669aa
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -377,6 +415,7 @@ metadata:
     statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 data:
   etc.valkey.settings.sh: |
+    is_durable='false'
     has_disk='false'
     raises_buffer='true'
     replica_priority='100'
@@ -414,7 +453,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-programs-70ede11e64
+  name: cache-sentinel-config-programs-c166d20955
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -446,19 +485,20 @@ data:
     # field NAME: the line after NAME, or what follows "NAME:".
     field() { tr -d '\r' | sed -n "/^$1\$/{n;p;}; s/^$1://p"; }
 
-    # find_primary N: sets $primary and $replicas as the Sentinel with the newest configuration sees them.
-    # Fails if fewer than N Sentinels answer.
+    # find_primary N: sets $primary and its $flags as the Sentinel with the newest configuration sees them.
+    # Fails if fewer than N Sentinels answer. While $is_failing_over, a Sentinel can still name the former primary.
     find_primary() {
-      answers=0 newest=-1
+      answers=0 newest=-1 is_failing_over=false
       for sentinel in $sentinels; do
         reply=$(ask "$sentinel" 26379 sentinel master cache) || continue
         epoch=$(echo "$reply" | field config-epoch)
         [ -n "$epoch" ] || continue
         answers=$((answers + 1))
+        case $reply in *failover_in_progress*) is_failing_over=true ;; esac
         [ "$epoch" -gt "$newest" ] || continue
         newest=$epoch
         primary=$(echo "$reply" | field ip)
-        replicas=$(echo "$reply" | field num-slaves)
+        flags=$(echo "$reply" | field flags)
       done
       [ "$answers" -ge "$1" ]
     }
@@ -471,6 +511,16 @@ data:
         return
       done
       return 1
+    }
+
+    # replicas_of SENTINEL: a line with the name and the flags of each replica. One that Sentinel reaches has only the flag "slave".
+    replicas_of() { ask "$1" 26379 sentinel replicas cache | sed -n '/^ip$/{n;h;}; /^flags$/{n;H;g;s/\n/ /p;}'; }
+
+    # renew_candidate HOST PRIMARY: Sentinel skips a replica that lost its primary 50 seconds before Sentinel did, as it has when the
+    # Sentinel is new. This resets the time, and keeps the data.
+    renew_candidate() {
+      [ "$(ask "$1" 6379 info replication | field master_host)" = "$2" ] &&
+        printf 'multi\nreplicaof no one\nreplicaof %s 6379\nexec\n' "$2" | ask "$1" 6379 >/dev/null
     }
 
     # The kubelet updates the file when the number of servers changes.
@@ -494,7 +544,15 @@ data:
     . /etc/valkey/lib.sh
     . /etc/valkey/settings.sh
 
-    file=/data/sentinel.conf
+    # Three Sentinels never reach a quorum of four, so they promote a replica only on request. That quorum is in a file of its own,
+    # because older manifests would keep it after a rollback. They then find no file, and ask the other Sentinels.
+    if $is_durable; then
+      quorum=4 file=/data/durable.conf
+      [ ! -s /data/sentinel.conf ] || mv /data/sentinel.conf $file
+    else
+      quorum=2 file=/data/sentinel.conf
+      [ -s $file ] || [ ! -s /data/durable.conf ] || mv /data/durable.conf $file
+    fi
     if [ ! -s $file ]; then
       # The first start, or the volume is lost: ask the other Sentinels, then the servers.
       find_primary 1 || for server in $(servers); do
@@ -504,14 +562,14 @@ data:
       done
       primary=${primary:-cache-0.cache-headless.production.svc.cluster.local}
       {
-        echo "sentinel monitor cache $primary 6379 2"
+        echo "sentinel monitor cache $primary 6379 $quorum"
         # Sentinel learns of replicas only from the primary, and one that has lost its disk does not start.
         servers | grep -vxF "$primary" | sed 's/.*/sentinel known-replica cache & 6379/'
       } >$file.new
       mv $file.new $file
     fi
-    # Sentinel also wrote the old password and ports into it.
-    sed -i '/^sentinel /!d' $file
+    # Sentinel also wrote the old password, ports and quorum into it.
+    sed -i -e '/^sentinel /!d' -e "/^sentinel monitor /s/[0-9]*\$/$quorum/" $file
 
     exec valkey-server $file --sentinel - <<END
     port 26379
@@ -530,7 +588,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-f2e345d4e7
+  name: cache-sentinel-config-c25e00cd00
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -544,6 +602,7 @@ metadata:
     statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
 data:
   etc.valkey.settings.sh: |
+    is_durable='false'
     maxclients='10649'
 ---
 apiVersion: v1
@@ -656,7 +715,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: e0c3fe818b1ae548bc636a180486975dd3995e1a8d0d7bba8518b26a077ae113
+        statefulstack.dev/config-checksum: ce5d8840f4e50cbde486daf4b270a40c9c643866a9674e6a61cd450bb6183169
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -724,14 +783,6 @@ spec:
           subPath: etc.valkey.gate.sh
         - name: config
           readOnly: true
-          mountPath: /etc/valkey/candidate.sh
-          subPath: etc.valkey.candidate.sh
-        - name: config
-          readOnly: true
-          mountPath: /etc/valkey/successor.sh
-          subPath: etc.valkey.successor.sh
-        - name: config
-          readOnly: true
           mountPath: /etc/valkey/ready.sh
           subPath: etc.valkey.ready.sh
         - name: config
@@ -742,6 +793,14 @@ spec:
           readOnly: true
           mountPath: /etc/valkey/before-stop.sh
           subPath: etc.valkey.before-stop.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/valkey/candidate.sh
+          subPath: etc.valkey.candidate.sh
+        - name: config
+          readOnly: true
+          mountPath: /etc/valkey/successor.sh
+          subPath: etc.valkey.successor.sh
         - name: members
           readOnly: true
           mountPath: /etc/statefulstack/members
@@ -801,9 +860,9 @@ spec:
         projected:
           sources:
           - configMap:
-              name: cache-config-b6c32afb9f
+              name: cache-config-24bbc669aa
           - configMap:
-              name: cache-config-programs-cad8e02538
+              name: cache-config-programs-b4e40b8469
       - name: members
         configMap:
           name: cache-members
@@ -871,7 +930,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: e738cc09a36f839da40a5c86bf5fe12dcecb0f281d3d378f53171ef68e984e3f
+        statefulstack.dev/config-checksum: f6ea573a0bd1fc45af5c8c9842393e0f490766db9143827941e8be1d009dcfe3
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -965,9 +1024,9 @@ spec:
         projected:
           sources:
           - configMap:
-              name: cache-sentinel-config-f2e345d4e7
+              name: cache-sentinel-config-c25e00cd00
           - configMap:
-              name: cache-sentinel-config-programs-70ede11e64
+              name: cache-sentinel-config-programs-c166d20955
       - name: members
         configMap:
           name: cache-members
