@@ -15,12 +15,10 @@ margin=0 most=-1
 for sentinel in $sentinels; do
   reply=$(ask "$sentinel" 26379 sentinel master @{name})
   [ "$(echo "$reply" | field ip)" = "$primary" ] || continue
-  milliseconds=$(echo "$reply" | field s-down-time)
-  [ -n "$milliseconds" ] || { margin=$((margin - 1)) && continue; }
-  margin=$((margin + 1))
+  case $reply in *s_down*) margin=$((margin + 1)) ;; *) margin=$((margin - 1)) && continue ;; esac
   view=$(replicas_of "$sentinel")
   reached=$(echo "$view" | grep -c ' slave$')
-  [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view down_for=$((milliseconds / 1000))
+  [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view
 done
 [ "$margin" -gt 0 ] || { echo "the Sentinels reach $1, so nothing was promoted" && exit 1; }
 
@@ -32,8 +30,9 @@ for server in $(servers); do
     [ "$(echo "$info" | field loading)" = 0 ] || waiting "${server%%.*} has not loaded its data"
     ! echo "$chosen_view" | grep "^$server " | grep -qv ' slave$' || waiting "Sentinel does not reach ${server%%.*}"
   fi
+  # On request, Valkey 9.1 skips every replica that has had no primary for 50 seconds, and may promote a staler one that has restarted.
   silence=$(echo "$info" | field master_link_down_since_seconds)
-  if [ "${silence:-0}" -gt $((down_for + 45)) ] && renew_candidate "$server" "$primary"; then
+  if [ "${silence:-0}" -gt 40 ] && renew_candidate "$server" "$primary"; then
     renewed=${server%%.*}
   fi
 done

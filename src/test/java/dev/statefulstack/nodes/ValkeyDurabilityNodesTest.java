@@ -19,6 +19,9 @@ class ValkeyDurabilityNodesTest {
     private static final List<String> PODS = List.of("cache-0", "cache-1", "cache-2");
     private static final String PROMOTE = "statefulstack switchover cache -n production --accept-risk writes-lost";
 
+    /** The commands add the context that they were given. */
+    private static final String PRINTED = PROMOTE.replace(" --accept", "( --context \\S+)? --accept");
+
     @Test
     void onlyALostVolumeOrTheUserReplacesThePrimary() throws IOException {
         GivenCluster.skipTest("it changes routes and signals processes on the host");
@@ -177,7 +180,7 @@ class ValkeyDurabilityNodesTest {
                     () -> assertThat(scenario.ask(command + " -n production")
                                     .out()
                                     .replaceAll("\\s+", " "))
-                            .contains(PROMOTE));
+                            .containsPattern(PRINTED));
         }
 
         /** Applies manifests that {@code apply} refuses until the user accepts this risk. */

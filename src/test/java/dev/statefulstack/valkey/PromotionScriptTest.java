@@ -25,7 +25,7 @@ class PromotionScriptTest {
             """;
 
     private static final String USUAL = """
-            any sentinel master=ip,old,flags,s_down,s-down-time,9000,config-epoch,1
+            any sentinel master=ip,old,flags,s_down,config-epoch,1
             any sentinel replicas=ip,a,flags,slave,ip,b,flags,slave
             any sentinel failover=OK
             any =OK
