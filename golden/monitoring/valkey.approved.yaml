@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: valkey-config-programs-0a0570ed37
+  name: valkey-config-programs-75ec78ffb7
   namespace: production
   labels:
     app.kubernetes.io/instance: valkey
@@ -270,12 +270,10 @@ data:
     for sentinel in $sentinels; do
       reply=$(ask "$sentinel" 26379 sentinel master valkey)
       [ "$(echo "$reply" | field ip)" = "$primary" ] || continue
-      milliseconds=$(echo "$reply" | field s-down-time)
-      [ -n "$milliseconds" ] || { margin=$((margin - 1)) && continue; }
-      margin=$((margin + 1))
+      case $reply in *s_down*) margin=$((margin + 1)) ;; *) margin=$((margin - 1)) && continue ;; esac
       view=$(replicas_of "$sentinel")
       reached=$(echo "$view" | grep -c ' slave$')
-      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view down_for=$((milliseconds / 1000))
+      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view
     done
     [ "$margin" -gt 0 ] || { echo "the Sentinels reach $1, so nothing was promoted" && exit 1; }
 
@@ -287,8 +285,9 @@ data:
         [ "$(echo "$info" | field loading)" = 0 ] || waiting "${server%%.*} has not loaded its data"
         ! echo "$chosen_view" | grep "^$server " | grep -qv ' slave$' || waiting "Sentinel does not reach ${server%%.*}"
       fi
+      # On request, Valkey 9.1 skips every replica that has had no primary for 50 seconds, and may promote a staler one that has restarted.
       silence=$(echo "$info" | field master_link_down_since_seconds)
-      if [ "${silence:-0}" -gt $((down_for + 45)) ] && renew_candidate "$server" "$primary"; then
+      if [ "${silence:-0}" -gt 40 ] && renew_candidate "$server" "$primary"; then
         renewed=${server%%.*}
       fi
     done
@@ -527,7 +526,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: valkey-sentinel-config-programs-19205d6acb
+  name: valkey-sentinel-config-programs-360bf9cd54
   namespace: production
   labels:
     app.kubernetes.io/instance: valkey
@@ -623,12 +622,10 @@ data:
     for sentinel in $sentinels; do
       reply=$(ask "$sentinel" 26379 sentinel master valkey)
       [ "$(echo "$reply" | field ip)" = "$primary" ] || continue
-      milliseconds=$(echo "$reply" | field s-down-time)
-      [ -n "$milliseconds" ] || { margin=$((margin - 1)) && continue; }
-      margin=$((margin + 1))
+      case $reply in *s_down*) margin=$((margin + 1)) ;; *) margin=$((margin - 1)) && continue ;; esac
       view=$(replicas_of "$sentinel")
       reached=$(echo "$view" | grep -c ' slave$')
-      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view down_for=$((milliseconds / 1000))
+      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view
     done
     [ "$margin" -gt 0 ] || { echo "the Sentinels reach $1, so nothing was promoted" && exit 1; }
 
@@ -640,8 +637,9 @@ data:
         [ "$(echo "$info" | field loading)" = 0 ] || waiting "${server%%.*} has not loaded its data"
         ! echo "$chosen_view" | grep "^$server " | grep -qv ' slave$' || waiting "Sentinel does not reach ${server%%.*}"
       fi
+      # On request, Valkey 9.1 skips every replica that has had no primary for 50 seconds, and may promote a staler one that has restarted.
       silence=$(echo "$info" | field master_link_down_since_seconds)
-      if [ "${silence:-0}" -gt $((down_for + 45)) ] && renew_candidate "$server" "$primary"; then
+      if [ "${silence:-0}" -gt 40 ] && renew_candidate "$server" "$primary"; then
         renewed=${server%%.*}
       fi
     done
@@ -899,7 +897,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: a2b03ea97e7b8fd7daa95672609e3c640cd28129815a619be6e472a0e513693d
+        statefulstack.dev/config-checksum: "1f82105810e557dd4155fa1c893e8d20a377bf4ca3af8e895e0823ead488b6a2"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1046,7 +1044,7 @@ spec:
           - configMap:
               name: valkey-config-fae6db3e40
           - configMap:
-              name: valkey-config-programs-0a0570ed37
+              name: valkey-config-programs-75ec78ffb7
       - name: members
         configMap:
           name: valkey-members
@@ -1237,7 +1235,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "5d3e4f3d313933c4e556741dddabb2b661b20efb223df17623f4891a18d26d1f"
+        statefulstack.dev/config-checksum: e0d1657fdab5e59762c35cf999beb7b836538b8dffe836aa988bb48d00f6d70b
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1333,7 +1331,7 @@ spec:
           - configMap:
               name: valkey-sentinel-config-f8fc0baf4f
           - configMap:
-              name: valkey-sentinel-config-programs-19205d6acb
+              name: valkey-sentinel-config-programs-360bf9cd54
       - name: members
         configMap:
           name: valkey-members

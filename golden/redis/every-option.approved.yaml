@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-programs-ff9c894eac
+  name: cache-config-programs-0be45ce29d
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -276,12 +276,10 @@ data:
     for sentinel in $sentinels; do
       reply=$(ask "$sentinel" 26379 sentinel master cache)
       [ "$(echo "$reply" | field ip)" = "$primary" ] || continue
-      milliseconds=$(echo "$reply" | field s-down-time)
-      [ -n "$milliseconds" ] || { margin=$((margin - 1)) && continue; }
-      margin=$((margin + 1))
+      case $reply in *s_down*) margin=$((margin + 1)) ;; *) margin=$((margin - 1)) && continue ;; esac
       view=$(replicas_of "$sentinel")
       reached=$(echo "$view" | grep -c ' slave$')
-      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view down_for=$((milliseconds / 1000))
+      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view
     done
     [ "$margin" -gt 0 ] || { echo "the Sentinels reach $1, so nothing was promoted" && exit 1; }
 
@@ -293,8 +291,9 @@ data:
         [ "$(echo "$info" | field loading)" = 0 ] || waiting "${server%%.*} has not loaded its data"
         ! echo "$chosen_view" | grep "^$server " | grep -qv ' slave$' || waiting "Sentinel does not reach ${server%%.*}"
       fi
+      # On request, Valkey 9.1 skips every replica that has had no primary for 50 seconds, and may promote a staler one that has restarted.
       silence=$(echo "$info" | field master_link_down_since_seconds)
-      if [ "${silence:-0}" -gt $((down_for + 45)) ] && renew_candidate "$server" "$primary"; then
+      if [ "${silence:-0}" -gt 40 ] && renew_candidate "$server" "$primary"; then
         renewed=${server%%.*}
       fi
     done
@@ -604,7 +603,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-programs-49ee79d49a
+  name: cache-sentinel-config-programs-ca465abb16
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -700,12 +699,10 @@ data:
     for sentinel in $sentinels; do
       reply=$(ask "$sentinel" 26379 sentinel master cache)
       [ "$(echo "$reply" | field ip)" = "$primary" ] || continue
-      milliseconds=$(echo "$reply" | field s-down-time)
-      [ -n "$milliseconds" ] || { margin=$((margin - 1)) && continue; }
-      margin=$((margin + 1))
+      case $reply in *s_down*) margin=$((margin + 1)) ;; *) margin=$((margin - 1)) && continue ;; esac
       view=$(replicas_of "$sentinel")
       reached=$(echo "$view" | grep -c ' slave$')
-      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view down_for=$((milliseconds / 1000))
+      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view
     done
     [ "$margin" -gt 0 ] || { echo "the Sentinels reach $1, so nothing was promoted" && exit 1; }
 
@@ -717,8 +714,9 @@ data:
         [ "$(echo "$info" | field loading)" = 0 ] || waiting "${server%%.*} has not loaded its data"
         ! echo "$chosen_view" | grep "^$server " | grep -qv ' slave$' || waiting "Sentinel does not reach ${server%%.*}"
       fi
+      # On request, Valkey 9.1 skips every replica that has had no primary for 50 seconds, and may promote a staler one that has restarted.
       silence=$(echo "$info" | field master_link_down_since_seconds)
-      if [ "${silence:-0}" -gt $((down_for + 45)) ] && renew_candidate "$server" "$primary"; then
+      if [ "${silence:-0}" -gt 40 ] && renew_candidate "$server" "$primary"; then
         renewed=${server%%.*}
       fi
     done
@@ -968,7 +966,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: "20569c03b704984756d17aecd88937a3d47a0130af82b2966fbcb57f2d984521"
+        statefulstack.dev/config-checksum: "68158ce604614598c4053486c23c9ff7cb0af01a1cac5ebac739c0782d5acfb2"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1118,7 +1116,7 @@ spec:
           - configMap:
               name: cache-config-e1b1274d5f
           - configMap:
-              name: cache-config-programs-ff9c894eac
+              name: cache-config-programs-0be45ce29d
       - name: secret-etc-redis-tls
         secret:
           secretName: cache-tls
@@ -1450,7 +1448,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: "7435cb9a2866965b1ca325ce4c82492112df16be2e1e738a0838ceaee64d613d"
+        statefulstack.dev/config-checksum: "7010d097397d5b697149bc5ce4aecab3b111f0d98c51b2d790a657ec2eb2884a"
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1549,7 +1547,7 @@ spec:
           - configMap:
               name: cache-sentinel-config-34afbaf150
           - configMap:
-              name: cache-sentinel-config-programs-49ee79d49a
+              name: cache-sentinel-config-programs-ca465abb16
       - name: secret-etc-redis-tls
         secret:
           secretName: cache-tls

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-programs-ebb2f5fcf3
+  name: cache-config-programs-afdda76c3d
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -270,12 +270,10 @@ data:
     for sentinel in $sentinels; do
       reply=$(ask "$sentinel" 26379 sentinel master cache)
       [ "$(echo "$reply" | field ip)" = "$primary" ] || continue
-      milliseconds=$(echo "$reply" | field s-down-time)
-      [ -n "$milliseconds" ] || { margin=$((margin - 1)) && continue; }
-      margin=$((margin + 1))
+      case $reply in *s_down*) margin=$((margin + 1)) ;; *) margin=$((margin - 1)) && continue ;; esac
       view=$(replicas_of "$sentinel")
       reached=$(echo "$view" | grep -c ' slave$')
-      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view down_for=$((milliseconds / 1000))
+      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view
     done
     [ "$margin" -gt 0 ] || { echo "the Sentinels reach $1, so nothing was promoted" && exit 1; }
 
@@ -287,8 +285,9 @@ data:
         [ "$(echo "$info" | field loading)" = 0 ] || waiting "${server%%.*} has not loaded its data"
         ! echo "$chosen_view" | grep "^$server " | grep -qv ' slave$' || waiting "Sentinel does not reach ${server%%.*}"
       fi
+      # On request, Valkey 9.1 skips every replica that has had no primary for 50 seconds, and may promote a staler one that has restarted.
       silence=$(echo "$info" | field master_link_down_since_seconds)
-      if [ "${silence:-0}" -gt $((down_for + 45)) ] && renew_candidate "$server" "$primary"; then
+      if [ "${silence:-0}" -gt 40 ] && renew_candidate "$server" "$primary"; then
         renewed=${server%%.*}
       fi
     done
@@ -527,7 +526,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-programs-2ca75c6fae
+  name: cache-sentinel-config-programs-ba3e3ba30e
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -623,12 +622,10 @@ data:
     for sentinel in $sentinels; do
       reply=$(ask "$sentinel" 26379 sentinel master cache)
       [ "$(echo "$reply" | field ip)" = "$primary" ] || continue
-      milliseconds=$(echo "$reply" | field s-down-time)
-      [ -n "$milliseconds" ] || { margin=$((margin - 1)) && continue; }
-      margin=$((margin + 1))
+      case $reply in *s_down*) margin=$((margin + 1)) ;; *) margin=$((margin - 1)) && continue ;; esac
       view=$(replicas_of "$sentinel")
       reached=$(echo "$view" | grep -c ' slave$')
-      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view down_for=$((milliseconds / 1000))
+      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view
     done
     [ "$margin" -gt 0 ] || { echo "the Sentinels reach $1, so nothing was promoted" && exit 1; }
 
@@ -640,8 +637,9 @@ data:
         [ "$(echo "$info" | field loading)" = 0 ] || waiting "${server%%.*} has not loaded its data"
         ! echo "$chosen_view" | grep "^$server " | grep -qv ' slave$' || waiting "Sentinel does not reach ${server%%.*}"
       fi
+      # On request, Valkey 9.1 skips every replica that has had no primary for 50 seconds, and may promote a staler one that has restarted.
       silence=$(echo "$info" | field master_link_down_since_seconds)
-      if [ "${silence:-0}" -gt $((down_for + 45)) ] && renew_candidate "$server" "$primary"; then
+      if [ "${silence:-0}" -gt 40 ] && renew_candidate "$server" "$primary"; then
         renewed=${server%%.*}
       fi
     done
@@ -832,7 +830,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: "2f7a75a598e821ab7cbd4324a83f8a0efd49e4863a47b177d4da55ffde790136"
+        statefulstack.dev/config-checksum: "470b3e337715e670660576988672faf04b21d2a3095cb20920eda86f18f9f261"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -979,7 +977,7 @@ spec:
           - configMap:
               name: cache-config-47c2d44968
           - configMap:
-              name: cache-config-programs-ebb2f5fcf3
+              name: cache-config-programs-afdda76c3d
       - name: members
         configMap:
           name: cache-members
@@ -1058,7 +1056,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: "71f28ba1fe0c8bd978261ca0a908c1e7ecb7d6a76537bd77980e5b9d8320b8a6"
+        statefulstack.dev/config-checksum: "7fcbd6d448a67f23f324746a4f4c35e36d4ef8255d0d94059e647b94b33c8b4d"
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1154,7 +1152,7 @@ spec:
           - configMap:
               name: cache-sentinel-config-f94303742b
           - configMap:
-              name: cache-sentinel-config-programs-2ca75c6fae
+              name: cache-sentinel-config-programs-ba3e3ba30e
       - name: members
         configMap:
           name: cache-members

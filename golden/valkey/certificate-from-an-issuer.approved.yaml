@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-programs-b2f106507c
+  name: cache-config-programs-45659bc85a
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -277,12 +277,10 @@ data:
     for sentinel in $sentinels; do
       reply=$(ask "$sentinel" 26379 sentinel master cache)
       [ "$(echo "$reply" | field ip)" = "$primary" ] || continue
-      milliseconds=$(echo "$reply" | field s-down-time)
-      [ -n "$milliseconds" ] || { margin=$((margin - 1)) && continue; }
-      margin=$((margin + 1))
+      case $reply in *s_down*) margin=$((margin + 1)) ;; *) margin=$((margin - 1)) && continue ;; esac
       view=$(replicas_of "$sentinel")
       reached=$(echo "$view" | grep -c ' slave$')
-      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view down_for=$((milliseconds / 1000))
+      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view
     done
     [ "$margin" -gt 0 ] || { echo "the Sentinels reach $1, so nothing was promoted" && exit 1; }
 
@@ -294,8 +292,9 @@ data:
         [ "$(echo "$info" | field loading)" = 0 ] || waiting "${server%%.*} has not loaded its data"
         ! echo "$chosen_view" | grep "^$server " | grep -qv ' slave$' || waiting "Sentinel does not reach ${server%%.*}"
       fi
+      # On request, Valkey 9.1 skips every replica that has had no primary for 50 seconds, and may promote a staler one that has restarted.
       silence=$(echo "$info" | field master_link_down_since_seconds)
-      if [ "${silence:-0}" -gt $((down_for + 45)) ] && renew_candidate "$server" "$primary"; then
+      if [ "${silence:-0}" -gt 40 ] && renew_candidate "$server" "$primary"; then
         renewed=${server%%.*}
       fi
     done
@@ -541,7 +540,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-programs-a750d01a75
+  name: cache-sentinel-config-programs-ea605041b4
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -637,12 +636,10 @@ data:
     for sentinel in $sentinels; do
       reply=$(ask "$sentinel" 26379 sentinel master cache)
       [ "$(echo "$reply" | field ip)" = "$primary" ] || continue
-      milliseconds=$(echo "$reply" | field s-down-time)
-      [ -n "$milliseconds" ] || { margin=$((margin - 1)) && continue; }
-      margin=$((margin + 1))
+      case $reply in *s_down*) margin=$((margin + 1)) ;; *) margin=$((margin - 1)) && continue ;; esac
       view=$(replicas_of "$sentinel")
       reached=$(echo "$view" | grep -c ' slave$')
-      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view down_for=$((milliseconds / 1000))
+      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view
     done
     [ "$margin" -gt 0 ] || { echo "the Sentinels reach $1, so nothing was promoted" && exit 1; }
 
@@ -654,8 +651,9 @@ data:
         [ "$(echo "$info" | field loading)" = 0 ] || waiting "${server%%.*} has not loaded its data"
         ! echo "$chosen_view" | grep "^$server " | grep -qv ' slave$' || waiting "Sentinel does not reach ${server%%.*}"
       fi
+      # On request, Valkey 9.1 skips every replica that has had no primary for 50 seconds, and may promote a staler one that has restarted.
       silence=$(echo "$info" | field master_link_down_since_seconds)
-      if [ "${silence:-0}" -gt $((down_for + 45)) ] && renew_candidate "$server" "$primary"; then
+      if [ "${silence:-0}" -gt 40 ] && renew_candidate "$server" "$primary"; then
         renewed=${server%%.*}
       fi
     done
@@ -894,7 +892,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "070932a76928ae0b465f845c4f9b83507d97021d2cf82cd8f54f91ee607694d9"
+        statefulstack.dev/config-checksum: "63b8488b41cc62ece3c177cc3212d1ab07088a6cecb56190bf5fcef34205a214"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1044,7 +1042,7 @@ spec:
           - configMap:
               name: cache-config-60db76cc5a
           - configMap:
-              name: cache-config-programs-b2f106507c
+              name: cache-config-programs-45659bc85a
       - name: secret-etc-valkey-tls
         secret:
           secretName: cache-tls
@@ -1126,7 +1124,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: bc41bddbbfe2656b4bfd17ccb6ec7c10a4051901eeb1c1155dba65108c2b8fb1
+        statefulstack.dev/config-checksum: fdbb7e19f6b42ff32f056918307c5da17142dc9aa369aac5ce2f8110f1baaa19
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1225,7 +1223,7 @@ spec:
           - configMap:
               name: cache-sentinel-config-c0e562e6b9
           - configMap:
-              name: cache-sentinel-config-programs-a750d01a75
+              name: cache-sentinel-config-programs-ea605041b4
       - name: secret-etc-valkey-tls
         secret:
           secretName: cache-tls

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-programs-e82f151dac
+  name: cache-config-programs-a94df351bc
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -270,12 +270,10 @@ data:
     for sentinel in $sentinels; do
       reply=$(ask "$sentinel" 26379 sentinel master cache)
       [ "$(echo "$reply" | field ip)" = "$primary" ] || continue
-      milliseconds=$(echo "$reply" | field s-down-time)
-      [ -n "$milliseconds" ] || { margin=$((margin - 1)) && continue; }
-      margin=$((margin + 1))
+      case $reply in *s_down*) margin=$((margin + 1)) ;; *) margin=$((margin - 1)) && continue ;; esac
       view=$(replicas_of "$sentinel")
       reached=$(echo "$view" | grep -c ' slave$')
-      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view down_for=$((milliseconds / 1000))
+      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view
     done
     [ "$margin" -gt 0 ] || { echo "the Sentinels reach $1, so nothing was promoted" && exit 1; }
 
@@ -287,8 +285,9 @@ data:
         [ "$(echo "$info" | field loading)" = 0 ] || waiting "${server%%.*} has not loaded its data"
         ! echo "$chosen_view" | grep "^$server " | grep -qv ' slave$' || waiting "Sentinel does not reach ${server%%.*}"
       fi
+      # On request, Valkey 9.1 skips every replica that has had no primary for 50 seconds, and may promote a staler one that has restarted.
       silence=$(echo "$info" | field master_link_down_since_seconds)
-      if [ "${silence:-0}" -gt $((down_for + 45)) ] && renew_candidate "$server" "$primary"; then
+      if [ "${silence:-0}" -gt 40 ] && renew_candidate "$server" "$primary"; then
         renewed=${server%%.*}
       fi
     done
@@ -592,7 +591,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-programs-8eaa385646
+  name: cache-sentinel-config-programs-5b38c247ec
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -688,12 +687,10 @@ data:
     for sentinel in $sentinels; do
       reply=$(ask "$sentinel" 26379 sentinel master cache)
       [ "$(echo "$reply" | field ip)" = "$primary" ] || continue
-      milliseconds=$(echo "$reply" | field s-down-time)
-      [ -n "$milliseconds" ] || { margin=$((margin - 1)) && continue; }
-      margin=$((margin + 1))
+      case $reply in *s_down*) margin=$((margin + 1)) ;; *) margin=$((margin - 1)) && continue ;; esac
       view=$(replicas_of "$sentinel")
       reached=$(echo "$view" | grep -c ' slave$')
-      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view down_for=$((milliseconds / 1000))
+      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view
     done
     [ "$margin" -gt 0 ] || { echo "the Sentinels reach $1, so nothing was promoted" && exit 1; }
 
@@ -705,8 +702,9 @@ data:
         [ "$(echo "$info" | field loading)" = 0 ] || waiting "${server%%.*} has not loaded its data"
         ! echo "$chosen_view" | grep "^$server " | grep -qv ' slave$' || waiting "Sentinel does not reach ${server%%.*}"
       fi
+      # On request, Valkey 9.1 skips every replica that has had no primary for 50 seconds, and may promote a staler one that has restarted.
       silence=$(echo "$info" | field master_link_down_since_seconds)
-      if [ "${silence:-0}" -gt $((down_for + 45)) ] && renew_candidate "$server" "$primary"; then
+      if [ "${silence:-0}" -gt 40 ] && renew_candidate "$server" "$primary"; then
         renewed=${server%%.*}
       fi
     done
@@ -922,7 +920,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "1ac0f1d189419fb2fab27ddbbd95e78a570ea46a99eb3b9780bcd6297b5379f7"
+        statefulstack.dev/config-checksum: "393de3c9a16aaffe3ca089d4805be094fc3eec258c00bad31e5c076dbc440e43"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1069,7 +1067,7 @@ spec:
           - configMap:
               name: cache-config-fae6db3e40
           - configMap:
-              name: cache-config-programs-e82f151dac
+              name: cache-config-programs-a94df351bc
       - name: members
         configMap:
           name: cache-members
@@ -1270,7 +1268,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: ad28f30995927d1f9af1eacaa0705e63021d7bdc47f202dfc181299ae157da56
+        statefulstack.dev/config-checksum: "869a574d96a55c23d8beb2be302c0c4916c703ebea436bda9bd475da05a3367a"
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1366,7 +1364,7 @@ spec:
           - configMap:
               name: cache-sentinel-config-f8fc0baf4f
           - configMap:
-              name: cache-sentinel-config-programs-8eaa385646
+              name: cache-sentinel-config-programs-5b38c247ec
       - name: members
         configMap:
           name: cache-members

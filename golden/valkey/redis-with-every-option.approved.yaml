@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: sessions-config-programs-a1bf8d1aba
+  name: sessions-config-programs-85f243cb7e
   namespace: platform
   labels:
     app.kubernetes.io/instance: sessions
@@ -276,12 +276,10 @@ data:
     for sentinel in $sentinels; do
       reply=$(ask "$sentinel" 26379 sentinel master sessions)
       [ "$(echo "$reply" | field ip)" = "$primary" ] || continue
-      milliseconds=$(echo "$reply" | field s-down-time)
-      [ -n "$milliseconds" ] || { margin=$((margin - 1)) && continue; }
-      margin=$((margin + 1))
+      case $reply in *s_down*) margin=$((margin + 1)) ;; *) margin=$((margin - 1)) && continue ;; esac
       view=$(replicas_of "$sentinel")
       reached=$(echo "$view" | grep -c ' slave$')
-      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view down_for=$((milliseconds / 1000))
+      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view
     done
     [ "$margin" -gt 0 ] || { echo "the Sentinels reach $1, so nothing was promoted" && exit 1; }
 
@@ -293,8 +291,9 @@ data:
         [ "$(echo "$info" | field loading)" = 0 ] || waiting "${server%%.*} has not loaded its data"
         ! echo "$chosen_view" | grep "^$server " | grep -qv ' slave$' || waiting "Sentinel does not reach ${server%%.*}"
       fi
+      # On request, Valkey 9.1 skips every replica that has had no primary for 50 seconds, and may promote a staler one that has restarted.
       silence=$(echo "$info" | field master_link_down_since_seconds)
-      if [ "${silence:-0}" -gt $((down_for + 45)) ] && renew_candidate "$server" "$primary"; then
+      if [ "${silence:-0}" -gt 40 ] && renew_candidate "$server" "$primary"; then
         renewed=${server%%.*}
       fi
     done
@@ -606,7 +605,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: sessions-sentinel-config-programs-c811808bbf
+  name: sessions-sentinel-config-programs-62d16c4c87
   namespace: platform
   labels:
     app.kubernetes.io/instance: sessions
@@ -702,12 +701,10 @@ data:
     for sentinel in $sentinels; do
       reply=$(ask "$sentinel" 26379 sentinel master sessions)
       [ "$(echo "$reply" | field ip)" = "$primary" ] || continue
-      milliseconds=$(echo "$reply" | field s-down-time)
-      [ -n "$milliseconds" ] || { margin=$((margin - 1)) && continue; }
-      margin=$((margin + 1))
+      case $reply in *s_down*) margin=$((margin + 1)) ;; *) margin=$((margin - 1)) && continue ;; esac
       view=$(replicas_of "$sentinel")
       reached=$(echo "$view" | grep -c ' slave$')
-      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view down_for=$((milliseconds / 1000))
+      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view
     done
     [ "$margin" -gt 0 ] || { echo "the Sentinels reach $1, so nothing was promoted" && exit 1; }
 
@@ -719,8 +716,9 @@ data:
         [ "$(echo "$info" | field loading)" = 0 ] || waiting "${server%%.*} has not loaded its data"
         ! echo "$chosen_view" | grep "^$server " | grep -qv ' slave$' || waiting "Sentinel does not reach ${server%%.*}"
       fi
+      # On request, Valkey 9.1 skips every replica that has had no primary for 50 seconds, and may promote a staler one that has restarted.
       silence=$(echo "$info" | field master_link_down_since_seconds)
-      if [ "${silence:-0}" -gt $((down_for + 45)) ] && renew_candidate "$server" "$primary"; then
+      if [ "${silence:-0}" -gt 40 ] && renew_candidate "$server" "$primary"; then
         renewed=${server%%.*}
       fi
     done
@@ -970,7 +968,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "53fb269605dc7bf742ee21dca234588f35a164a1a15737e6d9b399191e68cc6a"
+        statefulstack.dev/config-checksum: c187ac95aec8df5b5bbfcd6a72a2999f4b4ec46c75db5d19e7bd41419204b666
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1120,7 +1118,7 @@ spec:
           - configMap:
               name: sessions-config-3d142ef008
           - configMap:
-              name: sessions-config-programs-a1bf8d1aba
+              name: sessions-config-programs-85f243cb7e
       - name: secret-etc-valkey-tls
         secret:
           secretName: sessions-tls
@@ -1453,7 +1451,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "1eea3439f569509b4d0be97e6755d08417d5ffcd38c0a622e290938f6f25fc76"
+        statefulstack.dev/config-checksum: c92cb5f072e5e3bc26abf2ee527208ffddcc2be1246d58bf311de8a571058b75
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1552,7 +1550,7 @@ spec:
           - configMap:
               name: sessions-sentinel-config-c0e562e6b9
           - configMap:
-              name: sessions-sentinel-config-programs-c811808bbf
+              name: sessions-sentinel-config-programs-62d16c4c87
       - name: secret-etc-valkey-tls
         secret:
           secretName: sessions-tls

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-programs-7801747d9d
+  name: cache-config-programs-4d88dd34b6
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -316,12 +316,10 @@ data:
     for sentinel in $sentinels; do
       reply=$(ask "$sentinel" 26379 sentinel master cache)
       [ "$(echo "$reply" | field ip)" = "$primary" ] || continue
-      milliseconds=$(echo "$reply" | field s-down-time)
-      [ -n "$milliseconds" ] || { margin=$((margin - 1)) && continue; }
-      margin=$((margin + 1))
+      case $reply in *s_down*) margin=$((margin + 1)) ;; *) margin=$((margin - 1)) && continue ;; esac
       view=$(replicas_of "$sentinel")
       reached=$(echo "$view" | grep -c ' slave$')
-      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view down_for=$((milliseconds / 1000))
+      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view
     done
     [ "$margin" -gt 0 ] || { echo "the Sentinels reach $1, so nothing was promoted" && exit 1; }
 
@@ -333,8 +331,9 @@ data:
         [ "$(echo "$info" | field loading)" = 0 ] || waiting "${server%%.*} has not loaded its data"
         ! echo "$chosen_view" | grep "^$server " | grep -qv ' slave$' || waiting "Sentinel does not reach ${server%%.*}"
       fi
+      # On request, Valkey 9.1 skips every replica that has had no primary for 50 seconds, and may promote a staler one that has restarted.
       silence=$(echo "$info" | field master_link_down_since_seconds)
-      if [ "${silence:-0}" -gt $((down_for + 45)) ] && renew_candidate "$server" "$primary"; then
+      if [ "${silence:-0}" -gt 40 ] && renew_candidate "$server" "$primary"; then
         renewed=${server%%.*}
       fi
     done
@@ -689,7 +688,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-sentinel-config-programs-29d3d2a8cf
+  name: cache-sentinel-config-programs-b11855cbd3
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -824,12 +823,10 @@ data:
     for sentinel in $sentinels; do
       reply=$(ask "$sentinel" 26379 sentinel master cache)
       [ "$(echo "$reply" | field ip)" = "$primary" ] || continue
-      milliseconds=$(echo "$reply" | field s-down-time)
-      [ -n "$milliseconds" ] || { margin=$((margin - 1)) && continue; }
-      margin=$((margin + 1))
+      case $reply in *s_down*) margin=$((margin + 1)) ;; *) margin=$((margin - 1)) && continue ;; esac
       view=$(replicas_of "$sentinel")
       reached=$(echo "$view" | grep -c ' slave$')
-      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view down_for=$((milliseconds / 1000))
+      [ "$reached" -le "$most" ] || most=$reached chosen=$sentinel chosen_view=$view
     done
     [ "$margin" -gt 0 ] || { echo "the Sentinels reach $1, so nothing was promoted" && exit 1; }
 
@@ -841,8 +838,9 @@ data:
         [ "$(echo "$info" | field loading)" = 0 ] || waiting "${server%%.*} has not loaded its data"
         ! echo "$chosen_view" | grep "^$server " | grep -qv ' slave$' || waiting "Sentinel does not reach ${server%%.*}"
       fi
+      # On request, Valkey 9.1 skips every replica that has had no primary for 50 seconds, and may promote a staler one that has restarted.
       silence=$(echo "$info" | field master_link_down_since_seconds)
-      if [ "${silence:-0}" -gt $((down_for + 45)) ] && renew_candidate "$server" "$primary"; then
+      if [ "${silence:-0}" -gt 40 ] && renew_candidate "$server" "$primary"; then
         renewed=${server%%.*}
       fi
     done
@@ -1207,7 +1205,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "93dc2f00e7ac466660d45ca5628f9f1ae5bfd9da6a859d93dc7fe1e9601233e4"
+        statefulstack.dev/config-checksum: "273ec34682da11168c926efa73c9fb3a8c7604c291e9ec5568e7e1dcb24f6664"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1389,7 +1387,7 @@ spec:
           - configMap:
               name: cache-config-d84bb79d34
           - configMap:
-              name: cache-config-programs-7801747d9d
+              name: cache-config-programs-4d88dd34b6
       - name: secret-etc-valkey-tls
         secret:
           secretName: cache-tls
@@ -1746,7 +1744,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "7cb5480f82d7ad0a8d6ca3c42f29b7b7542c3c69bab92372b4e2bbb6780937a9"
+        statefulstack.dev/config-checksum: "281616c7c603726013af5b0f7367f270cbca2b52e86b4740dcad25c33319356d"
     spec:
       terminationGracePeriodSeconds: 10
       automountServiceAccountToken: false
@@ -1874,7 +1872,7 @@ spec:
           - configMap:
               name: cache-sentinel-config-d538f8195f
           - configMap:
-              name: cache-sentinel-config-programs-29d3d2a8cf
+              name: cache-sentinel-config-programs-b11855cbd3
       - name: secret-etc-valkey-tls
         secret:
           secretName: cache-tls
