@@ -27,7 +27,7 @@ public final class ImageChangeRules {
 
     private ImageChangeRules() {}
 
-    /** Reports an upgrade without a rollback, once for each stack. It needs no flag, and changes no exit code. */
+    /** Reports an upgrade without a rollback, once for each stack. {@code apply} needs {@code --end-rollback} for it. */
     public static void reportIrreversible(Spot spot, String upgrade, Verdicts verdicts) {
         String what = upgrade + " is irreversible once the first pod has restarted";
         if (verdicts.of(spot.object().document().stackId()).stream()
@@ -37,7 +37,8 @@ public final class ImageChangeRules {
                     IRREVERSIBLE,
                     spot,
                     what,
-                    "test the new version with your clients first, and keep a backup");
+                    Remedy.fix("test the new version with your clients first, and keep a backup")
+                            .endingRollback());
         }
     }
 }

@@ -112,7 +112,7 @@ final class Overview {
     private List<String> stepsWith(Action.Impact impact) {
         List<String> numbers = new ArrayList<>();
         for (int i = 0; i < steps.size(); i++) {
-            if (steps.get(i).actions().stream().anyMatch(action -> action.impact() == impact)) {
+            if (steps.get(i).actions().stream().anyMatch(action -> action.has(impact))) {
                 numbers.add("step " + (i + 1));
             }
         }

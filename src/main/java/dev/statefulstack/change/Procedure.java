@@ -52,6 +52,9 @@ final class Procedure {
 
     private final Set<String> clients = new HashSet<>();
 
+    /** The stacks whose new StatefulSets make a rollback impossible, by {@link Document#stackId}. */
+    private final Set<String> withoutRollback = new HashSet<>();
+
     /** The instance labels of the objects that later turns apply, by file; an empty one for none. */
     private final Map<String, Set<String>> later;
 
@@ -104,6 +107,9 @@ final class Procedure {
             collect(remedy.reruns().stream().map(Procedure::rerun).toList(), awaited);
             collect(remedy.awaited(), awaited);
             collect(remedy.after(), after);
+            if (remedy.endsRollback()) {
+                withoutRollback.add(verdict.stackId());
+            }
             remedy.servers().forEach(server -> servers.add(server.key()));
             remedy.clients().forEach(client -> clients.add(client.key()));
             for (Workload set : remedy.sequential()) {
@@ -270,6 +276,10 @@ final class Procedure {
                 file.source(), file.selector().isEmpty() ? stacks : file.selector() + "," + stacks, file.documents());
     }
 
+    private boolean endsRollback(Document applied) {
+        return applied.kind().equals("StatefulSet") && withoutRollback.contains(applied.stackId());
+    }
+
     /** What is applied at the same time. */
     private final class Unit {
         private final List<Operation.Apply> files = new ArrayList<>();
@@ -309,6 +319,9 @@ final class Procedure {
                 }
                 for (Operation.Apply part : withheld.split(withoutLaterTurns(file, notes), notes)) {
                     Action action = new Action(part, null).requiring(List.copyOf(checks));
+                    if (part.documents().stream().anyMatch(Procedure.this::endsRollback)) {
+                        action = action.endingRollback();
+                    }
                     apply.add(deletesData ? action.deletingData() : action);
                 }
             }

@@ -61,6 +61,7 @@ public final class Remedy {
     private final List<Exclusion> exclusions = new ArrayList<>();
     private @Nullable Substitution withheld;
     private boolean deletesData;
+    private boolean endsRollback;
     private boolean deletesObject;
     private boolean keepsRisk;
     private boolean isFirst;
@@ -362,6 +363,12 @@ public final class Remedy {
         return this;
     }
 
+    /** Applying any StatefulSet of the object's stack makes a rollback impossible. */
+    Remedy endingRollback() {
+        endsRollback = true;
+        return this;
+    }
+
     /** Applies these StatefulSets one at a time, each after the previous rollout has finished. */
     public Remedy sequential(List<Workload> sets) {
         sequential.addAll(sets);
@@ -439,6 +446,10 @@ public final class Remedy {
 
     boolean deletesData() {
         return deletesData;
+    }
+
+    boolean endsRollback() {
+        return endsRollback;
     }
 
     List<String> notes() {

@@ -137,18 +137,18 @@ class ServerVersionsTest {
             cassandra     | 5.0.9   | 5.0.7   | refused | members-version-refused
             cassandra     | 5.0.9   | 4.1.12  | refused | members-version-refused
             cassandra     | 5.0.7   | 4.1.12  | risk    | cassandra-image-older
-            elasticsearch | 8.19.26 | 9.5.7   | applies | es-new-major upgrade-irreversible
-            elasticsearch | 8.19.26 | 9.2.8   | risk    | es-new-major es-release-order upgrade-irreversible
-            elasticsearch | 9.4.10  | 9.5.0   | risk    | es-new-minor es-release-order upgrade-irreversible
-            elasticsearch | 9.5.3   | 9.5.7   | applies | upgrade-irreversible
+            elasticsearch | 8.19.26 | 9.5.7   | flag    | es-new-major upgrade-irreversible
+            elasticsearch | 8.19.26 | 9.2.8   | flag    | es-new-major es-release-order upgrade-irreversible
+            elasticsearch | 9.4.10  | 9.5.0   | flag    | es-new-minor es-release-order upgrade-irreversible
+            elasticsearch | 9.5.3   | 9.5.7   | flag    | upgrade-irreversible
             elasticsearch | 9.5.7   | 8.19.26 | refused | es-image-older
             elasticsearch | 8.12.0  | 9.5.7   | refused | es-version-skipped
             rabbitmq      | 4.2.9   | 4.3.8   | flag    | members-upgraded upgrade-irreversible
             rabbitmq      | 4.3.8   | 4.2.9   | refused | image-goes-back members-version-refused
             rabbitmq      | 4.0.9   | 4.3.8   | refused | members-version-refused
-            valkey        | 8.1.12  | 9.1.4   | applies | upgrade-irreversible
+            valkey        | 8.1.12  | 9.1.4   | flag    | upgrade-irreversible
             valkey        | 9.1.4   | 8.1.12  | refused | image-goes-back members-version-refused
-            redis         | 7.4.12  | 8.2.11  | applies | upgrade-irreversible
+            redis         | 7.4.12  | 8.2.11  | flag    | upgrade-irreversible
             etcd          | 3.5.37  | 3.6.17  | applies | members-upgraded
             etcd          | 3.6.17  | 3.5.37  | risk    | image-goes-back members-upgraded
             etcd          | 3.7.4   | 3.5.37  | refused | image-goes-back members-version-refused

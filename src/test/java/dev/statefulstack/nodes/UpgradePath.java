@@ -108,7 +108,7 @@ record UpgradePath<S extends ServerBase<S>>(
                     new Image("elasticsearch", "docker.elastic.co/elasticsearch/elasticsearch:9.5.3"),
                     Rollback.NEVER,
                     // The test's image is not the latest patch release.
-                    "--accept-risk es-release-order",
+                    "--end-rollback --accept-risk es-release-order",
                     new Evidence(
                             "sh -c 'curl -fsSk -u \"elastic:$ELASTIC_PASSWORD\" https://localhost:9200/_cat/nodes?h=version'",
                             "(9\\.5\\.\\d+\\s*){3}"),
@@ -134,7 +134,7 @@ record UpgradePath<S extends ServerBase<S>>(
                     new Image("valkey-8", "valkey/valkey:8.1.1"),
                     new Image("valkey", "valkey/valkey:9.1.2"),
                     Rollback.NEVER,
-                    "",
+                    "--end-rollback",
                     new Evidence("valkey-cli --tls --cacert /etc/valkey/tls/ca.crt info server", "valkey_version:9\\."),
                     ValkeyStack::restoredFrom),
             new UpgradePath<>(

@@ -36,6 +36,7 @@ public final class Action {
     private final Operation operation;
     private final @Nullable Document target;
     private Impact impact;
+    private boolean endsRollback;
     private boolean isManual;
     private boolean needsPrevious;
     private boolean beginsDowntime;
@@ -58,6 +59,7 @@ public final class Action {
     private Action with(Operation other, Consumer<Action> change) {
         Action copy = new Action(other, target);
         copy.impact = impact;
+        copy.endsRollback = endsRollback;
         copy.isManual = isManual;
         copy.needsPrevious = needsPrevious;
         copy.beginsDowntime = beginsDowntime;
@@ -79,7 +81,10 @@ public final class Action {
     }
 
     public Action endingRollback() {
-        return with(operation, copy -> copy.impact = Impact.ENDS_ROLLBACK);
+        return with(operation, copy -> {
+            copy.impact = impact == Impact.DELETES_DATA ? impact : Impact.ENDS_ROLLBACK;
+            copy.endsRollback = true;
+        });
     }
 
     public Action deletingData() {
@@ -181,6 +186,11 @@ public final class Action {
         return isManual
                 ? List.of()
                 : operation.permissions(namespace()).stream().distinct().toList();
+    }
+
+    /** Returns whether it has this cost. {@link #impact} is only the highest, and each flag of {@code apply} permits one. */
+    public boolean has(Impact cost) {
+        return impact == cost || (cost == Impact.ENDS_ROLLBACK && endsRollback);
     }
 
     /** See {@link #pointOfNoReturn}. The deletion of a PVC always is one. */

@@ -59,10 +59,10 @@ record Journal(RecordStore store) {
     /** Returns the flags that the actions need. */
     static List<String> flags(List<Action> actions) {
         List<String> flags = new ArrayList<>();
-        if (actions.stream().anyMatch(action -> action.impact() == Action.Impact.DELETES_DATA)) {
+        if (actions.stream().anyMatch(action -> action.has(Action.Impact.DELETES_DATA))) {
             flags.add("--delete-data");
         }
-        if (actions.stream().anyMatch(action -> action.impact() == Action.Impact.ENDS_ROLLBACK)) {
+        if (actions.stream().anyMatch(action -> action.has(Action.Impact.ENDS_ROLLBACK))) {
             flags.add("--end-rollback");
         }
         return flags;

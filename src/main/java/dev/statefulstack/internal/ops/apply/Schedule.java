@@ -109,7 +109,7 @@ final class Schedule {
     private boolean has(int step, Action.Impact impact) {
         return steps.subList(step, beginsDowntime(step) ? steps.size() : step + 1).stream()
                 .flatMap(each -> each.actions().stream())
-                .anyMatch(action -> action.impact() == impact);
+                .anyMatch(action -> action.has(impact));
     }
 
     /** Whether the step belongs to a procedure with a downtime, in which each step depends on those before it. */

@@ -6,13 +6,16 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import dev.statefulstack.Golden;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.cassandra.CassandraStack;
+import dev.statefulstack.elasticsearch.ElasticsearchStack;
 import dev.statefulstack.etcd.EtcdStack;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.ops.engine.Options;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.rabbitmq.RabbitMqStack;
+import dev.statefulstack.valkey.ValkeyStack;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +32,11 @@ class ScheduleTest {
             StatefulStack.rabbitmq("mq").namespace("shop").replicas(3);
     private static final CassandraStack CASSANDRA =
             StatefulStack.cassandra("ring").namespace("shop").initialReplicas(3).replicas(3);
+
+    private static final ValkeyStack VALKEY =
+            StatefulStack.valkey("cache").namespace("shop").secure();
+    private static final ElasticsearchStack SEARCH =
+            StatefulStack.elasticsearch("search").namespace("shop").secure();
 
     static Stream<Arguments> steps() {
         String deleting = CASSANDRA.yaml().replace("whenScaled: Retain", "whenScaled: Delete");
@@ -53,7 +61,12 @@ class ScheduleTest {
                 arguments("delete statefulset", KAFKA.moreBrokers(1).yaml(), KAFKA.yaml(), "--delete-data"),
                 arguments("apply -f", oldKafka, KAFKA.yaml(), ""),
                 arguments("kafka-features", oldKafka, KAFKA.yaml(), "--end-rollback"),
-                arguments("enable_feature_flag", oldRabbit, RABBIT.yaml(), "--end-rollback"));
+                arguments("enable_feature_flag", oldRabbit, RABBIT.yaml(), "--end-rollback"),
+                arguments("apply -f", oldRabbit, RABBIT.yaml(), "--end-rollback"),
+                arguments("apply -f", VALKEY.version("8.1").yaml(), VALKEY.yaml(), "--end-rollback"),
+                arguments("apply -f", VALKEY.version("9.1.2").yaml(), VALKEY.yaml(), ""),
+                arguments("apply -f", SEARCH.version("8.19").yaml(), SEARCH.yaml(), "--end-rollback"),
+                arguments("apply -f", SEARCH.version("9.5.3").yaml(), SEARCH.yaml(), "--end-rollback"));
     }
 
     @ParameterizedTest(name = "{0} needs '{3}'")
@@ -73,6 +86,18 @@ class ScheduleTest {
             assertThat(obstacle).contains(flag);
             assertThat(obstacle.isEmpty()).isEqualTo(flag.isEmpty());
         }
+    }
+
+    @Test
+    void deletingDataDoesNotPermitAnUpgradeInTheSameApply() {
+        UnaryOperator<String> deleting = yaml -> yaml.replace("whenScaled: Retain", "whenScaled: Delete");
+        Plans plan = Plans.between(
+                deleting.apply(VALKEY.replicas(4).version("8.1").yaml()),
+                deleting.apply(VALKEY.replicas(3).yaml()));
+        Schedule schedule = plan.schedule();
+
+        assertThat(IntStream.range(0, schedule.steps().size()).mapToObj(step -> schedule.obstacle(step, Plans.YES)))
+                .anyMatch(obstacle -> obstacle.contains("add --delete-data --end-rollback"));
     }
 
     @Test
