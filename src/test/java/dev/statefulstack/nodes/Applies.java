@@ -19,7 +19,7 @@ final class Applies {
     private final String apply;
 
     Applies(Scenario scenario) {
-        this(scenario, "--delete-data --end-rollback");
+        this(scenario, "--delete-data --end-rollback --accept-risk restore-leaves-later-data");
     }
 
     Applies(Scenario scenario, String flags) {

@@ -174,8 +174,13 @@ class BackupNodesTest {
                     .containsPattern("the data has halved since the backup of " + time + ".*at\\(\"" + time);
 
             run.loseNamespace();
-            run.scenario.start(
-                    cache.restoredFrom(STORE.of("production", "cache").at(time)).yaml());
+            String earlier =
+                    cache.restoredFrom(STORE.of("production", "cache").at(time)).yaml();
+            var refused = run.scenario.run("statefulstack apply --yes " + run.scenario.file("earlier.yaml", earlier));
+            assertThat(refused.exitCode()).as(refused.out()).isOne();
+            assertThat(refused.out() + refused.err()).contains("add --accept-risk restore-leaves-later-data");
+            assertThat(run.scenario.kubectl("get statefulsets -o name")).isBlank();
+            run.scenario.start(earlier);
             assertThat(run.preview()).startsWith(time).contains("the bucket has later data");
             for (int i = 0; i < 3; i++) {
                 assertThat(run.in("cache-" + i, read)).isEqualTo(data).startsWith("20000 ");

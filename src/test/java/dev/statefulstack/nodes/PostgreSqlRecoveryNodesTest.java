@@ -79,7 +79,7 @@ class PostgreSqlRecoveryNodesTest {
 
             script(scenario, "rollback.jsh", time);
             type(scenario, "delete statefulset");
-            type(scenario, "apply --yes rollback.jsh");
+            type(scenario, "restore-leaves-later-data rollback.jsh");
             hasNotes.accept("earlier");
             assertThat(sql.apply(TABLE)).isEqualTo(table);
             scenario.say("the database is rolled back");

@@ -91,7 +91,7 @@ public final class Apply {
         }
         check(secrets);
         certificates.check();
-        RestorePreview.print(target.documents(), survey.objects().documents(), cluster, out);
+        RestorePreview.check(target.documents(), survey.objects().documents(), options.acceptedRisks(), cluster, out);
         out.print(suspension.text(hasSteps(proposal, secrets)));
         out.flush();
         if (!user.approves()) {

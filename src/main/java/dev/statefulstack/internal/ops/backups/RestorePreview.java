@@ -12,20 +12,31 @@ import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.ProgressLog;
 import dev.statefulstack.internal.ops.cluster.Read;
+import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
  * Tells what the restores of some manifests will bring back. A temporary Job reads each source, and chooses the backup with the code of
- * the restore. A source that cannot be read is a warning, so that it never blocks a recovery.
+ * the restore.
+ *
+ * <p>A stack that restores its own backups takes the place of the original, so its clients lose whatever the restore leaves out. That
+ * needs {@link #LATER_DATA}, also if the source cannot be read. A copy under another name gets only a warning.
  */
 @Internal
 public final class RestorePreview {
+    /** The value of {@code --accept-risk}. */
+    static final String LATER_DATA = "restore-leaves-later-data";
+
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+    /** @param isLatest whether the source certainly has no later data */
+    private record Outcome(String text, boolean isLatest) {}
 
     private RestorePreview() {}
 
@@ -33,8 +44,14 @@ public final class RestorePreview {
      * Prints a paragraph for each stack that is about to be restored.
      *
      * @param live the objects that the cluster has of these stacks
+     * @throws StoppedException if one of them needs a risk that the user has not accepted
      */
-    public static void print(List<Document> manifests, List<Document> live, Cluster cluster, PrintStream out) {
+    public static void check(
+            List<Document> manifests,
+            List<Document> live,
+            List<String> acceptedRisks,
+            Cluster cluster,
+            PrintStream out) {
         Map<String, Workload> readers = new TreeMap<>();
         for (Workload workload : Workload.in(manifests)) {
             if (BackupJobs.restores(workload)) {
@@ -42,6 +59,7 @@ public final class RestorePreview {
                         workload.document().stackId(), workload, (one, other) -> one.isStatefulSet() ? other : one);
             }
         }
+        List<String> losing = new ArrayList<>();
         readers.forEach((stack, reader) -> {
             List<Document> own = ofStack(stack, manifests);
             if (!StoppedWorkloads.areIn(manifests, stack) && isPending(own, ofStack(stack, live))) {
@@ -50,9 +68,23 @@ public final class RestorePreview {
                 out.flush();
                 StoreJobs jobs =
                         new StoreJobs(reader, manifests, cluster, TIMEOUT, new ProgressLog(out, cluster.timer()));
-                out.print(Printable.text(text(name, jobs, settings(own)) + existingVolumes(own, cluster.kube())));
+                BackupSettingsFile settings = settings(own);
+                Outcome outcome = read(name, jobs, settings);
+                out.print(Printable.text(outcome.text() + existingVolumes(own, cluster.kube())));
+                if (!outcome.isLatest()
+                        && String.join("/", settings.sourceStack()).equals(name)) {
+                    losing.add(name);
+                }
             }
         });
+        if (!losing.isEmpty() && !acceptedRisks.contains(LATER_DATA)) {
+            out.flush();
+            throw StoppedException.failed("nothing was changed, because the restore of " + String.join(", ", losing)
+                    + " may leave later data behind; see above"
+                    + "\n  why: under its own name, the restored stack replaces the original, and its clients continue without that data"
+                    + "\n  fix: restore the latest data, or a copy under another name. To go back in time, or if the bucket cannot be"
+                    + " listed, add --accept-risk " + LATER_DATA);
+        }
     }
 
     /** Whether the stack is new, or its restore has not succeeded and gets another source. */
@@ -68,7 +100,7 @@ public final class RestorePreview {
                         && !settings(manifests).restore().equals(settings(live).restore()));
     }
 
-    private static String text(String stack, StoreJobs jobs, BackupSettingsFile settings) {
+    private static Outcome read(String stack, StoreJobs jobs, BackupSettingsFile settings) {
         Backups.Result log;
         try {
             log = jobs.list(ListJob.Store.SOURCE);
@@ -79,11 +111,15 @@ public final class RestorePreview {
         BackupList list = BackupList.parse(source.get(0), source.get(1), log.text());
         BackupList.Entry chosen = list.chosen();
         if (log.isSuccess() && chosen != null) {
-            return RestoreText.of(stack, list, chosen, settings.restoreTime());
+            return new Outcome(
+                    RestoreText.of(stack, list, chosen, settings.restoreTime()),
+                    RestoreText.isLatest(list, chosen, settings.restoreTime()));
         }
-        return "warning: it is unknown up to which time " + stack
-                + " is restored, and whether the bucket has later data\n  cause: "
-                + (log.isSuccess() ? "the Job has named no backup" : log.problem()) + "\n";
+        return new Outcome(
+                "warning: it is unknown up to which time " + stack
+                        + " is restored, and whether the bucket has later data\n  cause: "
+                        + (log.isSuccess() ? "the Job has named no backup" : log.problem()) + "\n",
+                false);
     }
 
     /** A restore never overwrites data, so volumes that have outlived their StatefulSet defeat it. */

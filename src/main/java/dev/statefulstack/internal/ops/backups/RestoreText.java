@@ -15,9 +15,7 @@ final class RestoreText {
      */
     static String of(String stack, BackupList list, Entry chosen, String wanted) {
         History history = list.history(chosen.history());
-        Point point = history.archive() == null
-                ? history.at(chosen.time())
-                : wanted.isEmpty() ? new Point(history, history.reach(), true) : history.at(wanted);
+        Point point = point(list, chosen, wanted);
         String version = history.version(chosen);
         List<String> lines = new ArrayList<>();
         lines.add(stack + " is restored up to "
@@ -51,14 +49,29 @@ final class RestoreText {
                                     + ", so the restore fails until the source archives a later commit")
                     + (best == null ? "" : ". To restore what it has: " + list.call(best)));
         }
-        List<String> warnings = new ArrayList<>();
-        list.histories().stream()
-                .map(each -> laterData(list, each, point))
-                .filter(line -> !line.isEmpty())
-                .forEach(warnings::add);
+        List<String> warnings = new ArrayList<>(laterData(list, point));
         warnings.addAll(list.losses(point));
         lines.addAll(warnings.isEmpty() ? List.of("the bucket has no later data") : warnings);
         return String.join("\n  ", lines) + "\n";
+    }
+
+    /** Returns whether the bucket certainly has nothing later than the restore that {@link #of} describes. */
+    static boolean isLatest(BackupList list, Entry chosen, String wanted) {
+        return laterData(list, point(list, chosen, wanted)).isEmpty();
+    }
+
+    private static Point point(BackupList list, Entry chosen, String wanted) {
+        History history = list.history(chosen.history());
+        return history.archive() == null
+                ? history.at(chosen.time())
+                : wanted.isEmpty() ? new Point(history, history.reach(), true) : history.at(wanted);
+    }
+
+    private static List<String> laterData(BackupList list, Point point) {
+        return list.histories().stream()
+                .map(each -> laterData(list, each, point))
+                .filter(line -> !line.isEmpty())
+                .toList();
     }
 
     /** Returns an empty string only if the history certainly has nothing after the point. */

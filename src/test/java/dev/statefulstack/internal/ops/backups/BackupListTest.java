@@ -136,13 +136,16 @@ class BackupListTest {
     void aRestoreNamesItsTimeAndLaterData(String log, String wantedHour, String hour, String later) {
         BackupList list = BackupList.parse("shop", "db", "chosen 2026-12-26T02:00:00Z old\n" + LOCATION + log);
 
-        String text = RestoreText.of(
-                "shop/copy", list, list.chosen(), wantedHour.isEmpty() ? "" : "2026-12-26T" + wantedHour + ":00:00Z");
+        String wanted = wantedHour.isEmpty() ? "" : "2026-12-26T" + wantedHour + ":00:00Z";
+        String text = RestoreText.of("shop/copy", list, list.chosen(), wanted);
 
         assertThat(text)
                 .startsWith("shop/copy is restored up to 2026-12-26T" + hour + ":00:00Z.\n")
                 .contains(later);
         assertThat(text.contains("no later data")).as(text).isEqualTo(later.contains("no later data"));
+        assertThat(RestoreText.isLatest(list, list.chosen(), wanted))
+                .as(text)
+                .isEqualTo(!text.matches("(?s).*(has later data|may have later data|has WAL after a gap).*"));
     }
 
     @Test

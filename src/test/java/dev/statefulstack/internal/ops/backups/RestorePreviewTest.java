@@ -1,15 +1,19 @@
 package dev.statefulstack.internal.ops.backups;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Timer;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
+import dev.statefulstack.plan.Backup;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -35,6 +39,8 @@ class RestorePreviewTest {
     private final List<String> deleted = new ArrayList<>();
     private String claims = "";
     private String refused = "";
+    private String log = LOG;
+    private List<String> acceptedRisks = List.of();
 
     private static String manifests(String system) throws IOException {
         return Files.readString(Path.of("golden", system, "backed-up-and-restored.approved.yaml"));
@@ -54,7 +60,7 @@ class RestorePreviewTest {
         } else if (words.contains("delete")) {
             deleted.addAll(words);
         } else if (words.contains("logs")) {
-            out = LOG;
+            out = log;
         } else if (call.contains("secret/")) {
             out = "passphrase\naccess-key-id\nsecret-access-key\nca.crt";
         } else if (call.contains("job/")) {
@@ -70,7 +76,7 @@ class RestorePreviewTest {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
         Cluster cluster = new Cluster((timeout, input, words) -> kubectl(input, words), Timer.SYSTEM, "test", out);
-        RestorePreview.print(documents(yaml), documents(live), cluster, out);
+        RestorePreview.check(documents(yaml), documents(live), acceptedRisks, cluster, out);
         return printed.toString(StandardCharsets.UTF_8);
     }
 
@@ -117,6 +123,38 @@ class RestorePreviewTest {
                 .isEmpty();
         assertThat(created).isEmpty();
         assertThat(preview(yaml, other)).contains("is restored up to", "already has PVCs");
+    }
+
+    private static String restoring(String namespace, String source) {
+        return StatefulStack.etcd("etcd")
+                .namespace("shop")
+                .restoredFrom(Backup.toS3("s3://backups/eu1", "s3-keys")
+                        .of(namespace, source)
+                        .at("2026-12-26T02:00:00Z"))
+                .yaml();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "logs"})
+    void underItsOwnNameItLeavesLaterOrUnknownDataOnlyWithConsent(String failingVerb) {
+        refused = failingVerb.isEmpty() ? "nothing" : failingVerb;
+        acceptedRisks = List.of("another-risk");
+
+        assertThatThrownBy(() -> preview(restoring("shop", "etcd"), ""))
+                .isInstanceOf(StoppedException.class)
+                .hasMessageContainingAll("the restore of shop/etcd", "add --accept-risk restore-leaves-later-data");
+        assertThat(preview(restoring("shop", "old"), "")).contains("warning: ");
+        assertThat(preview(restoring("production", "etcd"), "")).contains("warning: ");
+
+        acceptedRisks = List.of(RestorePreview.LATER_DATA);
+        assertThat(preview(restoring("shop", "etcd"), "")).contains("warning: ");
+    }
+
+    @Test
+    void theLatestDataNeedsNoConsent() {
+        log = LOG.replaceFirst("backup 2026-12-27.*\n", "");
+
+        assertThat(preview(restoring("shop", "etcd"), "")).contains("the bucket has no later data");
     }
 
     @Test
