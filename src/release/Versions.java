@@ -101,8 +101,8 @@ class Versions {
         for (Releases known : Systems.releases()) {
             Releases.Series newest = known.of(known.newest());
             if (!newest.until().isEmpty() && !LocalDate.parse(newest.until()).isAfter(today)) {
-                problems.add(known.name() + " " + newest + " is the default, and its support ended on " + newest.until()
-                        + ": test and add the next series");
+                problems.add(known.name() + " " + newest + " is the newest series, and its support ended on " + newest.until()
+                        + ": test the next series, and add it with .laterSeries");
             }
         }
     }

@@ -436,7 +436,7 @@ final class MadeParts {
     /** A file of the project that {@code init} writes. */
     private static String newFile(String name) {
         Systems.Known kafka = Systems.WITH_STACKS.getFirst();
-        String text = new NewProject("kafka", kafka.inStaging(), kafka.inProduction(), "kafka", kafka.defaultImage())
+        String text = new NewProject("kafka", kafka.inStaging(), kafka.inProduction(), "kafka", kafka.newestImage())
                 .files()
                 .get(name);
         return block(name.substring(name.lastIndexOf('.') + 1) + " title=\"" + name + "\"", text);

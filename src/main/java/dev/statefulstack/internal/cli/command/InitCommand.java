@@ -81,7 +81,7 @@ final class InitCommand implements Callable<Integer> {
                             system.inStaging(),
                             system.inProduction(),
                             name == null ? system.name() : name,
-                            system.defaultImage())
+                            system.newestImage())
                     .write(folder);
         } catch (Problem e) {
             main.failure.println(Printable.text(String.valueOf(e.getMessage())));

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param product the product's name on endoflife.date, the source of the series
  * @param first the oldest version whose sources were read or that was tested. The newest is in the last series
  * @param series oldest first
+ * @param defaultIndex the position in {@code series} of the one that a stack without a version runs
  * @param upgradePaths the upgrade paths, oldest first
  */
 @Internal
@@ -22,6 +23,7 @@ public record Releases(
         String product,
         Version first,
         List<Series> series,
+        int defaultIndex,
         List<UpgradePath> upgradePaths,
         List<Advisory> advisories) {
     /** The date on which support status is evaluated. {@code src/release/versions.sh} reports when to update it. */
@@ -58,33 +60,42 @@ public record Releases(
 
     /** Without a series yet. */
     public static Releases of(String image, String product, String first) {
-        return new Releases(image, product, version(first), List.of(), List.of(), List.of());
+        return new Releases(image, product, version(first), List.of(), -1, List.of(), List.of());
     }
 
-    /** Adds a newer series. */
+    /** Adds a newer series, as the default so far. Once a system is released, use {@link #laterSeries}. */
     public Releases series(String newest, String until) {
         return series(newest, until, image);
     }
 
     /** Adds a newer series whose image has another name, with {@code %s} for the version. */
     public Releases series(String newest, String until, String ownImage) {
+        return with(newest, until, ownImage, series.size());
+    }
+
+    /** Adds a newer series, and keeps the default: a library upgrade must not change the series of a running server. */
+    public Releases laterSeries(String newest, String until) {
+        return with(newest, until, image, defaultIndex);
+    }
+
+    private Releases with(String newest, String until, String ownImage, int newDefault) {
         List<Series> all = new ArrayList<>(series);
         all.add(new Series(version(newest), until, ownImage.replace("%s", newest)));
-        return new Releases(image, product, first, all, upgradePaths, advisories);
+        return new Releases(image, product, first, all, newDefault, upgradePaths, advisories);
     }
 
     /** Declares that upgrading to {@code to} or later requires at least version {@code from}. */
     public Releases upgradePath(String from, String to) {
         List<UpgradePath> all = new ArrayList<>(upgradePaths);
         all.add(new UpgradePath(version(from), version(to)));
-        return new Releases(image, product, first, series, all, advisories);
+        return new Releases(image, product, first, series, defaultIndex, all, advisories);
     }
 
     /** Adds a serious vulnerability. */
     public Releases advisory(Advisory advisory) {
         List<Advisory> all = new ArrayList<>(advisories);
         all.add(advisory);
-        return new Releases(image, product, first, series, upgradePaths, all);
+        return new Releases(image, product, first, series, defaultIndex, upgradePaths, all);
     }
 
     static Version version(String text) {
@@ -95,8 +106,13 @@ public record Releases(
         return series.getLast().newest();
     }
 
-    /** Returns the image with the latest version. */
+    /** Returns the image of a stack without a version: the latest patch release of a series that never changes. */
     public String defaultImage() {
+        return series.get(defaultIndex).image();
+    }
+
+    /** Returns the image with the latest version. */
+    public String newestImage() {
         return series.getLast().image();
     }
 

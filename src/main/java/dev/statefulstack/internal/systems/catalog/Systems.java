@@ -73,6 +73,16 @@ public final class Systems {
             return Settings.imageOf(stack.apply(name));
         }
 
+        /** Returns the image that {@code init} writes. Unlike the default, it follows new series. */
+        public String newestImage() {
+            String frozen = defaultImage();
+            return servers.releases().stream()
+                    .filter(known -> known.defaultImage().equals(frozen))
+                    .findFirst()
+                    .orElseThrow()
+                    .newestImage();
+        }
+
         /** The options that {@code init} writes for the staging environment. */
         public List<String> inStaging() {
             return servers.projectDefaults().staging();

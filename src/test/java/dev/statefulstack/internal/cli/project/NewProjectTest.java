@@ -83,14 +83,14 @@ class NewProjectTest {
                         "my platform/manifests/staging/orders.yaml",
                         "my platform/pom.xml",
                         "my platform/src/main/java/com/example/Platform.java");
-        String image = system.defaultImage();
+        String image = system.newestImage();
         assertThat(folder.resolve("manifests/staging/orders.yaml"))
                 .content()
                 .contains("image: " + image + "\n", "namespace: staging\n");
         assertThat(Path.of("src/doc/reference/api.md"))
                 .content()
                 .as("the table of defaults, for a new default has to come here too")
-                .contains("`" + image + "`");
+                .contains("`" + system.defaultImage() + "`");
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("cd \"" + folder + "\"", "mvn verify");
         assertThat(err()).isEmpty();
     }

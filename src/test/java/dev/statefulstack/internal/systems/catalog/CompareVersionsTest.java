@@ -110,7 +110,7 @@ class CompareVersionsTest {
         write();
         assertThat(run(1, lists.toString(), "2099-01-01"))
                 .contains("Advisory.READ is " + Advisory.READ + ": read the advisory pages")
-                .containsPattern("rabbitmq [\\d.]+ is the default, and its support ended on ");
+                .containsPattern("rabbitmq [\\d.]+ is the newest series, and its support ended on ");
     }
 
     @Test
