@@ -162,6 +162,20 @@ class PodOptionsTest {
     }
 
     @Test
+    void theDefaultSpreadKeepsNoPodPendingAndNeedsNoZoneLabel() {
+        PodSpec pod = pod(KAFKA.replicas(3), 0);
+
+        assertThat(pod.getTopologySpreadConstraints())
+                .extracting(each -> each.getTopologyKey() + " " + each.getWhenUnsatisfiable())
+                .containsExactly("kubernetes.io/hostname ScheduleAnyway");
+        assertThat(pod.getAffinity().getPodAntiAffinity().getRequiredDuringSchedulingIgnoredDuringExecution())
+                .isEmpty();
+        assertThat(pod.getAffinity().getPodAntiAffinity().getPreferredDuringSchedulingIgnoredDuringExecution())
+                .extracting(each -> each.getPodAffinityTerm().getTopologyKey())
+                .containsExactly("kubernetes.io/hostname", "topology.kubernetes.io/zone");
+    }
+
+    @Test
     void aStackOverridesItsEnvironment() {
         PodSpec pod = pod(
                 Environment.only(KAFKA.nodeSelectorIn("pool", "b", "a")
@@ -178,7 +192,8 @@ class PodOptionsTest {
 
         assertThat(pod.getSchedulerName()).isEqualTo("environment-stack");
         assertThat(pod.getNodeSelector()).isEmpty();
-        assertThat(pod.getAffinity().getPodAntiAffinity()).isNull();
+        assertThat(pod.getAffinity().getPodAntiAffinity().getRequiredDuringSchedulingIgnoredDuringExecution())
+                .isEmpty();
         assertThat(pod.getAffinity()
                         .getNodeAffinity()
                         .getRequiredDuringSchedulingIgnoredDuringExecution()

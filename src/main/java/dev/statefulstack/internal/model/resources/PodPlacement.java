@@ -17,13 +17,25 @@ import io.fabric8.kubernetes.api.model.PodAffinityTerm;
 import io.fabric8.kubernetes.api.model.PodAntiAffinity;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
+import io.fabric8.kubernetes.api.model.WeightedPodAffinityTerm;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Sets the fields of a pod that choose its Kubernetes node. */
+/**
+ * Sets the fields of a pod that choose its Kubernetes node.
+ *
+ * <p>By default, members are spread by scores, and never by a filter. A filter such as {@code DoNotSchedule} admits a pod only to the
+ * nodes with the fewest members, whatever its volume is tied to (podtopologyspread/filtering.go). Members come to share a node while
+ * another is cordoned or does not exist yet, and with local volumes they would then stay Pending at their next restart.
+ *
+ * <p>One score is too weak, so the pods get two. The default scheduler gives a node without a member up to 200 points for the spread
+ * constraint, and as many for the anti-affinity. Free resources, their balance and cached images add up to at most 250
+ * (kube-scheduler apis/config/v1/default_plugins.go).
+ */
 record PodPlacement(ResourceFactory factory, StackModel model) {
     static final String ZONE = "topology.kubernetes.io/zone";
     private static final String HOST = "kubernetes.io/hostname";
+    private static final int MAX_WEIGHT = 100;
 
     void placeTask(PodSpec pod) {
         place(pod, model.placement().nodes());
@@ -34,11 +46,29 @@ record PodPlacement(ResourceFactory factory, StackModel model) {
         if (group.zone() != null) {
             pod.getNodeSelector().put(ZONE, group.zone());
         }
-        pod.setTopologySpreadConstraints(spread(group));
         PodRole role = spreadRole(group);
+        if (model.members(role) > 1) {
+            spread(pod, group, role);
+        }
+    }
+
+    private void spread(PodSpec pod, Group group, PodRole role) {
+        PodAntiAffinity apart = new PodAntiAffinity();
+        affinity(pod).setPodAntiAffinity(apart);
+        List<WeightedPodAffinityTerm> preferred = apart.getPreferredDuringSchedulingIgnoredDuringExecution();
+        preferred.add(new WeightedPodAffinityTerm(sharing(HOST, role), MAX_WEIGHT));
+        if (group.zone() == null && model.placement().zones() == Placement.ZoneSpread.REQUIRED) {
+            pod.getTopologySpreadConstraints().add(constraint(role, ZONE, true));
+        } else if (group.zone() == null) {
+            // Not a spread constraint: a node that lacks the label of one gets no score from the others either.
+            // Source: kube-scheduler podtopologyspread/scoring.go, requireAllTopologies.
+            preferred.add(new WeightedPodAffinityTerm(sharing(ZONE, role), MAX_WEIGHT));
+        }
+        pod.getTopologySpreadConstraints().add(constraint(role, HOST, false));
         // A Deployment starts a new pod before it stops an old one, so its rollout would need a spare node.
-        if (model.placement().requiresNodeSpread() && group.kind() == Group.Kind.STATEFUL && model.members(role) > 1) {
-            affinity(pod).setPodAntiAffinity(onePerNode(role));
+        if (model.placement().requiresNodeSpread() && group.kind() == Group.Kind.STATEFUL) {
+            // Even a required spread constraint lets members share a node once each node has one.
+            apart.getRequiredDuringSchedulingIgnoredDuringExecution().add(sharing(HOST, role));
         }
     }
 
@@ -74,12 +104,11 @@ record PodPlacement(ResourceFactory factory, StackModel model) {
         return pod.getAffinity();
     }
 
-    /** Returns an anti-affinity, because even a required spread constraint lets members share a node once each node has one. */
-    private PodAntiAffinity onePerNode(PodRole role) {
+    private PodAffinityTerm sharing(String topology, PodRole role) {
         PodAffinityTerm term = new PodAffinityTerm();
-        term.setTopologyKey(HOST);
+        term.setTopologyKey(topology);
         term.setLabelSelector(factory.selector(role));
-        return new PodAntiAffinity(new ArrayList<>(), new ArrayList<>(List.of(term)));
+        return term;
     }
 
     private static io.fabric8.kubernetes.api.model.Toleration toleration(Toleration wanted) {
@@ -89,20 +118,6 @@ record PodPlacement(ResourceFactory factory, StackModel model) {
         toleration.setValue(wanted.value());
         toleration.setEffect(wanted.effect().toString());
         return toleration;
-    }
-
-    /** Spreads members across nodes if possible, and across zones as configured. */
-    private List<TopologySpreadConstraint> spread(Group group) {
-        List<TopologySpreadConstraint> constraints = new ArrayList<>();
-        PodRole role = spreadRole(group);
-        if (model.members(role) > 1) {
-            boolean required = model.placement().zones() == Placement.ZoneSpread.REQUIRED;
-            if (group.zone() == null) {
-                constraints.add(spread(role, ZONE, required));
-            }
-            constraints.add(spread(role, HOST, false));
-        }
-        return constraints;
     }
 
     /** Returns the members that should not fail together: those that share a PodDisruptionBudget, which can span groups. */
@@ -115,7 +130,7 @@ record PodPlacement(ResourceFactory factory, StackModel model) {
         return group.identity().role();
     }
 
-    private TopologySpreadConstraint spread(PodRole role, String topology, boolean required) {
+    private TopologySpreadConstraint constraint(PodRole role, String topology, boolean required) {
         TopologySpreadConstraint constraint = new TopologySpreadConstraint();
         constraint.setTopologyKey(topology);
         constraint.setMaxSkew(1);

@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
  * files, which a major upgrade does not accept beside its image. They follow in a rolling update when the operation has finished.
  */
 final class FormerConfig {
+    /** Those that a later version generates differently. */
+    private static final List<String> POD_FIELDS =
+            List.of("volumes", "terminationGracePeriodSeconds", "affinity", "topologySpreadConstraints");
+
     private FormerConfig() {}
 
     /** @param baseline the live objects before the operation */
@@ -42,8 +46,10 @@ final class FormerConfig {
                         .ifPresent(each -> result.add(beside(
                                 manifest, AppliedManifest.asManifest(each).root())));
             }
-            MapNode root = copy(former.root(), manifest.root(), List.of("spec", "template", "spec", "volumes"));
-            root = copy(former.root(), root, List.of("spec", "template", "spec", "terminationGracePeriodSeconds"));
+            MapNode root = manifest.root();
+            for (String field : POD_FIELDS) {
+                root = copy(former.root(), root, List.of("spec", "template", "spec", field));
+            }
             for (String list : List.of("initContainers", "containers")) {
                 String[] path = {"spec", "template", "spec", list};
                 if (Nodes.find(root, path) != null) {

@@ -35,7 +35,7 @@ final class SharedNodes {
                             "the node " + node + " has "
                                     + (together.size() == group.size() ? "all " : together.size() + " of ")
                                     + group.size() + " members (" + pods
-                                    + "). Call .requireNodeSpread() to keep them apart");
+                                    + "). Once another node has room, restart one of them, or replace it if its volume is local");
                 }
             }
         }

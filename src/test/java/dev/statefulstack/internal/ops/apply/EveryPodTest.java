@@ -116,7 +116,12 @@ class EveryPodTest {
                 ofPod("nodeSelectorExists", "spec.affinity.nodeAffinity", "Exists"),
                 ofPod("toleration", "spec.tolerations", "dedicated"),
                 ofPod("requireZoneSpread", "spec.topologySpreadConstraints", "DoNotSchedule", ALONE),
-                ofPod("requireNodeSpread", "spec.affinity.podAntiAffinity", "hostname", ALONE, SURGE),
+                ofPod(
+                        "requireNodeSpread",
+                        "spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution",
+                        "hostname",
+                        ALONE,
+                        SURGE),
                 ofPod("editPods", "spec.hostAliases", "192.0.2.1"),
                 ofPod("editPods", "metadata.annotations", "edited"),
                 ofContainer("editPods", "terminationMessagePath", "edited"),
