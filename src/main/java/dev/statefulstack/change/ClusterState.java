@@ -203,7 +203,7 @@ final class ClusterState {
         }
     }
 
-    /** Adjusts the rollout verdicts to the live status of each StatefulSet. */
+    /** Adjusts the rollout verdicts to the live status of each StatefulSet, and of its pods. */
     List<Verdict> withLiveStatus(List<Verdict> verdicts) {
         Map<String, Document> sets = new HashMap<>();
         for (Kept each : kept) {
@@ -213,6 +213,10 @@ final class ClusterState {
         }
         List<Verdict> all = new ArrayList<>();
         for (Verdict verdict : verdicts) {
+            if (verdict.rule().equals(TemplateChange.MAY_STAY_PENDING)) {
+                RequiredSpread.withPods(verdict, pods.values()).ifPresent(all::add);
+                continue;
+            }
             Document stored = sets.get(verdict.spot().object().document().key());
             all.add(
                     stored != null && verdict.effect() == Effect.ROLLS

@@ -23,6 +23,12 @@ final class TemplateChange {
             "with the strategy OnDelete, a pod gets the new template only when it is deleted",
             "kubernetes/kubernetes pkg/controller/statefulset/stateful_set_control.go updateStatefulSet");
 
+    static final Rule MAY_STAY_PENDING = Rule.warning(
+            "sts-spread-may-block",
+            "a restarted pod stays Pending if it shares its node with another member, and its volume is tied to that node or no"
+                    + " other node is free",
+            "kubernetes/kubernetes pkg/scheduler/framework/plugins/interpodaffinity/filtering.go, podtopologyspread/filtering.go");
+
     /** More would hide the verdicts that matter. */
     private static final int SHOWN = 20;
 
@@ -36,6 +42,7 @@ final class TemplateChange {
         Workload after = set.after();
         Rollout rollout = Rollout.of(set.before(), after, subject.kubernetes());
         Spot spot = spot(subject, differences);
+        RequiredSpread.check(subject, set, spot);
         if (after.isOnDelete()) {
             subject.add(
                     Effect.IN_PLACE,

@@ -2,6 +2,7 @@ package dev.statefulstack.internal.ops.cluster;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.KubectlOutput;
+import dev.statefulstack.change.RequiredSpread;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.StuckPods;
 import dev.statefulstack.change.UnusableInputException;
@@ -158,6 +159,7 @@ public final class Cluster {
                 .forEach(each -> withPods.add(each.namespace()));
         stored.documents().stream().filter(StuckPods::mayExist).forEach(each -> withPods.add(each.namespace()));
         withPods.addAll(ofChangedExternalApplications(stored, version));
+        withPods.addAll(ofRequiredSpreads(stored, version));
         for (String namespace : withPods) {
             printed.add(pods(namespace));
         }
@@ -174,6 +176,19 @@ public final class Cluster {
                 .filter(ExternalPods::areIn)
                 .filter(each -> PodPatch.hasOtherSettings(live.getOrDefault(each.key(), each), each))
                 .map(Document::namespace)
+                .toList();
+    }
+
+    /** Returns the namespaces of the StatefulSets whose members must newly run on different nodes. */
+    private static List<String> ofRequiredSpreads(Snapshot stored, Snapshot version) {
+        Map<String, List<Workload>> wanted =
+                Workload.statefulSetsIn(version.documents()).stream().collect(Collectors.groupingBy(Workload::name));
+        return Workload.statefulSetsIn(stored.documents()).stream()
+                .filter(live -> wanted.getOrDefault(live.name(), List.of()).stream()
+                        .filter(set ->
+                                set.namespace().isEmpty() || set.namespace().equals(live.namespace()))
+                        .anyMatch(set -> RequiredSpread.isAdded(live, set)))
+                .map(Workload::namespace)
                 .toList();
     }
 
