@@ -2101,6 +2101,23 @@ spec:
           - key: ca.crt
             path: ca.crt
           secretName: s3-ca
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: cassandra
+                  app.kubernetes.io/name: cassandra
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: cassandra
+                  app.kubernetes.io/name: cassandra
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
@@ -2110,13 +2127,6 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            app.kubernetes.io/instance: cassandra
-            app.kubernetes.io/name: cassandra
-        maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
       - labelSelector:
           matchLabels:
             app.kubernetes.io/instance: cassandra

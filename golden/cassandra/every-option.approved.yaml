@@ -890,6 +890,16 @@ spec:
           name: orders-gate
       imagePullSecrets:
       - name: registry-credentials
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: orders
+                  app.kubernetes.io/name: cassandra
+              topologyKey: kubernetes.io/hostname
+            weight: 100
       tolerations:
       - value: cassandra
         effect: NoSchedule

@@ -928,6 +928,25 @@ spec:
       - name: bootstrap-gate
         configMap:
           name: cassandra-gate
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: cassandra
+                  app.kubernetes.io/name: cassandra
+                  statefulstack.dev/dc: dc1
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: cassandra
+                  app.kubernetes.io/name: cassandra
+                  statefulstack.dev/dc: dc1
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
@@ -937,14 +956,6 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            app.kubernetes.io/instance: cassandra
-            app.kubernetes.io/name: cassandra
-            statefulstack.dev/dc: dc1
-        maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
       - labelSelector:
           matchLabels:
             app.kubernetes.io/instance: cassandra
@@ -1218,6 +1229,25 @@ spec:
       - name: bootstrap-gate
         configMap:
           name: cassandra-gate
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: cassandra
+                  app.kubernetes.io/name: cassandra
+                  statefulstack.dev/dc: dc1
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: cassandra
+                  app.kubernetes.io/name: cassandra
+                  statefulstack.dev/dc: dc1
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
@@ -1227,14 +1257,6 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            app.kubernetes.io/instance: cassandra
-            app.kubernetes.io/name: cassandra
-            statefulstack.dev/dc: dc1
-        maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
       - labelSelector:
           matchLabels:
             app.kubernetes.io/instance: cassandra
@@ -1508,6 +1530,25 @@ spec:
       - name: bootstrap-gate
         configMap:
           name: cassandra-gate
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: cassandra
+                  app.kubernetes.io/name: cassandra
+                  statefulstack.dev/dc: dc2
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: cassandra
+                  app.kubernetes.io/name: cassandra
+                  statefulstack.dev/dc: dc2
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
@@ -1517,14 +1558,6 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            app.kubernetes.io/instance: cassandra
-            app.kubernetes.io/name: cassandra
-            statefulstack.dev/dc: dc2
-        maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
       - labelSelector:
           matchLabels:
             app.kubernetes.io/instance: cassandra
@@ -1798,6 +1831,25 @@ spec:
       - name: bootstrap-gate
         configMap:
           name: cassandra-gate
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: cassandra
+                  app.kubernetes.io/name: cassandra
+                  statefulstack.dev/dc: dc2
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: cassandra
+                  app.kubernetes.io/name: cassandra
+                  statefulstack.dev/dc: dc2
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
@@ -1807,14 +1859,6 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            app.kubernetes.io/instance: cassandra
-            app.kubernetes.io/name: cassandra
-            statefulstack.dev/dc: dc2
-        maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
       - labelSelector:
           matchLabels:
             app.kubernetes.io/instance: cassandra

@@ -867,6 +867,17 @@ spec:
       - name: bootstrap-gate
         configMap:
           name: cassandra-gate
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: cassandra
+                  app.kubernetes.io/name: cassandra
+                  statefulstack.dev/dc: dc1
+              topologyKey: kubernetes.io/hostname
+            weight: 100
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
@@ -1150,6 +1161,17 @@ spec:
       - name: bootstrap-gate
         configMap:
           name: cassandra-gate
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: cassandra
+                  app.kubernetes.io/name: cassandra
+                  statefulstack.dev/dc: dc1
+              topologyKey: kubernetes.io/hostname
+            weight: 100
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
@@ -1433,6 +1455,17 @@ spec:
       - name: bootstrap-gate
         configMap:
           name: cassandra-gate
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: cassandra
+                  app.kubernetes.io/name: cassandra
+                  statefulstack.dev/dc: dc1
+              topologyKey: kubernetes.io/hostname
+            weight: 100
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch

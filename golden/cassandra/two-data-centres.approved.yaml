@@ -929,6 +929,25 @@ spec:
       - name: bootstrap-gate
         configMap:
           name: cassandra-gate
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: cassandra
+                  app.kubernetes.io/name: cassandra
+                  statefulstack.dev/dc: dc1
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: cassandra
+                  app.kubernetes.io/name: cassandra
+                  statefulstack.dev/dc: dc1
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
@@ -938,14 +957,6 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            app.kubernetes.io/instance: cassandra
-            app.kubernetes.io/name: cassandra
-            statefulstack.dev/dc: dc1
-        maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
       - labelSelector:
           matchLabels:
             app.kubernetes.io/instance: cassandra
@@ -1218,6 +1229,25 @@ spec:
       - name: bootstrap-gate
         configMap:
           name: cassandra-gate
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: cassandra
+                  app.kubernetes.io/name: cassandra
+                  statefulstack.dev/dc: dc1
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: cassandra
+                  app.kubernetes.io/name: cassandra
+                  statefulstack.dev/dc: dc1
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
@@ -1227,14 +1257,6 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            app.kubernetes.io/instance: cassandra
-            app.kubernetes.io/name: cassandra
-            statefulstack.dev/dc: dc1
-        maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
       - labelSelector:
           matchLabels:
             app.kubernetes.io/instance: cassandra
@@ -1507,6 +1529,25 @@ spec:
       - name: bootstrap-gate
         configMap:
           name: cassandra-gate
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: cassandra
+                  app.kubernetes.io/name: cassandra
+                  statefulstack.dev/dc: dc1
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: cassandra
+                  app.kubernetes.io/name: cassandra
+                  statefulstack.dev/dc: dc1
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
@@ -1516,14 +1557,6 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            app.kubernetes.io/instance: cassandra
-            app.kubernetes.io/name: cassandra
-            statefulstack.dev/dc: dc1
-        maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
       - labelSelector:
           matchLabels:
             app.kubernetes.io/instance: cassandra
@@ -1796,6 +1829,25 @@ spec:
       - name: bootstrap-gate
         configMap:
           name: cassandra-gate
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: cassandra
+                  app.kubernetes.io/name: cassandra
+                  statefulstack.dev/dc: dc2
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: cassandra
+                  app.kubernetes.io/name: cassandra
+                  statefulstack.dev/dc: dc2
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
@@ -1805,14 +1857,6 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            app.kubernetes.io/instance: cassandra
-            app.kubernetes.io/name: cassandra
-            statefulstack.dev/dc: dc2
-        maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
       - labelSelector:
           matchLabels:
             app.kubernetes.io/instance: cassandra
@@ -2085,6 +2129,25 @@ spec:
       - name: bootstrap-gate
         configMap:
           name: cassandra-gate
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: cassandra
+                  app.kubernetes.io/name: cassandra
+                  statefulstack.dev/dc: dc2
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: cassandra
+                  app.kubernetes.io/name: cassandra
+                  statefulstack.dev/dc: dc2
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
@@ -2094,14 +2157,6 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            app.kubernetes.io/instance: cassandra
-            app.kubernetes.io/name: cassandra
-            statefulstack.dev/dc: dc2
-        maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
       - labelSelector:
           matchLabels:
             app.kubernetes.io/instance: cassandra
@@ -2374,6 +2429,25 @@ spec:
       - name: bootstrap-gate
         configMap:
           name: cassandra-gate
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: cassandra
+                  app.kubernetes.io/name: cassandra
+                  statefulstack.dev/dc: dc2
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: cassandra
+                  app.kubernetes.io/name: cassandra
+                  statefulstack.dev/dc: dc2
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
@@ -2383,14 +2457,6 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            app.kubernetes.io/instance: cassandra
-            app.kubernetes.io/name: cassandra
-            statefulstack.dev/dc: dc2
-        maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
       - labelSelector:
           matchLabels:
             app.kubernetes.io/instance: cassandra

@@ -1976,6 +1976,25 @@ spec:
       - name: members
         configMap:
           name: db-members
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: db
+                  app.kubernetes.io/name: postgresql
+                  statefulstack.dev/patroni: db-patroni
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: db
+                  app.kubernetes.io/name: postgresql
+                  statefulstack.dev/patroni: db-patroni
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       securityContext:
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
@@ -1985,14 +2004,6 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            app.kubernetes.io/instance: db
-            app.kubernetes.io/name: postgresql
-            statefulstack.dev/patroni: db-patroni
-        maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
       - labelSelector:
           matchLabels:
             app.kubernetes.io/instance: db

@@ -103,18 +103,28 @@ spec:
           capabilities:
             drop:
             - ALL
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: my-app
+                  app.kubernetes.io/name: my-app
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: my-app
+                  app.kubernetes.io/name: my-app
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       securityContext:
         runAsNonRoot: true
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            app.kubernetes.io/instance: my-app
-            app.kubernetes.io/name: my-app
-        maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
       - labelSelector:
           matchLabels:
             app.kubernetes.io/instance: my-app

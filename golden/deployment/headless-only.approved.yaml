@@ -91,18 +91,28 @@ spec:
             port: 50051
           periodSeconds: 5
           timeoutSeconds: 5
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: grpc-service
+                  app.kubernetes.io/name: grpc-service
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: grpc-service
+                  app.kubernetes.io/name: grpc-service
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       securityContext:
         runAsNonRoot: true
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            app.kubernetes.io/instance: grpc-service
-            app.kubernetes.io/name: grpc-service
-        maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
       - labelSelector:
           matchLabels:
             app.kubernetes.io/instance: grpc-service

@@ -2086,6 +2086,25 @@ spec:
               items:
               - key: secret-access-key
                 path: s3.client.statefulstack_store.secret_key
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: search
+                  app.kubernetes.io/instance: search
+                  app.kubernetes.io/name: elasticsearch
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: search
+                  app.kubernetes.io/instance: search
+                  app.kubernetes.io/name: elasticsearch
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       securityContext:
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
@@ -2095,14 +2114,6 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            app.kubernetes.io/component: search
-            app.kubernetes.io/instance: search
-            app.kubernetes.io/name: elasticsearch
-        maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
       - labelSelector:
           matchLabels:
             app.kubernetes.io/component: search

@@ -708,6 +708,25 @@ spec:
       - name: bootstrap-gate
         configMap:
           name: elasticsearch-gate
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: elasticsearch
+                  app.kubernetes.io/instance: elasticsearch
+                  app.kubernetes.io/name: elasticsearch
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: elasticsearch
+                  app.kubernetes.io/instance: elasticsearch
+                  app.kubernetes.io/name: elasticsearch
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       securityContext:
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
@@ -717,14 +736,6 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            app.kubernetes.io/component: elasticsearch
-            app.kubernetes.io/instance: elasticsearch
-            app.kubernetes.io/name: elasticsearch
-        maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
       - labelSelector:
           matchLabels:
             app.kubernetes.io/component: elasticsearch

@@ -738,6 +738,17 @@ spec:
           name: search-gate
       imagePullSecrets:
       - name: registry-credentials
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: search-master
+                  app.kubernetes.io/instance: search
+                  app.kubernetes.io/name: elasticsearch
+              topologyKey: kubernetes.io/hostname
+            weight: 100
       tolerations:
       - value: search
         effect: NoSchedule
@@ -1057,6 +1068,17 @@ spec:
           name: search-gate
       imagePullSecrets:
       - name: registry-credentials
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: search-data
+                  app.kubernetes.io/instance: search
+                  app.kubernetes.io/name: elasticsearch
+              topologyKey: kubernetes.io/hostname
+            weight: 100
       tolerations:
       - value: search
         effect: NoSchedule

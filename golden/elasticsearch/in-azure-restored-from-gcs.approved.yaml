@@ -1924,6 +1924,25 @@ spec:
               items:
               - key: service-account-key
                 path: gcs.client.statefulstack_source.credentials_file
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: search
+                  app.kubernetes.io/instance: search
+                  app.kubernetes.io/name: elasticsearch
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: search
+                  app.kubernetes.io/instance: search
+                  app.kubernetes.io/name: elasticsearch
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       securityContext:
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
@@ -1933,14 +1952,6 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            app.kubernetes.io/component: search
-            app.kubernetes.io/instance: search
-            app.kubernetes.io/name: elasticsearch
-        maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
       - labelSelector:
           matchLabels:
             app.kubernetes.io/component: search

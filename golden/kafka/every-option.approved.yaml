@@ -727,6 +727,16 @@ spec:
           name: orders-gate
       imagePullSecrets:
       - name: registry-credentials
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: orders
+                  app.kubernetes.io/name: kafka
+              topologyKey: kubernetes.io/hostname
+            weight: 100
       tolerations:
       - value: kafka
         effect: NoSchedule

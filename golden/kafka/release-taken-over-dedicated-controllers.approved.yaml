@@ -724,6 +724,27 @@ spec:
       - name: bootstrap-gate
         configMap:
           name: kafka-gate
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: controller-eligible
+                  app.kubernetes.io/instance: kafka
+                  app.kubernetes.io/name: kafka
+                  app.kubernetes.io/part-of: kafka
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: controller-eligible
+                  app.kubernetes.io/instance: kafka
+                  app.kubernetes.io/name: kafka
+                  app.kubernetes.io/part-of: kafka
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       securityContext:
         fsGroup: 1001
         fsGroupChangePolicy: OnRootMismatch
@@ -733,15 +754,6 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            app.kubernetes.io/component: controller-eligible
-            app.kubernetes.io/instance: kafka
-            app.kubernetes.io/name: kafka
-            app.kubernetes.io/part-of: kafka
-        maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
       - labelSelector:
           matchLabels:
             app.kubernetes.io/component: controller-eligible
@@ -998,6 +1010,27 @@ spec:
       - name: bootstrap-gate
         configMap:
           name: kafka-gate
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: broker
+                  app.kubernetes.io/instance: kafka
+                  app.kubernetes.io/name: kafka
+                  app.kubernetes.io/part-of: kafka
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: broker
+                  app.kubernetes.io/instance: kafka
+                  app.kubernetes.io/name: kafka
+                  app.kubernetes.io/part-of: kafka
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       securityContext:
         fsGroup: 1001
         fsGroupChangePolicy: OnRootMismatch
@@ -1007,15 +1040,6 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            app.kubernetes.io/component: broker
-            app.kubernetes.io/instance: kafka
-            app.kubernetes.io/name: kafka
-            app.kubernetes.io/part-of: kafka
-        maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
       - labelSelector:
           matchLabels:
             app.kubernetes.io/component: broker

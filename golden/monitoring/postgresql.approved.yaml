@@ -1065,6 +1065,25 @@ spec:
       - name: members
         configMap:
           name: postgresql-members
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: postgresql
+                  app.kubernetes.io/name: postgresql
+                  statefulstack.dev/patroni: postgresql-patroni
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: postgresql
+                  app.kubernetes.io/name: postgresql
+                  statefulstack.dev/patroni: postgresql-patroni
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       securityContext:
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
@@ -1074,14 +1093,6 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            app.kubernetes.io/instance: postgresql
-            app.kubernetes.io/name: postgresql
-            statefulstack.dev/patroni: postgresql-patroni
-        maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
       - labelSelector:
           matchLabels:
             app.kubernetes.io/instance: postgresql

@@ -2653,6 +2653,25 @@ spec:
           - key: ca.crt
             path: ca.crt
           secretName: s3-ca
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: shop
+                  app.kubernetes.io/name: postgresql
+                  statefulstack.dev/patroni: shop-patroni
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: shop
+                  app.kubernetes.io/name: postgresql
+                  statefulstack.dev/patroni: shop-patroni
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       securityContext:
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
@@ -2662,14 +2681,6 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            app.kubernetes.io/instance: shop
-            app.kubernetes.io/name: postgresql
-            statefulstack.dev/patroni: shop-patroni
-        maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
       - labelSelector:
           matchLabels:
             app.kubernetes.io/instance: shop

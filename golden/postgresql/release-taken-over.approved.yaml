@@ -996,6 +996,27 @@ spec:
       - name: members
         configMap:
           name: shop-postgresql-members
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: primary
+                  app.kubernetes.io/instance: shop
+                  app.kubernetes.io/name: postgresql
+                  statefulstack.dev/patroni: shop-postgresql-patroni
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: primary
+                  app.kubernetes.io/instance: shop
+                  app.kubernetes.io/name: postgresql
+                  statefulstack.dev/patroni: shop-postgresql-patroni
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       securityContext:
         fsGroup: 1001
         fsGroupChangePolicy: OnRootMismatch
@@ -1005,15 +1026,6 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            app.kubernetes.io/component: primary
-            app.kubernetes.io/instance: shop
-            app.kubernetes.io/name: postgresql
-            statefulstack.dev/patroni: shop-postgresql-patroni
-        maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
       - labelSelector:
           matchLabels:
             app.kubernetes.io/component: primary

@@ -1044,6 +1044,23 @@ spec:
               items:
               - key: users.json
                 path: etc.rabbitmq.definitions.2-users.json
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: broker
+                  app.kubernetes.io/name: rabbitmq
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: broker
+                  app.kubernetes.io/name: rabbitmq
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
@@ -1053,13 +1070,6 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            app.kubernetes.io/instance: broker
-            app.kubernetes.io/name: rabbitmq
-        maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
       - labelSelector:
           matchLabels:
             app.kubernetes.io/instance: broker

@@ -935,6 +935,25 @@ spec:
       - name: members
         configMap:
           name: cache-members
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: server
+                  app.kubernetes.io/instance: cache
+                  app.kubernetes.io/name: valkey
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: server
+                  app.kubernetes.io/instance: cache
+                  app.kubernetes.io/name: valkey
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
@@ -944,14 +963,6 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            app.kubernetes.io/component: server
-            app.kubernetes.io/instance: cache
-            app.kubernetes.io/name: valkey
-        maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
       - labelSelector:
           matchLabels:
             app.kubernetes.io/component: server
@@ -1112,6 +1123,25 @@ spec:
       - name: members
         configMap:
           name: cache-members
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: sentinel
+                  app.kubernetes.io/instance: cache
+                  app.kubernetes.io/name: valkey
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: sentinel
+                  app.kubernetes.io/instance: cache
+                  app.kubernetes.io/name: valkey
+              topologyKey: topology.kubernetes.io/zone
+            weight: 100
       securityContext:
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
@@ -1121,14 +1151,6 @@ spec:
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
-      - labelSelector:
-          matchLabels:
-            app.kubernetes.io/component: sentinel
-            app.kubernetes.io/instance: cache
-            app.kubernetes.io/name: valkey
-        maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
-        whenUnsatisfiable: ScheduleAnyway
       - labelSelector:
           matchLabels:
             app.kubernetes.io/component: sentinel
