@@ -141,7 +141,7 @@ restores_here() {
 
 command_backup() {
   use store
-  open_catalog create
+  create_or_await_catalog
   await 'the servers' is_ready
   history=$(current_history)
   local existing=''

@@ -70,6 +70,25 @@ open_catalog() {
   esac
 }
 
+# Opens the stack's catalog for a backup. "restic init" takes no lock, and two at once can leave a repository that never opens. So
+# only the first backup's Job creates the catalog, and the other Jobs wait for it. Each change of the store has its own such Job,
+# but all of them read this ConfigMap.
+create_or_await_catalog() {
+  if [ -n "${CREATES_CATALOG-}" ]; then
+    [ "$CREATES_CATALOG" = "$store_digest" ] || fail 'this Job is for other settings of the store: apply all manifests'
+    open_catalog create
+    return
+  fi
+  local end=$(($(date +%s) + 600)) is_waiting=''
+  while open_catalog optional; [ -z "$has_catalog" ]; do
+    [ "$(date +%s)" -lt "$end" ] ||
+      fail "$location has no catalog, which only the stack's first-backup Job creates: delete that Job, and apply the manifests again"
+    [ -n "$is_waiting" ] || say 'waiting for the first-backup Job to create the catalog'
+    is_waiting=yes
+    sleep 5
+  done
+}
+
 # upload DIRECTORY HOST TAGS. restic compares with the last snapshot of the same host.
 upload() { (cd "$1" && locked backup --host "$2" --group-by host --ignore-ctime --tag "$3" .); }
 

@@ -192,10 +192,7 @@ final class BackupChange {
         return waits;
     }
 
-    /**
-     * The Job of the first backup runs again when its pod changes, as with another Secret. Both Jobs would then create the catalog.
-     * {@code restic init} takes no lock, and two at once can leave a repository that no longer opens.
-     */
+    /** The Job of the first backup creates the catalog. It takes no backup if the stack returns to a location that has some. */
     private List<Action> firstBackupEnds(Document cronJob) {
         return Workload.in(versions.after().ofStack(cronJob.stackId())).stream()
                 .filter(job -> BackupJobs.purpose(job).equals(BackupPaths.FIRST_BACKUP))

@@ -13,6 +13,7 @@ import dev.statefulstack.internal.model.stack.SecurePaths;
 import dev.statefulstack.internal.model.stack.Storage;
 import dev.statefulstack.internal.model.stack.Task;
 import dev.statefulstack.internal.text.values.ImageReference;
+import dev.statefulstack.internal.text.values.Sha256;
 import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.plan.Env;
@@ -123,12 +124,8 @@ record BackupFiles(BackupMethod method, Settings settings, String option) {
                     .append(setting(
                             "test_seconds", Integer.toString(backup.schedule().sampleSeconds())))
                     .append(setting("version", series()))
-                    .append(function(
-                            "store",
-                            backup.store(),
-                            BackupPaths.STORE,
-                            settings.target().namespace(),
-                            settings.name()));
+                    .append(setting("store_digest", storeDigest(backup)))
+                    .append(storeFunction(backup));
         }
         if (restore != null) {
             text.append(setting("wanted_time", Objects.requireNonNullElse(restore.time(), "")))
@@ -138,6 +135,20 @@ record BackupFiles(BackupMethod method, Settings settings, String option) {
                             "source", restore.store(), BackupPaths.SOURCE, restore.namespace(), restore.name()));
         }
         return text.toString();
+    }
+
+    /** Returns the variable that lets one Job create the catalog. It names the store, so a move gets a new Job. */
+    Env catalogCreator(BackupSettings backup) {
+        return Env.of("CREATES_CATALOG", storeDigest(backup));
+    }
+
+    private String storeDigest(BackupSettings backup) {
+        return Sha256.hex(storeFunction(backup), 6);
+    }
+
+    private String storeFunction(BackupSettings backup) {
+        return function(
+                "store", backup.store(), BackupPaths.STORE, settings.target().namespace(), settings.name());
     }
 
     /** A patch release keeps the format of the data. */

@@ -125,7 +125,7 @@ final class BackupModeler {
                 .withStorage(group.storage().with(files.volumes(hasAgent ? backup : null, restore)));
     }
 
-    /** The first backup shows at once whether the store works. */
+    /** The first backup creates the catalog, and shows at once whether the store works. */
     private List<Task> tasks(BackupSettings backup) {
         Storage volumes =
                 files.volumes(backup, null).with(new Storage(List.of(), List.of(), List.of(BackupFiles.ACCOUNT)));
@@ -149,7 +149,9 @@ final class BackupModeler {
         List<Env> ca = List.of(BackupFiles.KUBERNETES_CA);
         BackupSchedule schedule = backup.schedule();
         return List.of(
-                task(BackupPaths.FIRST_BACKUP, List.of("backup", "first"), ca, withDump, ofBackup),
+                with(
+                        task(BackupPaths.FIRST_BACKUP, List.of("backup", "first"), ca, withDump, ofBackup),
+                        files.catalogCreator(backup)),
                 scheduled(
                         task(BackupPaths.BACKUP, List.of("backup"), ca, withDump, ofBackup),
                         schedule.ofBackup(settings.minute()),

@@ -145,14 +145,18 @@ class WrongTargetTest {
 
         assertThat(risks(change)).containsExactly("backup-location-changed");
         assertThat(change.text()).contains("from s3://backups/production/shop/db at https://", "s3://backups/staging/");
-        Step last = change.steps().getLast();
-        assertThat(String.join("\n", last.commands()))
+        Step first = change.steps().stream()
+                .filter(step -> step.key().equals("backup-in-new-location"))
+                .findFirst()
+                .orElseThrow();
+        assertThat(String.join("\n", first.commands()))
                 .containsSubsequence(
                         "exec db-2 -c backup-agent",
                         "exec db-0 -c backup-agent",
+                        "job/db-first-backup-",
                         "create job db-backup-new-location --from=cronjob/db-backup",
                         "wait --for=condition=Complete");
-        assertThat(last.actions()).last().matches(Action::needsPrevious);
+        assertThat(first.actions()).last().matches(Action::needsPrevious);
         assertThat(change.appliedBy(new Applier(Applier.Tool.FLUX, true)).procedure())
                 .containsSubsequence("Merge the change", "Take the first backup")
                 .doesNotContain("Pause");

@@ -3,12 +3,16 @@ package dev.statefulstack.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Backup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -65,6 +69,55 @@ class BackupScriptsTest {
 
         assertThat(run(postgreSql(AMAZON), restic, IRSA + "use store; open_catalog create; cat done"))
                 .isEqualTo(outcome);
+    }
+
+    /** The catalog appears after 20 s, or never. The clock moves only while the script sleeps. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            own   | 9999 | init opened
+            other | 9999 | error: this Job is for other settings of the store.*
+            none  | 20   | waiting for the first-backup Job to create the catalog opened
+            none  | 0    | opened
+            none  | 9999 | waiting .* error: .* has no catalog, .*: delete that Job, and apply the manifests again
+            """)
+    void onlyTheFirstBackupOfThisStoreCreatesTheCatalog(String job, int appears, String outcome)
+            throws IOException, InterruptedException {
+        Backup store = AMAZON.endpoint("https://s3.example.com");
+        String creator = switch (job) {
+            case "own" -> creators(store).getFirst();
+            case "other" -> creators(store.endpoint("https://old.example.com")).getFirst();
+            default -> "";
+        };
+        String restic =
+                "case $* in *' init') echo init >created ;; *) [ $(cat clock) -ge " + appears + " ] || exit 10 ;; esac";
+        String clock =
+                "echo 0 >clock; : >created; date() { cat clock; }; sleep() { echo $(($(cat clock) + 4 * $1)) >clock; }; ";
+
+        String said = run(
+                postgreSql(store),
+                restic,
+                IRSA + clock + "CREATES_CATALOG=" + creator
+                        + "; use store; create_or_await_catalog; cat created; echo opened");
+
+        assertThat(said.replace('\n', ' ')).matches(outcome);
+        assertThat(folder.resolve("created")).hasContent(job.equals("own") ? "init" : "");
+    }
+
+    @Test
+    void oneJobMayCreateItAndAMoveHasAnother() {
+        assertThat(creators(AMAZON))
+                .hasSize(1)
+                .isEqualTo(creators(AMAZON.keep(3).hourly()))
+                .isNotEqualTo(creators(AMAZON.region("eu-west-1")));
+    }
+
+    private static List<String> creators(Backup store) {
+        return Workload.in(Snapshot.ofText("db.yaml", postgreSql(store)).documents()).stream()
+                .flatMap(workload -> workload.allContainersWithAgent().stream())
+                .flatMap(container -> Nodes.maps(container, "env").stream())
+                .filter(variable -> Nodes.text(variable, "name").equals("CREATES_CATALOG"))
+                .map(variable -> Nodes.text(variable, "value"))
+                .toList();
     }
 
     @ParameterizedTest
