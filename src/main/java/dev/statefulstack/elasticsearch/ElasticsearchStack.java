@@ -452,6 +452,12 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
         return ElasticsearchBackup.gap(store);
     }
 
+    /** The nodes write their snapshots themselves, and have no client-side encryption. */
+    @Override
+    protected boolean encryptsBackups() {
+        return false;
+    }
+
     @Override
     protected BackupMethod backupMethod(Settings settings, StackModel model) {
         return ElasticsearchBackup.method(settings, model);

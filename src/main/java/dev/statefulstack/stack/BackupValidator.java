@@ -17,6 +17,11 @@ final class BackupValidator extends ChecksBase {
     private static final Rule STORE = Rule.warning(
             "backup-store-unusual", "the backup or the restore most likely cannot reach the bucket", "statefulstack");
 
+    private static final Rule NOT_ENCRYPTED = Rule.error(
+            "backup-not-encrypted",
+            "unless the store encrypts at rest, whoever gets its disks can read all data",
+            "statefulstack");
+
     private static final int MOST_DAYS = 36_500;
 
     private static final String TIME =
@@ -59,6 +64,16 @@ final class BackupValidator extends ChecksBase {
 
     private void backup(Setting<?> call, BackupSettings backup) {
         store(call, backup.store());
+        if (!server.encryptsBackups()
+                && backup.store().check().stream().noneMatch(BackupStore.Remark::isError)
+                && !backup.store().isKnownToEncrypt()) {
+            add(
+                    NOT_ENCRYPTED,
+                    call,
+                    "the passphrase does not encrypt this system's backups, and the store is not known to",
+                    "enable encryption for the bucket, and then call .allow(\"" + NOT_ENCRYPTED.id()
+                            + "\", reason) on this stack");
+        }
         BackupRetention retention = backup.retention();
         if (retention.count() < 1) {
             add(BACKUP_ILLEGAL, call, "keep(" + retention.count() + ") would leave no backup", "call .keep(1) or more");

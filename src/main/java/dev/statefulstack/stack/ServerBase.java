@@ -123,6 +123,11 @@ public abstract class ServerBase<S extends ServerBase<S>> extends BuiltInBase<S>
         return null;
     }
 
+    /** Returns whether the store's passphrase encrypts the data in the backups. */
+    protected boolean encryptsBackups() {
+        return true;
+    }
+
     /** Returns the DNS names of a proxy that shows clients the servers' certificate. */
     protected List<String> proxyNames(Settings settings) {
         return List.of();

@@ -59,6 +59,7 @@ record Edits<S extends ServerBase<S>>(
                                             .tls("db-tls")
                                             .adminPassword("db-admin", "password")
                                             .bootstrapped()
+                                            .allow("backup-not-encrypted", "it is a test")
                                             .backup(HERE),
                                     5,
                                     "docker.elastic.co/elasticsearch/elasticsearch:%s",

@@ -85,6 +85,7 @@ public class ElasticsearchGoldenTest implements Golden.Cases {
                         .namespace("production")
                         .secure()
                         .backup(store)
+                        .allow("backup-not-encrypted", "the bucket has server-side encryption")
                         .restoredFrom(store.of("production", "old").at("2026-12-26T07:44:13Z")));
         cases.put(
                 "in-azure-restored-from-gcs",

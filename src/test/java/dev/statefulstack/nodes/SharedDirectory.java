@@ -52,7 +52,8 @@ public final class SharedDirectory {
     }
 
     public static ElasticsearchStack mountedIn(ElasticsearchStack stack) {
-        return stack.edit(
+        return stack.allow("backup-not-encrypted", "it is a test")
+                .edit(
                         ConfigMap.class,
                         stack.name() + "-backup",
                         scripts -> scripts.getData().merge("system.sh", REPOSITORY, String::concat))

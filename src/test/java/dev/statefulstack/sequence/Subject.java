@@ -177,6 +177,7 @@ record Subject(String name, List<Setting> settings, List<String> commands, Funct
                         .initialReplicas(3)
                         .bootstrapped()
                         .replicas(search.number("replicas"))
+                        .allow("backup-not-encrypted", "it is a test")
                         .backup(backup("first")));
     }
 

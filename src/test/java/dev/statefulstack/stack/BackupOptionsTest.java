@@ -1,6 +1,7 @@
 package dev.statefulstack.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.statefulstack.Changes;
 import dev.statefulstack.StatefulStack;
@@ -129,6 +130,46 @@ class BackupOptionsTest {
                 new Object[] {ETCD.backup(Backup.toS3("s3://s3.example.com/backups", "s3-keys")), store},
                 new Object[] {ETCD.backup(dotted.endpoint("https://store.example.com:9000")), store},
                 new Object[] {ETCD.backup(dotted), ""});
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "https://s3.example.com, true",
+        "https://s3.amazonaws.com.example.com, true",
+        "https://s3-1234.eu-central-1.elb.amazonaws.com, true",
+        "https://s3-1234.elb.eu-central-1.amazonaws.com, true",
+        "https://ec2-192-0-2-1.compute-1.amazonaws.com:9000, true",
+        "https://s3-fips.us-east-1.amazonaws.com, false",
+        "https://bucket.vpce-1a2b.s3.eu-central-1.vpce.amazonaws.com, false",
+        "https://s3.cn-north-1.amazonaws.com.cn, false",
+        "https://storage.googleapis.com, false"
+    })
+    void aBackupThatNothingIsKnownToEncryptMustBeAllowed(String endpoint, boolean isRefused) {
+        String rule = "backup-not-encrypted";
+        Backup store = STORE.endpoint(endpoint);
+        var search = StatefulStack.elasticsearch("search").namespace("shop").secure();
+
+        assertThat(search.backup(store).findings().stream()
+                        .anyMatch(each -> each.id().equals(rule) && each.severity() == Severity.ERROR))
+                .isEqualTo(isRefused);
+        assertThat(List.<AnyStack>of(
+                        search.backup(store).allow(rule, "the bucket has SSE"),
+                        search.backup(STORE),
+                        search.backup(AZURE),
+                        search.restoredFrom(store.of("shop", "old").at("2026-12-26T07:44:13Z")),
+                        ETCD.backup(store)))
+                .allSatisfy(stack -> assertThat(stack.findings()).noneMatch(each -> each.severity() == Severity.ERROR));
+    }
+
+    @Test
+    void soMustThatOfAnEnvironment() {
+        Environment shop = Environment.only(
+                        StatefulStack.elasticsearch("search").namespace("shop"))
+                .secure()
+                .backup(STORE.endpoint("https://s3.example.com"));
+
+        assertThatThrownBy(shop::yaml).hasMessageContaining(".allow(\"backup-not-encrypted\", reason)");
+        assertThat(shop.development().yaml()).contains("kind: StatefulSet");
     }
 
     @ParameterizedTest

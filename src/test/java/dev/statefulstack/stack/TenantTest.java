@@ -163,7 +163,7 @@ class TenantTest {
     @ParameterizedTest
     @MethodSource("dev.statefulstack.stack.EveryOptionTest#servers")
     void onlyBackupsAndPatroniLeaveTheNamespace(StackBase<?> server) {
-        AnyStack stack = Environment.only(server)
+        AnyStack stack = Environment.only(server.allow("backup-not-encrypted", "it is a test"))
                 .secure()
                 .backup(STORE)
                 .monitoring(Prometheus.operator())
@@ -184,6 +184,7 @@ class TenantTest {
                         StatefulStack.elasticsearch("search")
                                 .namespace("shop")
                                 .secure()
+                                .allow("backup-not-encrypted", "it is a test")
                                 .backup(STORE),
                         egress(BASIC)))
                 .contains("StatefulSet shop/search reach the backup store");

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A place in a bucket, and the credentials for it. Each kind is one class, and one script in {@code templates/backup}. */
 @Internal
@@ -74,6 +75,12 @@ public sealed interface BackupStore extends SecretKeys permits S3Store, GcsStore
 
     /** Validates the options. After an error, only {@link #secretKeys} is certain to work. */
     List<Remark> check();
+
+    /** Whether it is one of the three clouds, which encrypt every object. Another store may, and cannot be asked here. */
+    default boolean isKnownToEncrypt() {
+        return Stream.of(StoreRemarks.AMAZON, StoreRemarks.GOOGLE, StoreRemarks.AZURE)
+                .anyMatch(endpointUrl()::matches);
+    }
 
     default boolean hasKeys() {
         return options().login() != StoreOptions.Login.WORKLOAD_IDENTITY;

@@ -8,6 +8,10 @@ final class StoreRemarks {
     static final String PREFIX = "(/[A-Za-z0-9_][A-Za-z0-9._-]*+){0,32}/?";
     static final String PREFIX_RULE = "with letters, digits, dots, dashes and underscores in the prefix";
 
+    /** Not every host of amazonaws.com: a load balancer in front of another store has such a name too. */
+    static final String AMAZON =
+            "(?i)https://(?![^/]*\\.elb\\.)([^/]*\\.)?s3([.-][^/]*)?\\.amazonaws\\.com(\\.cn)?\\.?([:/].*)?";
+
     /** All spellings of each cloud's URLs that other tools accept. */
     static final String GOOGLE = "(?i)gc?s://.*|https?://[^/]*\\.googleapis\\.com\\.?([:/].*)?";
 

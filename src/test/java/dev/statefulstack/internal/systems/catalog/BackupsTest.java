@@ -72,7 +72,7 @@ class BackupsTest {
     @Test
     void itHasNoWarningAndTheEnvironmentChangesNothing() {
         ServerBase<?> both = restored(
-                backedUp(plain, STORE.endpoint("https://s3.example.com").ca("s3-ca", "ca.crt")));
+                backedUp(plain, STORE.endpoint("https://storage.googleapis.com").ca("s3-ca", "ca.crt")));
 
         assertThat(both.findings()).allMatch(finding -> finding.severity() == Severity.INFO);
         assertThat(Lint.of().text("db.yaml", both.yaml()).run().findings())
