@@ -24,6 +24,8 @@ while IFS= read -r database; do
 SELECT format('DROP PUBLICATION IF EXISTS %I', nspname),
   format('SELECT pg_terminate_backend(active_pid, 10000) FROM pg_replication_slots WHERE %s', slot),
   format('SELECT ''dropped the slot '' || slot_name || pg_drop_replication_slot(slot_name)::text FROM pg_replication_slots WHERE %s', slot),
+  CASE WHEN to_regclass(format('%I.full_identities', nspname)) IS NOT NULL
+    THEN format('DO $$BEGIN PERFORM %1$I.reset_identity(id) FROM unnest(ARRAY(SELECT id FROM %1$I.full_identities)) id; END$$', nspname) END,
   format('DROP SCHEMA %I CASCADE', nspname)
 FROM pg_namespace, format('slot_name = %L AND database = current_database()', nspname) slot
 WHERE nspowner = 'postgres'::regrole AND obj_description(oid, 'pg_namespace') = :'mark' AND nspname <> ALL (string_to_array(:'declared', ','))

@@ -20,7 +20,7 @@ record Capture(Connector connector, Database database, Records kafka) {
             throw Difference.pending("the primary has not restarted with wal_level=logical");
         }
         if (!String.join(",", database.tables("%")).equals(connector.setting("table.include.list").replace("[.]", "."))
-                || database.column("SELECT 1 WHERE to_regproc('{schema}.snapshot') IS NOT NULL").isEmpty()) {
+                || database.column("SELECT 1 WHERE to_regproc('{schema}.set_full_identity') IS NOT NULL").isEmpty()) {
             throw Difference.pending("PostgreSQL's Job has not declared its tables");
         }
         if (database.hasSlot("invalidation_reason IS NOT NULL") || (!database.hasSlot("true") && !connector.offsets().isEmpty())) {
@@ -31,6 +31,7 @@ record Capture(Connector connector, Database database, Records kafka) {
         snapshots.createTopic();
         if (!database.hasSlot("true")) {
             tables.check();
+            tables.setIdentities();
             publish();
         }
         tables.watch();
@@ -42,8 +43,10 @@ record Capture(Connector connector, Database database, Records kafka) {
             tables.checkKinds("unpublished");
             awaitTableList();
         }
+        tables.setIdentities();
         publish();
         tables.watch();
+        tables.reportPlaceholders();
         tables.reportGaps();
         tables.checkColumns();
         tables.check();

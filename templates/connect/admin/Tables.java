@@ -10,6 +10,11 @@ record Tables(Database database) {
     /** A rewrite keeps the order of the rows, so old ones are among the first. */
     private static final String SAMPLE = "(SELECT xmin, cmin FROM ONLY %s LIMIT 10000) r";
 
+    /** With an explicit value, the user has chosen to get this placeholder for unchanged long values. */
+    private static final String PLACEHOLDER = "unavailable.value.placeholder";
+
+    private static final String LOCK_NOT_AVAILABLE = "55P03";
+
     /** Throws unless each table exists and streams. */
     void check() throws Difference, SQLException {
         for (String table : database.tables("anonymous")) {
@@ -47,6 +52,43 @@ record Tables(Database database) {
         if (!refused.isEmpty()) {
             throw Difference.failure("changes would be missing, because the table " + String.join(", and the table ", refused),
                     "remove it from .captures(...), or name the plain tables that have its rows", 0);
+        }
+    }
+
+    private boolean wantsLongValues() {
+        return database.connector().setting(PLACEHOLDER).isBlank();
+    }
+
+    /** Sets REPLICA IDENTITY FULL where events need it for long values, and takes it back elsewhere. Each table is a transaction. */
+    void setIdentities() throws SQLException {
+        String wanted = "SELECT id FROM {schema}.toasted() WHERE " + wantsLongValues();
+        try {
+            for (String part : database.column(
+                    "SELECT id::oid FROM (" + wanted + " AND kind = 'd' AND {schema}.obstacle(id) IS NULL) parts ORDER BY 1")) {
+                database.column("SELECT {schema}.set_full_identity(?::oid)", part);
+            }
+            for (String part : database.column("SELECT id::oid FROM {schema}.full_identities WHERE id NOT IN (" + wanted + ")")) {
+                database.column("SELECT {schema}.reset_identity(?::oid)", part);
+            }
+        } catch (SQLException e) {
+            // A busy table must not hold up the capture. reportPlaceholders names it, and the next run tries again.
+            if (!LOCK_NOT_AVAILABLE.equals(e.getSQLState())) {
+                throw e;
+            }
+        }
+    }
+
+    /** Adds a difference for each table whose UPDATE events can lack a long value. */
+    void reportPlaceholders() throws SQLException {
+        String accept = "set the connector's " + PLACEHOLDER + " to a string that its consumers recognize";
+        for (List<String> row : database.rows("""
+                SELECT DISTINCT name, coalesce({schema}.obstacle(id), CASE WHEN kind = 'i' THEN 'has an index as its replica identity' END)
+                FROM {schema}.toasted() WHERE kind <> 'f' AND %s ORDER BY 1""".formatted(wantsLongValues()))) {
+            String what = "UPDATE events of the table " + row.get(0) + " lack unchanged long values, because ";
+            database.connector().add(row.get(1) == null
+                    ? Difference.error(what + "other transactions keep the Job from setting REPLICA IDENTITY FULL",
+                            "end the long transactions on captured tables; the CronJob tries again", 30)
+                    : Difference.warning(what + "it " + row.get(1), "change the table, or " + accept, 0));
         }
     }
 

@@ -84,6 +84,72 @@ class CaptureComparisonTest {
     }
 
     @Test
+    void anUpdateEventHasTheLongValueThatDidNotChange() throws Throwable {
+        run(this::longValues, this::obstaclesToTheFullIdentity, this::placeholdersByChoice);
+    }
+
+    private void longValues() throws Exception {
+        db.sql(
+                "CREATE TABLE notes (id int PRIMARY KEY, n int, body text); CREATE TABLE counts (id int PRIMARY KEY, n int);"
+                        + " CREATE TABLE shared (LIKE notes INCLUDING ALL); CREATE TABLE parted (LIKE notes INCLUDING ALL) PARTITION BY LIST (id);"
+                        + " CREATE TABLE parted_a PARTITION OF parted DEFAULT;"
+                        + " CREATE TABLE own (LIKE notes INCLUDING ALL); ALTER TABLE own REPLICA IDENTITY FULL;"
+                        + " CREATE ROLE orders; ALTER TABLE notes OWNER TO orders");
+        tables.addAll(List.of("public.notes", "public.counts", "public.shared", "public.parted", "public.own"));
+        declare();
+        assertThat(connect.job().log()).contains(AS_DECLARED);
+        assertThat(fullIdentities()).containsExactly("notes", "own", "parted_a", "shared");
+        for (String table : List.of("notes", "parted")) {
+            assertThat(updateEvent(table, 1))
+                    .contains(db.sql("SELECT body FROM " + table).strip());
+        }
+    }
+
+    /** With the full identity, PostgreSQL would refuse both updates. */
+    private void obstaclesToTheFullIdentity() throws Exception {
+        db.sql(
+                "SET ROLE orders; ALTER TABLE notes ADD twice int GENERATED ALWAYS AS (2 * n) STORED; UPDATE notes SET n = 5");
+        db.sql("CREATE PUBLICATION other FOR TABLE shared (id, n); UPDATE shared SET n = 5");
+        assertThat(connect.job().report())
+                .containsPattern(
+                        "warning: .*public.notes lack unchanged long values, because it has a generated column")
+                .containsPattern("warning: .*public.shared lack .* a publication with a column list");
+
+        db.sql("DROP PUBLICATION other; ALTER TABLE notes DROP twice");
+        connect.job();
+        assertThat(fullIdentities()).containsExactly("notes", "own", "parted_a", "shared");
+    }
+
+    private void placeholdersByChoice() throws Exception {
+        settings.put("unavailable.value.placeholder", "unchanged");
+        declare();
+        assertThat(connect.job().report()).doesNotContain("long values");
+        assertThat(fullIdentities()).containsExactly("own");
+        assertThat(updateEvent("shared", 2)).contains("\"body\":\"unchanged\"");
+    }
+
+    private List<String> fullIdentities() throws Exception {
+        return db.sql("SELECT relname FROM pg_class WHERE relreplident = 'f' ORDER BY 1")
+                .lines()
+                .toList();
+    }
+
+    /** Inserts a row with a value that does not compress, updates another column, and returns the new row in the event. */
+    private String updateEvent(String table, int id) throws Exception {
+        db.sql("INSERT INTO %s SELECT %d, 0, string_agg(md5(n::text), '') FROM generate_series(1, 300) n"
+                .formatted(table, id));
+        db.sql("UPDATE %s SET n = 1 WHERE id = %d".formatted(table, id));
+        connect.job();
+        List<String> events = new ArrayList<>();
+        LocalConnect.read(
+                kafka,
+                LocalConnect.STACK.topicOf(DB, "orders", "public." + table),
+                record -> events.add(String.valueOf(record.value())));
+        assertThat(events.getLast()).contains("\"op\":\"u\"");
+        return events.getLast().substring(events.getLast().indexOf("\"after\":"));
+    }
+
+    @Test
     void aSnapshotOfWideRowsFitsTheDefaultMemory() throws Throwable {
         run(() -> {
             for (String table : List.of("first", "added")) {
@@ -110,7 +176,7 @@ class CaptureComparisonTest {
                 "public.plain|CREATE TABLE %s (id int PRIMARY KEY, body text)",
                 "public.wide|CREATE TABLE %s (id int PRIMARY KEY, body text" + columns + ")",
                 "public.keyless|CREATE TABLE %s (id int, body text); ALTER TABLE %1$s REPLICA IDENTITY FULL",
-                "public.unique|CREATE TABLE %s (id int NOT NULL CONSTRAINT u UNIQUE, body text); ALTER TABLE %1$s REPLICA IDENTITY USING INDEX u",
+                "public.unique|CREATE TABLE %s (id int NOT NULL CONSTRAINT u UNIQUE, body text STORAGE PLAIN); ALTER TABLE %1$s REPLICA IDENTITY USING INDEX u",
                 "public.Order|CREATE TABLE %s (id int PRIMARY KEY, body text)",
                 "Sales-EU.order-items|CREATE SCHEMA \"Sales-EU\"; CREATE TABLE %s (id int PRIMARY KEY, body text)",
                 "public.secured|CREATE TABLE %s (id int PRIMARY KEY, body text); ALTER TABLE %1$s ENABLE ROW LEVEL SECURITY",
