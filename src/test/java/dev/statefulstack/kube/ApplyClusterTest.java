@@ -143,7 +143,9 @@ class ApplyClusterTest {
         assertThat(paused)
                 .containsSubsequence("Do this first", "s3-keys/access-key-id: ", "+ db", "+ orders", "Steps:");
         paste(paused, "  (kubectl .*)");
-        String printed = expect(0, apply("--yes shop.jsh"));
+        String printed = expect(3, apply("--yes shop.jsh"));
+        paste(printed, " {4}(kubectl .* annotate .*)");
+        expect(0, apply("--yes shop.jsh"));
 
         assertThat(printed)
                 .containsSubsequence(
@@ -152,7 +154,7 @@ class ApplyClusterTest {
                         "step 1/5",
                         "step 5/5",
                         "ready: db 3/3, orders 1/1",
-                        "applied")
+                        "the manifests are applied")
                 .containsOnlyOnce("db-login-orders")
                 .doesNotContain("Do this first");
         assertThat(printed.lines().filter(line -> line.matches(".* (created|added) +apply-empty/.*")))

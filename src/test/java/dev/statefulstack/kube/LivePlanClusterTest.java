@@ -97,6 +97,7 @@ class LivePlanClusterTest {
         run("""
                 kubectl create namespace target
                 kubectl -n target create secret generic s3 --from-literal={access-key-id,secret-access-key,passphrase}=x
+                kubectl -n target annotate secret s3 statefulstack.dev/passphrase-copied=yes
                 kubectl apply -f all.yaml
                 kubectl -n target rollout status statefulset/db
                 """);

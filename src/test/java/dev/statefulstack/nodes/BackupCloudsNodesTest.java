@@ -73,7 +73,8 @@ class BackupCloudsNodesTest {
             scenario.diagnose(false);
             run.serve("cloud", "bash", EMULATORS, cloud, scenario.folder + "/cloud");
             scenario.type("""
-                    create() { kubectl -n production create secret generic "$@" --from-literal=passphrase=long-enough-for-a-test; }
+                    create() { kubectl -n production create secret generic "$@" --from-literal=passphrase=long-enough-for-a-test &&
+                      kubectl -n production annotate secret "$1" statefulstack.dev/passphrase-copied=yes; }
                     kubectl -n production create secret generic cloud-ca --from-file=cloud/ca.crt
                     create keys $(printf -- '--from-file=cloud/%%s ' %1$s)
                     create wrong-keys $(for key in %1$s; do echo --from-file=$key=cloud/wrong-$key; done)

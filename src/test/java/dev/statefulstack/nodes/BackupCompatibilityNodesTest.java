@@ -42,6 +42,7 @@ class BackupCompatibilityNodesTest {
             run.scenario.type(
                     "kubectl -n production set env cronjob/etcd-backup cronjob/etcd-restore-test KUBERNETES_CA=renewed");
             run.takeAs("etcd-backup", "later");
+            run.forgetCopy();
             String list = run.succeeds("--now --test");
             assertThat(list).as("another CA bundle starts no history").doesNotContain("history");
             assertThat(times(list)).hasSize(4).startsWith(old.get(2));

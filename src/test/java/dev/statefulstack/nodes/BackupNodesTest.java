@@ -28,6 +28,16 @@ class BackupNodesTest {
 
     private static final String UNREADABLE = "cannot read the backup";
 
+    private static void successNeedsACopyOfThePassphrase(BackupRun run) {
+        run.forgetCopy();
+        assertThat(run.scenario.ask("status -n production").exitCode()).isOne();
+        var paused = run.scenario.run("statefulstack apply --yes manifests.yaml");
+        assertThat(paused.exitCode()).as(paused.err()).isEqualTo(3);
+        assertThat(run.scenario.type(paused.err().replaceFirst("(?s).*and confirm that:", "")))
+                .startsWith(run.scenario.secret("s3-keys", "passphrase"));
+        run.scenario.type("statefulstack status -n production");
+    }
+
     @Test
     void etcd() throws IOException {
         EtcdStack etcd = StatefulStack.etcd("etcd")
@@ -40,6 +50,7 @@ class BackupNodesTest {
         try (BackupRun run = new BackupRun("etcd")) {
             run.scenario.cannotAnswer("-- (hostname|getent) ");
             run.scenario.start(etcd.yaml());
+            successNeedsACopyOfThePassphrase(run);
             for (int i = 0; i < 5; i++) {
                 run.in("etcd-0", "etcdctl put /orders/" + i + " value-" + i);
             }

@@ -22,6 +22,8 @@ final class BackupRun implements AutoCloseable {
     private static final String S3 = Path.of("src/nodes/s3.sh").toAbsolutePath().toString();
     private static final String KEYS =
             "kubectl -n production create secret generic s3-keys --from-literal=access-key-id=test --from-literal=secret-access-key=test-secret";
+    private static final String COPIED =
+            "\nkubectl -n production annotate secret s3-keys statefulstack.dev/passphrase-copied=yes\n";
     static final String CA = "kubectl -n production create secret generic s3-ca --from-file=s3/ca.crt\n";
     private static final Pattern RESTORE =
             Pattern.compile("  restore: \\.\\w+\\(store\\.of\\(\"production\", \"([a-z-]+)\"\\)"
@@ -45,7 +47,7 @@ final class BackupRun implements AutoCloseable {
         // The cluster reaches no package server.
         RealNodes.outside("bash", S3, "install");
         serve("s3", "bash", S3, "serve", scenario.folder + "/s3");
-        scenario.type(CA + KEYS);
+        scenario.type(CA + KEYS + COPIED);
     }
 
     /** Runs a server beside the nodes until the scenario ends. It must create the file {@code NAME/ready}. */
@@ -143,13 +145,18 @@ final class BackupRun implements AutoCloseable {
                 .doesNotContain("warning");
     }
 
+    /** Takes back the confirmation that the passphrase has a copy. */
+    void forgetCopy() {
+        scenario.kubectl("annotate secret s3-keys statefulstack.dev/passphrase-copied-");
+    }
+
     /** Deletes the namespace with its volumes and passwords. Only the store's Secrets come back. */
     void loseNamespace() {
         scenario.type(
                 "kubectl -n production get secret s3-keys -o jsonpath={.data.passphrase} | base64 -d >passphrase");
         scenario.run(RealNodes.get().saveLogs());
         scenario.type(Namespace.delete());
-        scenario.type(Namespace.create() + CA + KEYS + " --from-file=passphrase");
+        scenario.type(Namespace.create() + CA + KEYS + " --from-file=passphrase" + COPIED);
     }
 
     /** Returns the names of the objects below a path of the namespace, sorted. */

@@ -127,14 +127,19 @@ class DevelopmentNodesTest {
     private static void backUpShop(Scenario scenario, String script) {
         scenario.file("access-key-id", "test");
         scenario.file("secret-access-key", "test-secret");
-        scenario.type(Pages.block(PAGE, "s3-keys"));
+        scenario.type(Pages.block(PAGE, "generic s3-keys"));
         scenario.type("kubectl -n shop create secret generic s3-ca --from-file=s3/ca.crt");
         String added = changedLines("+")
                 .replace("my-bucket", "backups")
                 .replace(
                         ".region(\"eu-central-1\")",
                         ".endpoint(\"https://s3.storage.svc.cluster.local:8333\").ca(\"s3-ca\", \"ca.crt\")");
-        applyShop(scenario, script.replace(changedLines("-"), added));
+        scenario.file("shop.jsh", script.replace(changedLines("-"), added));
+        scenario.file("manifests.yaml", scenario.type("statefulstack run shop.jsh"));
+        assertThat(scenario.run(withBuiltImages("apply shop.jsh") + " --yes 2>&1 | tee -a apply.log")
+                        .exitCode())
+                .isEqualTo(3);
+        scenario.type(Pages.block(PAGE, "passphrase-copied"));
         assertThat(scenario.type(withBuiltImages("backups --test") + " 2>&1 | tee backups.log"))
                 .containsSubsequence("shop/db: 1 backup", " passed ", "restore: .restoredFrom(");
     }

@@ -74,6 +74,10 @@ class OldJournalsTest {
         SimulatedCluster cluster = new SimulatedCluster();
         Store.parse(recorded(commit, name + ".cluster"))
                 .forEach(object -> cluster.store.objects.put(Store.key(object), object));
+        ObjectNode storeKeys = cluster.store.objects.get("secret/s3");
+        if (storeKeys != null) {
+            storeKeys.withObject("/metadata/annotations").put("statefulstack.dev/passphrase-copied", "yes");
+        }
         cluster.controllers.tick();
         return new Operator(cluster);
     }

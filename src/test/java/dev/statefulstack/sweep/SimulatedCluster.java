@@ -138,6 +138,9 @@ final class SimulatedCluster implements Kube, Timer {
             return String.join("\n", object.path("data").propertyNames());
         } else if (format.contains("capacity.storage")) {
             return text(object, "/status/capacity/storage");
+        } else if (format.contains("passphrase-copied")) {
+            return Store.name(object) + "="
+                    + text(object, "/metadata/annotations/statefulstack.dev~1passphrase-copied");
         } else if (format.contains("metadata.uid")) {
             return text(object, "/metadata/uid");
         } else if (format.contains("creationTimestamp")) {

@@ -3,12 +3,13 @@ package dev.statefulstack.internal.cli.command;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.backups.Backups;
+import dev.statefulstack.internal.ops.cluster.Cluster;
+import dev.statefulstack.internal.ops.secrets.PassphraseCopies;
 import java.time.Duration;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -66,15 +67,17 @@ final class BackupsCommand implements Callable<Integer> {
             Duration limit = SessionOptions.duration(timeout);
             List<Document> documents = input.manifests(commands.err).documents();
             boolean isSuccess = true;
-            Set<String> reminders = new LinkedHashSet<>();
-            for (Backups backups :
-                    select(Backups.in(documents, input.clusterToChange(commands.err), limit, commands.err))) {
+            Cluster cluster = input.clusterToChange(commands.err);
+            List<Backups> selected = select(Backups.in(documents, cluster, limit, commands.err));
+            for (Backups backups : selected) {
                 isSuccess &= run(backups, commands);
-                reminders.add(backups.passphraseReminder());
             }
-            reminders.stream()
-                    .filter(line -> !line.isEmpty())
-                    .forEach(line -> commands.err.println(Printable.line(line)));
+            List<Workload> cronJobs = selected.stream().map(Backups::cronJob).toList();
+            PassphraseCopies copies = PassphraseCopies.read(cluster.kube(), cronJobs);
+            cronJobs.stream()
+                    .flatMap(job -> copies.reminder(job).stream())
+                    .distinct()
+                    .forEach(line -> commands.err.println(Printable.line("note: " + line)));
             return isSuccess ? 0 : 1;
         });
     }

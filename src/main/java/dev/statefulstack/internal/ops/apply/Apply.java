@@ -15,6 +15,7 @@ import dev.statefulstack.internal.ops.engine.Survey;
 import dev.statefulstack.internal.ops.engine.Suspension;
 import dev.statefulstack.internal.ops.engine.Target;
 import dev.statefulstack.internal.ops.engine.User;
+import dev.statefulstack.internal.ops.secrets.PassphraseCopies;
 import dev.statefulstack.internal.ops.secrets.SecretPlan;
 import dev.statefulstack.internal.ops.secrets.SecretStatus.State;
 import java.io.PrintStream;
@@ -83,6 +84,7 @@ public final class Apply {
                 && suspension.isEmpty()
                 && secrets.in(State.MISSING, State.MANUAL, State.REFUSED).isEmpty()) {
             drift.runAlone(new Session(cluster, diagnostics, options, user, out), user);
+            PassphraseCopies.require(cluster.kube(), target.documents());
             return;
         }
         proposal.check(options);
@@ -109,6 +111,7 @@ public final class Apply {
                     hasSteps(proposal, secrets),
                     () -> execute(session, rounds, proposal, secrets, certificates));
             drift.run(session);
+            PassphraseCopies.require(cluster.kube(), target.documents());
             session.log.heading("applied");
         });
     }

@@ -2,18 +2,15 @@ package dev.statefulstack.internal.ops.backups;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.StoppedWorkloads;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.model.stack.BackupPaths;
-import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.ClusterJob;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.ProgressLog;
-import dev.statefulstack.internal.ops.cluster.Read;
 import dev.statefulstack.internal.text.redact.Redactor;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -23,8 +20,6 @@ import java.util.function.BiPredicate;
 /** Lists, takes and tests the backups of one stack. Methods throw {@link UnusableInputException} if kubectl fails. */
 @Internal
 public final class Backups {
-    private static final String COPIED = Labels.PREFIX + "passphrase-copied";
-
     /** The outcome of a Job, with its log or the list. */
     public record Result(boolean isSuccess, String text) {
         /** Returns why it has failed, redacted: the last error of the log, or else all of it. */
@@ -123,18 +118,8 @@ public final class Backups {
                 : log;
     }
 
-    /** Asks for a copy of the passphrase, until the Secret records one. No restore test can notice that there is none. */
-    public String passphraseReminder() {
-        String secret = BackupJobs.secretAt(cronJob, BackupPaths.passphraseIn(BackupPaths.STORE));
-        Read copy = kube.readAs(
-                "jsonpath={.metadata.name}={.metadata.annotations." + COPIED.replace(".", "\\.") + "}",
-                cronJob.namespace(),
-                "secret/" + secret);
-        return copy.isFound() && copy.text().strip().equals(secret + "=")
-                ? "note: no backup can be restored without the passphrase in the Secret " + cronJob.namespace() + "/"
-                        + secret
-                        + ". Keep a copy outside the cluster, and then run: "
-                        + KubectlText.call(cronJob.document(), "annotate", "secret", secret, COPIED + "=yes")
-                : "";
+    /** Returns the CronJob that takes the backups. */
+    public Workload cronJob() {
+        return cronJob;
     }
 }

@@ -11,6 +11,7 @@ import dev.statefulstack.internal.ops.cluster.Read;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
+import dev.statefulstack.internal.ops.secrets.PassphraseCopies;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -20,14 +21,17 @@ import java.util.Optional;
 final class BackupRuns {
     private final Read read;
     private final List<Workload> runs;
+    private final PassphraseCopies copies;
 
     BackupRuns(Kube kube, String namespace) {
         // The Jobs of a CronJob need not have its labels.
         read = kube.read(namespace, "cronjobs,jobs");
         runs = read.isUnknown() ? List.of() : Workload.in(read.documents());
+        copies = PassphraseCopies.read(
+                kube, BackupJobs.cronJobs(runs.stream().map(Workload::document).toList(), BackupPaths.BACKUP));
     }
 
-    /** Reports a failure or an overdue run too. The purpose is one of {@link BackupPaths}. */
+    /** Reports a failure, an overdue run and a passphrase without a copy too. The purpose is one of {@link BackupPaths}. */
     Value<Instant> lastSuccess(LiveStack stack, String purpose, Instant now, Findings findings) {
         if (read.isUnknown()) {
             findings.unseen.add("the CronJobs and Jobs: " + read.result().problem());
@@ -60,6 +64,10 @@ final class BackupRuns {
             } else if (since.plus(Duration.ofHours(hours)).isBefore(now)) {
                 findings.problems.add("no " + what + " has succeeded for more than " + hours + " hours");
             }
+        }
+        if (purpose.equals(BackupPaths.BACKUP)) {
+            copies.reminder(found.get()).ifPresent(findings.problems::add);
+            copies.unknown(found.get()).ifPresent(findings.unseen::add);
         }
         return Value.of(success);
     }

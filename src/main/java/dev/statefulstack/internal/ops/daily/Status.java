@@ -30,7 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** {@code status}: asks all stacks at once. Besides the commands in pods, it makes eight calls for each namespace. */
+/** {@code status}: asks all stacks at once. Besides the commands in pods, it makes nine calls for each namespace. */
 @Internal
 public final class Status {
     private final List<StackStatus> stacks;

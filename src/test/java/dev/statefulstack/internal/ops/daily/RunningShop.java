@@ -180,6 +180,9 @@ final class RunningShop implements Kube {
         if (arguments.toString().contains("-resync")) {
             return resyncPods.toString();
         }
+        if (arguments.toString().contains("passphrase-copied")) {
+            return "s3-keys=yes\n";
+        }
         String secrets = arguments.stream()
                 .filter(word -> word.startsWith("secret/"))
                 .map(word -> word.replace("secret/", "") + ";" + CERTIFICATE.get("tls.crt") + ";"
