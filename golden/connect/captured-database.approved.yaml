@@ -1004,8 +1004,73 @@ data:
       END
       $body$
     $$, :'name') \gexec
-    REVOKE ALL ON FUNCTION :"name".publish FROM PUBLIC;
-    GRANT EXECUTE ON FUNCTION :"name".publish TO :"role";
+
+    -- An UPDATE logs a long value that it does not change only under REPLICA IDENTITY FULL. These tables have got that from the capture.
+    CREATE TABLE IF NOT EXISTS :"name".full_identities (id regclass PRIMARY KEY);
+    GRANT SELECT ON :"name".full_identities TO PUBLIC;
+    SELECT format($$
+      -- Returns why the full identity would make UPDATE and DELETE fail. Source: pub_contains_invalid_column in publicationcmds.c.
+      CREATE OR REPLACE FUNCTION %1$I.obstacle(part regclass) RETURNS text
+      LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $body$
+        SELECT CASE
+          WHEN EXISTS (SELECT FROM pg_attribute WHERE attrelid = part AND attgenerated <> '') THEN 'has a generated column'
+          WHEN EXISTS (
+            SELECT FROM pg_publication_rel
+            WHERE prattrs IS NOT NULL AND prrelid = ANY (part::oid || ARRAY(SELECT relid::oid FROM pg_partition_ancestors(part)))
+          ) THEN 'is in a publication with a column list' END
+      $body$
+    $$, :'name'), format($$
+      -- The captured tables and partitions that can have long values.
+      CREATE OR REPLACE FUNCTION %1$I.toasted() RETURNS TABLE (name text, id regclass, kind "char")
+      LANGUAGE sql SET search_path = pg_catalog, pg_temp AS $body$
+        SELECT t.name, part.oid, part.relreplident FROM %1$I.tables() t
+          JOIN pg_class part ON part.oid = ANY (t.id::oid || ARRAY(SELECT relid::oid FROM pg_partition_tree(t.id)))
+        WHERE t.state IN ('published', 'unpublished') AND part.relkind = 'r' AND part.reltoastrelid <> 0
+      $body$
+    $$, :'name'), format($$
+      -- While it waits for its lock, so do all queries of the table.
+      CREATE OR REPLACE FUNCTION %1$I.set_full_identity(part regclass) RETURNS void
+      LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp SET lock_timeout = '1s' AS $body$
+      BEGIN
+        IF part IN (SELECT id FROM %1$I.toasted() WHERE kind = 'd') THEN
+          EXECUTE 'LOCK TABLE ONLY ' || part;
+          IF %1$I.obstacle(part) IS NULL THEN
+            INSERT INTO %1$I.full_identities VALUES (part) ON CONFLICT DO NOTHING;
+            EXECUTE 'ALTER TABLE ONLY ' || part || ' REPLICA IDENTITY FULL';
+          END IF;
+        END IF;
+      END
+      $body$
+    $$, :'name'), format($$
+      -- A table that has lost its primary key since needs the full identity.
+      CREATE OR REPLACE FUNCTION %1$I.reset_identity(part regclass) RETURNS void
+      LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp SET lock_timeout = '1s' AS $body$
+      BEGIN
+        DELETE FROM %1$I.full_identities WHERE id = part;
+        IF FOUND AND EXISTS (
+          SELECT FROM pg_class c JOIN pg_index ON indrelid = c.oid WHERE c.oid = part AND relreplident = 'f' AND indisprimary AND indimmediate
+        ) THEN
+          EXECUTE 'ALTER TABLE ONLY ' || part || ' REPLICA IDENTITY DEFAULT';
+        END IF;
+      END
+      $body$
+    $$, :'name'), format($$
+      -- Runs in a migration's own transaction, so that the application's writes never fail because of the capture.
+      CREATE OR REPLACE FUNCTION %1$I.keep_tables_writable() RETURNS event_trigger
+      LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $body$
+      BEGIN
+        PERFORM %1$I.reset_identity(id) FROM unnest(ARRAY(SELECT id FROM %1$I.full_identities WHERE %1$I.obstacle(id) IS NOT NULL)) id;
+      END
+      $body$
+    $$, :'name') \gexec
+    SELECT format($$
+      CREATE EVENT TRIGGER %1$I ON ddl_command_end WHEN TAG IN ('ALTER TABLE', 'CREATE PUBLICATION', 'ALTER PUBLICATION')
+      EXECUTE FUNCTION %1$I.keep_tables_writable()
+    $$, :'name'), format('ALTER EVENT TRIGGER %I ENABLE ALWAYS', :'name')
+    WHERE :'name' NOT IN (SELECT evtname FROM pg_event_trigger) \gexec
+
+    REVOKE ALL ON FUNCTION :"name".publish, :"name".set_full_identity, :"name".reset_identity FROM PUBLIC;
+    GRANT EXECUTE ON FUNCTION :"name".publish, :"name".set_full_identity, :"name".reset_identity TO :"role";
     GRANT INSERT, UPDATE, DELETE ON :"name".heartbeat, :"name".signals TO :"role";
     GRANT UPDATE ON :"name".published TO :"role";
     COMMIT;
@@ -1036,6 +1101,8 @@ data:
     SELECT format('DROP PUBLICATION IF EXISTS %I', nspname),
       format('SELECT pg_terminate_backend(active_pid, 10000) FROM pg_replication_slots WHERE %s', slot),
       format('SELECT ''dropped the slot '' || slot_name || pg_drop_replication_slot(slot_name)::text FROM pg_replication_slots WHERE %s', slot),
+      CASE WHEN to_regclass(format('%I.full_identities', nspname)) IS NOT NULL
+        THEN format('DO $$BEGIN PERFORM %1$I.reset_identity(id) FROM unnest(ARRAY(SELECT id FROM %1$I.full_identities)) id; END$$', nspname) END,
       format('DROP SCHEMA %I CASCADE', nspname)
     FROM pg_namespace, format('slot_name = %L AND database = current_database()', nspname) slot
     WHERE nspowner = 'postgres'::regrole AND obj_description(oid, 'pg_namespace') = :'mark' AND nspname <> ALL (string_to_array(:'declared', ','))
@@ -2037,7 +2104,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: db-reconcile-c6e7bf51
+  name: db-reconcile-656d1bc6
   namespace: shop
   labels:
     app.kubernetes.io/instance: db
@@ -2084,7 +2151,7 @@ spec:
         - name: PGSSLROOTCERT
           value: /etc/statefulstack/ca/ca.crt
         - name: DESIRED_STATE_CHECKSUM
-          value: b0d1408dc3204c99bac282d3a5b0050feffd4d7afda908ddecad6622f945f812
+          value: bf5d83295d678a2c0b3b4ef1abc05a2052851044c3f8e506f6904269b1123490
         resources:
           limits:
             memory: 128Mi

@@ -272,7 +272,7 @@ data:
                 throw Difference.pending("the primary has not restarted with wal_level=logical");
             }
             if (!String.join(",", database.tables("%")).equals(connector.setting("table.include.list").replace("[.]", "."))
-                    || database.column("SELECT 1 WHERE to_regproc('{schema}.snapshot') IS NOT NULL").isEmpty()) {
+                    || database.column("SELECT 1 WHERE to_regproc('{schema}.set_full_identity') IS NOT NULL").isEmpty()) {
                 throw Difference.pending("PostgreSQL's Job has not declared its tables");
             }
             if (database.hasSlot("invalidation_reason IS NOT NULL") || (!database.hasSlot("true") && !connector.offsets().isEmpty())) {
@@ -283,6 +283,7 @@ data:
             snapshots.createTopic();
             if (!database.hasSlot("true")) {
                 tables.check();
+                tables.setIdentities();
                 publish();
             }
             tables.watch();
@@ -294,8 +295,10 @@ data:
                 tables.checkKinds("unpublished");
                 awaitTableList();
             }
+            tables.setIdentities();
             publish();
             tables.watch();
+            tables.reportPlaceholders();
             tables.reportGaps();
             tables.checkColumns();
             tables.check();
@@ -1931,6 +1934,11 @@ data:
         /** A rewrite keeps the order of the rows, so old ones are among the first. */
         private static final String SAMPLE = "(SELECT xmin, cmin FROM ONLY %s LIMIT 10000) r";
 
+        /** With an explicit value, the user has chosen to get this placeholder for unchanged long values. */
+        private static final String PLACEHOLDER = "unavailable.value.placeholder";
+
+        private static final String LOCK_NOT_AVAILABLE = "55P03";
+
         /** Throws unless each table exists and streams. */
         void check() throws Difference, SQLException {
             for (String table : database.tables("anonymous")) {
@@ -1968,6 +1976,43 @@ data:
             if (!refused.isEmpty()) {
                 throw Difference.failure("changes would be missing, because the table " + String.join(", and the table ", refused),
                         "remove it from .captures(...), or name the plain tables that have its rows", 0);
+            }
+        }
+
+        private boolean wantsLongValues() {
+            return database.connector().setting(PLACEHOLDER).isBlank();
+        }
+
+        /** Sets REPLICA IDENTITY FULL where events need it for long values, and takes it back elsewhere. Each table is a transaction. */
+        void setIdentities() throws SQLException {
+            String wanted = "SELECT id FROM {schema}.toasted() WHERE " + wantsLongValues();
+            try {
+                for (String part : database.column(
+                        "SELECT id::oid FROM (" + wanted + " AND kind = 'd' AND {schema}.obstacle(id) IS NULL) parts ORDER BY 1")) {
+                    database.column("SELECT {schema}.set_full_identity(?::oid)", part);
+                }
+                for (String part : database.column("SELECT id::oid FROM {schema}.full_identities WHERE id NOT IN (" + wanted + ")")) {
+                    database.column("SELECT {schema}.reset_identity(?::oid)", part);
+                }
+            } catch (SQLException e) {
+                // A busy table must not hold up the capture. reportPlaceholders names it, and the next run tries again.
+                if (!LOCK_NOT_AVAILABLE.equals(e.getSQLState())) {
+                    throw e;
+                }
+            }
+        }
+
+        /** Adds a difference for each table whose UPDATE events can lack a long value. */
+        void reportPlaceholders() throws SQLException {
+            String accept = "set the connector's " + PLACEHOLDER + " to a string that its consumers recognize";
+            for (List<String> row : database.rows("""
+                    SELECT DISTINCT name, coalesce({schema}.obstacle(id), CASE WHEN kind = 'i' THEN 'has an index as its replica identity' END)
+                    FROM {schema}.toasted() WHERE kind <> 'f' AND %s ORDER BY 1""".formatted(wantsLongValues()))) {
+                String what = "UPDATE events of the table " + row.get(0) + " lack unchanged long values, because ";
+                database.connector().add(row.get(1) == null
+                        ? Difference.error(what + "other transactions keep the Job from setting REPLICA IDENTITY FULL",
+                                "end the long transactions on captured tables; the CronJob tries again", 30)
+                        : Difference.warning(what + "it " + row.get(1), "change the table, or " + accept, 0));
             }
         }
 
@@ -2423,7 +2468,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: connect-reconcile-bce49bd6
+  name: connect-reconcile-c96d414f
   namespace: shop
   labels:
     app.kubernetes.io/instance: connect
@@ -2491,7 +2536,7 @@ spec:
         - name: KAFKA_GROUP_ID
           value: connect
         - name: DESIRED_STATE_CHECKSUM
-          value: f86ecae60b4ce3299ba9339868e7e48c866334e77774638bf94c27b4c56bb78e
+          value: df7a6b8e1f1a9681290c0598955af5f6a1834c72d58f4d26b308d89ba40a918c
         resources:
           limits:
             memory: 384Mi

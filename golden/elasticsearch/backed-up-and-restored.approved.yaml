@@ -8,6 +8,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/allow.backup-not-encrypted: the bucket has server-side encryption
     statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production
     statefulstack.dev/secure: "true"
 data:
@@ -28,6 +29,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/allow.backup-not-encrypted: the bucket has server-side encryption
     statefulstack.dev/base-name: search-files
     statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production
     statefulstack.dev/secure: "true"
@@ -165,6 +167,7 @@ metadata:
     statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/allow.backup-not-encrypted: the bucket has server-side encryption
     statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production
     statefulstack.dev/secure: "true"
 data:
@@ -398,6 +401,7 @@ metadata:
     statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/allow.backup-not-encrypted: the bucket has server-side encryption
     statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production
     statefulstack.dev/secure: "true"
 data:
@@ -593,6 +597,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/allow.backup-not-encrypted: the bucket has server-side encryption
     statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production
     statefulstack.dev/secure: "true"
 data:
@@ -611,6 +616,7 @@ metadata:
     statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/allow.backup-not-encrypted: the bucket has server-side encryption
     statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production
     statefulstack.dev/secure: "true"
 data:
@@ -874,7 +880,7 @@ data:
 
     command_backup() {
       use store
-      open_catalog create
+      create_or_await_catalog
       await 'the servers' is_ready
       history=$(current_history)
       local existing=''
@@ -1082,6 +1088,25 @@ data:
         12) misconfigured "the passphrase in the Secret $secret does not decrypt $location: put in the one that these backups were taken with" ;;
         *) explain "$said" ;;
       esac
+    }
+
+    # Opens the stack's catalog for a backup. "restic init" takes no lock, and two at once can leave a repository that never opens. So
+    # only the first backup's Job creates the catalog, and the other Jobs wait for it. Each change of the store has its own such Job,
+    # but all of them read this ConfigMap.
+    create_or_await_catalog() {
+      if [ -n "${CREATES_CATALOG-}" ]; then
+        [ "$CREATES_CATALOG" = "$store_digest" ] || fail 'this Job is for other settings of the store: apply all manifests'
+        open_catalog create
+        return
+      fi
+      local end=$(($(date +%s) + 600)) is_waiting=''
+      while open_catalog optional; [ -z "$has_catalog" ]; do
+        [ "$(date +%s)" -lt "$end" ] ||
+          fail "$location has no catalog, which only the stack's first-backup Job creates: delete that Job, and apply the manifests again"
+        [ -n "$is_waiting" ] || say 'waiting for the first-backup Job to create the catalog'
+        is_waiting=yes
+        sleep 5
+      done
     }
 
     # upload DIRECTORY HOST TAGS. restic compares with the last snapshot of the same host.
@@ -1497,6 +1522,7 @@ metadata:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
+    statefulstack.dev/allow.backup-not-encrypted: the bucket has server-side encryption
     statefulstack.dev/base-name: search-backup
     statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production
     statefulstack.dev/secure: "true"
@@ -1513,6 +1539,7 @@ data:
     is_differential=''
     test_seconds='14400'
     version='9.5'
+    store_digest='d07b29333355'
     store_settings() {
       kind='s3'
       endpoint='https://s3.example.com'
@@ -1555,6 +1582,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/allow.backup-not-encrypted: the bucket has server-side encryption
     statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production name=search-headless
     statefulstack.dev/secure: "true"
 spec:
@@ -1592,6 +1620,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/allow.backup-not-encrypted: the bucket has server-side encryption
     statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production name=search
     statefulstack.dev/secure: "true"
 spec:
@@ -1620,6 +1649,7 @@ metadata:
     app.kubernetes.io/version: "9.5.7"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/allow.backup-not-encrypted: the bucket has server-side encryption
     statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production name=search domain=cluster.local container=elasticsearch image=elasticsearch volume=data backup=s3://backups/eu1/production/search endpoint=https://s3.example.com
     statefulstack.dev/secure: "true"
 spec:
@@ -2156,6 +2186,7 @@ metadata:
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
+    statefulstack.dev/allow.backup-not-encrypted: the bucket has server-side encryption
     statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production domain=cluster.local container=reconcile image=elasticsearch
     statefulstack.dev/secure: "true"
 spec:
@@ -2246,6 +2277,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/allow.backup-not-encrypted: the bucket has server-side encryption
     statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production domain=cluster.local container=resync image=elasticsearch
     statefulstack.dev/secure: "true"
 spec:
@@ -2338,6 +2370,7 @@ metadata:
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
+    statefulstack.dev/allow.backup-not-encrypted: the bucket has server-side encryption
     statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production domain=cluster.local container=restore image=elasticsearch backup=s3://backups/eu1/production/search endpoint=https://s3.example.com
     statefulstack.dev/secure: "true"
 spec:
@@ -2520,7 +2553,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: search-first-backup-2296f7b0
+  name: search-first-backup-f0aa9e66
   namespace: production
   labels:
     app.kubernetes.io/instance: search
@@ -2529,6 +2562,7 @@ metadata:
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
+    statefulstack.dev/allow.backup-not-encrypted: the bucket has server-side encryption
     statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production domain=cluster.local container=first-backup image=elasticsearch backup=s3://backups/eu1/production/search endpoint=https://s3.example.com
     statefulstack.dev/secure: "true"
 spec:
@@ -2606,6 +2640,8 @@ spec:
               name: kube-root-ca.crt
               key: ca.crt
               optional: true
+        - name: CREATES_CATALOG
+          value: d07b29333355
         - name: RESTORE_FROM
           value: production/old time=2026-12-26T07:44:13Z first-ordinal=0
         resources:
@@ -2734,6 +2770,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/allow.backup-not-encrypted: the bucket has server-side encryption
     statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production domain=cluster.local container=backup image=elasticsearch backup=s3://backups/eu1/production/search endpoint=https://s3.example.com
     statefulstack.dev/secure: "true"
 spec:
@@ -2943,6 +2980,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/allow.backup-not-encrypted: the bucket has server-side encryption
     statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production domain=cluster.local container=restore-test image=elasticsearch backup=s3://backups/eu1/production/search endpoint=https://s3.example.com
     statefulstack.dev/secure: "true"
 spec:
@@ -3153,6 +3191,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/allow.backup-not-encrypted: the bucket has server-side encryption
     statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production
     statefulstack.dev/secure: "true"
 spec:
@@ -3174,6 +3213,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/allow.backup-not-encrypted: the bucket has server-side encryption
     statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production
     statefulstack.dev/secure: "true"
 spec:
@@ -3262,6 +3302,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/allow.backup-not-encrypted: the bucket has server-side encryption
     statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production
     statefulstack.dev/secure: "true"
 spec:

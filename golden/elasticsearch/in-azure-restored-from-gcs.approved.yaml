@@ -916,7 +916,7 @@ data:
 
     command_backup() {
       use store
-      open_catalog create
+      create_or_await_catalog
       await 'the servers' is_ready
       history=$(current_history)
       local existing=''
@@ -1124,6 +1124,25 @@ data:
         12) misconfigured "the passphrase in the Secret $secret does not decrypt $location: put in the one that these backups were taken with" ;;
         *) explain "$said" ;;
       esac
+    }
+
+    # Opens the stack's catalog for a backup. "restic init" takes no lock, and two at once can leave a repository that never opens. So
+    # only the first backup's Job creates the catalog, and the other Jobs wait for it. Each change of the store has its own such Job,
+    # but all of them read this ConfigMap.
+    create_or_await_catalog() {
+      if [ -n "${CREATES_CATALOG-}" ]; then
+        [ "$CREATES_CATALOG" = "$store_digest" ] || fail 'this Job is for other settings of the store: apply all manifests'
+        open_catalog create
+        return
+      fi
+      local end=$(($(date +%s) + 600)) is_waiting=''
+      while open_catalog optional; [ -z "$has_catalog" ]; do
+        [ "$(date +%s)" -lt "$end" ] ||
+          fail "$location has no catalog, which only the stack's first-backup Job creates: delete that Job, and apply the manifests again"
+        [ -n "$is_waiting" ] || say 'waiting for the first-backup Job to create the catalog'
+        is_waiting=yes
+        sleep 5
+      done
     }
 
     # upload DIRECTORY HOST TAGS. restic compares with the last snapshot of the same host.
@@ -1526,6 +1545,7 @@ data:
     is_differential=''
     test_seconds='14400'
     version='9.5'
+    store_digest='d404648e5274'
     store_settings() {
       kind='azure'
       endpoint='https://shop.blob.core.windows.net'
@@ -2381,7 +2401,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: search-first-backup-5d25386e
+  name: search-first-backup-25489723
   namespace: production
   labels:
     app.kubernetes.io/instance: search
@@ -2493,6 +2513,8 @@ spec:
               name: kube-root-ca.crt
               key: ca.crt
               optional: true
+        - name: CREATES_CATALOG
+          value: d404648e5274
         - name: RESTORE_FROM
           value: production/old time=2026-12-26T07:44:13Z first-ordinal=0
         resources:

@@ -880,7 +880,7 @@ data:
 
     command_backup() {
       use store
-      open_catalog create
+      create_or_await_catalog
       await 'the servers' is_ready
       history=$(current_history)
       local existing=''
@@ -1088,6 +1088,25 @@ data:
         12) misconfigured "the passphrase in the Secret $secret does not decrypt $location: put in the one that these backups were taken with" ;;
         *) explain "$said" ;;
       esac
+    }
+
+    # Opens the stack's catalog for a backup. "restic init" takes no lock, and two at once can leave a repository that never opens. So
+    # only the first backup's Job creates the catalog, and the other Jobs wait for it. Each change of the store has its own such Job,
+    # but all of them read this ConfigMap.
+    create_or_await_catalog() {
+      if [ -n "${CREATES_CATALOG-}" ]; then
+        [ "$CREATES_CATALOG" = "$store_digest" ] || fail 'this Job is for other settings of the store: apply all manifests'
+        open_catalog create
+        return
+      fi
+      local end=$(($(date +%s) + 600)) is_waiting=''
+      while open_catalog optional; [ -z "$has_catalog" ]; do
+        [ "$(date +%s)" -lt "$end" ] ||
+          fail "$location has no catalog, which only the stack's first-backup Job creates: delete that Job, and apply the manifests again"
+        [ -n "$is_waiting" ] || say 'waiting for the first-backup Job to create the catalog'
+        is_waiting=yes
+        sleep 5
+      done
     }
 
     # upload DIRECTORY HOST TAGS. restic compares with the last snapshot of the same host.
@@ -1393,6 +1412,7 @@ data:
     is_differential=''
     test_seconds='14400'
     version='9.1'
+    store_digest='d6c0b0b2b5f1'
     store_settings() {
       kind='s3'
       endpoint='https://s3.example.com'
@@ -2152,7 +2172,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: cache-first-backup-d49e97d2
+  name: cache-first-backup-2b43bf42
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -2242,6 +2262,8 @@ spec:
               name: kube-root-ca.crt
               key: ca.crt
               optional: true
+        - name: CREATES_CATALOG
+          value: d6c0b0b2b5f1
         - name: RESTORE_FROM
           value: production/old time=2026-12-26T07:44:13Z first-ordinal=0
         resources:

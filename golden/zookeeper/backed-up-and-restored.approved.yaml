@@ -504,7 +504,7 @@ data:
 
     command_backup() {
       use store
-      open_catalog create
+      create_or_await_catalog
       await 'the servers' is_ready
       history=$(current_history)
       local existing=''
@@ -712,6 +712,25 @@ data:
         12) misconfigured "the passphrase in the Secret $secret does not decrypt $location: put in the one that these backups were taken with" ;;
         *) explain "$said" ;;
       esac
+    }
+
+    # Opens the stack's catalog for a backup. "restic init" takes no lock, and two at once can leave a repository that never opens. So
+    # only the first backup's Job creates the catalog, and the other Jobs wait for it. Each change of the store has its own such Job,
+    # but all of them read this ConfigMap.
+    create_or_await_catalog() {
+      if [ -n "${CREATES_CATALOG-}" ]; then
+        [ "$CREATES_CATALOG" = "$store_digest" ] || fail 'this Job is for other settings of the store: apply all manifests'
+        open_catalog create
+        return
+      fi
+      local end=$(($(date +%s) + 600)) is_waiting=''
+      while open_catalog optional; [ -z "$has_catalog" ]; do
+        [ "$(date +%s)" -lt "$end" ] ||
+          fail "$location has no catalog, which only the stack's first-backup Job creates: delete that Job, and apply the manifests again"
+        [ -n "$is_waiting" ] || say 'waiting for the first-backup Job to create the catalog'
+        is_waiting=yes
+        sleep 5
+      done
     }
 
     # upload DIRECTORY HOST TAGS. restic compares with the last snapshot of the same host.
@@ -1036,6 +1055,7 @@ data:
     is_differential=''
     test_seconds='14400'
     version='3.9'
+    store_digest='eb14bedd0d12'
     store_settings() {
       kind='s3'
       endpoint='https://s3.example.com'
@@ -1638,7 +1658,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: zookeeper-first-backup-a55937c6
+  name: zookeeper-first-backup-42fadb49
   namespace: production
   labels:
     app.kubernetes.io/instance: zookeeper
@@ -1725,6 +1745,8 @@ spec:
               name: kube-root-ca.crt
               key: ca.crt
               optional: true
+        - name: CREATES_CATALOG
+          value: eb14bedd0d12
         - name: RESTORE_FROM
           value: production/old time=2026-12-26T07:44:13Z first-ordinal=0
         resources:
