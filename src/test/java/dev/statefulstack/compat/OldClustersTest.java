@@ -35,7 +35,7 @@ class OldClustersTest {
             "sets-roll-together",
             "each rack of Cassandra is a set, and all sets change",
             "automatic-failover-ends",
-            "Valkey and Redis with disks now wait for their primary",
+            "PostgreSQL, Valkey and Redis promote no member that may lack acknowledged writes",
             "es-masters-last",
             "the masters of Elasticsearch are a set, and get their new version last");
 

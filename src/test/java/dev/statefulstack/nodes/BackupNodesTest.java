@@ -28,6 +28,16 @@ class BackupNodesTest {
 
     private static final String UNREADABLE = "cannot read the backup";
 
+    private static void successNeedsACopyOfThePassphrase(BackupRun run) {
+        run.forgetCopy();
+        assertThat(run.scenario.ask("status -n production").exitCode()).isOne();
+        var paused = run.scenario.run("statefulstack apply --yes manifests.yaml");
+        assertThat(paused.exitCode()).as(paused.err()).isEqualTo(3);
+        assertThat(run.scenario.type(paused.err().replaceFirst("(?s).*and confirm that:", "")))
+                .startsWith(run.scenario.secret("s3-keys", "passphrase"));
+        run.scenario.type("statefulstack status -n production");
+    }
+
     @Test
     void etcd() throws IOException {
         EtcdStack etcd = StatefulStack.etcd("etcd")
@@ -40,6 +50,7 @@ class BackupNodesTest {
         try (BackupRun run = new BackupRun("etcd")) {
             run.scenario.cannotAnswer("-- (hostname|getent) ");
             run.scenario.start(etcd.yaml());
+            successNeedsACopyOfThePassphrase(run);
             for (int i = 0; i < 5; i++) {
                 run.in("etcd-0", "etcdctl put /orders/" + i + " value-" + i);
             }
@@ -174,8 +185,13 @@ class BackupNodesTest {
                     .containsPattern("the data has halved since the backup of " + time + ".*at\\(\"" + time);
 
             run.loseNamespace();
-            run.scenario.start(
-                    cache.restoredFrom(STORE.of("production", "cache").at(time)).yaml());
+            String earlier =
+                    cache.restoredFrom(STORE.of("production", "cache").at(time)).yaml();
+            var refused = run.scenario.run("statefulstack apply --yes " + run.scenario.file("earlier.yaml", earlier));
+            assertThat(refused.exitCode()).as(refused.out()).isOne();
+            assertThat(refused.out() + refused.err()).contains("add --accept-risk restore-leaves-later-data");
+            assertThat(run.scenario.kubectl("get statefulsets -o name")).isBlank();
+            run.scenario.start(earlier);
             assertThat(run.preview()).startsWith(time).contains("the bucket has later data");
             for (int i = 0; i < 3; i++) {
                 assertThat(run.in("cache-" + i, read)).isEqualTo(data).startsWith("20000 ");

@@ -194,11 +194,6 @@ record LoadProfile(
         return new LoadProfile(system, protocol, stack, more, connections, writer);
     }
 
-    /** Valkey acknowledges a write before a replica has it. */
-    boolean replicatesAsynchronously() {
-        return system.equals("valkey");
-    }
-
     boolean hasBootstrapSettings() {
         return system.matches("etcd|elasticsearch");
     }

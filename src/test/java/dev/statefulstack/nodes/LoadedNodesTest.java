@@ -78,7 +78,7 @@ class LoadedNodesTest {
         var stack = LoadProfile.CASSANDRA.stack().apply(false);
         var profile = LoadProfile.CASSANDRA.on(stack.edit(ConfigMap.class, "db-backup", BackupRun::testOnePart));
         onFullServers(profile, run -> {
-            loseLeader(run, profile);
+            loseLeader(run);
             checkStatusAndData(run);
             backUpAndTest(run);
             run.stage("further samples", () -> assertSampleRotates(run));
@@ -100,7 +100,7 @@ class LoadedNodesTest {
         onFullServers(profile, run -> {
             rollByApply(run);
             rollByKubectl(run);
-            loseLeader(run, profile);
+            loseLeader(run);
             replaceLeader(run, profile);
             checkStatusAndData(run);
             if (profile.hasBackups()) {
@@ -128,7 +128,7 @@ class LoadedNodesTest {
         });
     }
 
-    static void loseLeader(LoadedRun run, LoadProfile profile) {
+    static void loseLeader(LoadedRun run) {
         Scenario scenario = run.scenario;
         run.stage("drain", run::reviseOnce, () -> drain(scenario, run.leader()));
         run.stage(
@@ -136,9 +136,6 @@ class LoadedNodesTest {
                 () -> {
                     run.reviseOnce();
                     scenario.within(Budget.FAILURE).restarting(run.leader() + "/" + serverContainer(scenario));
-                    if (profile.replicatesAsynchronously()) {
-                        scenario.mayLoseWrites();
-                    }
                 },
                 () -> scenario.killContainer(run.leader(), serverContainer(scenario)));
     }

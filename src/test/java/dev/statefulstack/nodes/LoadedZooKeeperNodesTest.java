@@ -17,7 +17,7 @@ class LoadedZooKeeperNodesTest {
     void with4Gi() throws IOException {
         LoadProfile profile = LoadProfile.ZOOKEEPER.withMemory("4Gi").withMegabytes(1000);
         onFullServers(profile, run -> {
-            loseLeader(run, profile);
+            loseLeader(run);
             replaceLeader(run, profile);
             checkStatusAndData(run);
             backUpAndTest(run);

@@ -88,7 +88,7 @@ class LostNodeNodesTest {
             RunningStack running = new RunningStack(scenario, system);
             // By default, Valkey waits for its primary: see ValkeyDurabilityNodesTest.
             running.start(
-                    system.durableStack(),
+                    system.stack(),
                     shop -> system == TestedSystem.VALKEY ? shop.secure().mayLoseWrites() : shop.secure());
             String node = scenario.kubectl("get pod " + leader(scenario) + " -o jsonpath={.spec.nodeName}");
             scenario.stage("the application leaves the node", () -> {

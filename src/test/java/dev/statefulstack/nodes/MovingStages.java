@@ -35,7 +35,7 @@ final class MovingStages {
         return switch (system) {
             case KAFKA -> REPLICATED;
             case VALKEY -> system.stack().memory("512Mi");
-            default -> system.durableStack();
+            default -> system.stack();
         };
     }
 

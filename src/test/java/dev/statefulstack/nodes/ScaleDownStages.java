@@ -183,10 +183,9 @@ final class ScaleDownStages {
 
     /** Leaves queues as the scale-down of 0.3.0 did. */
     private static void restoreReplicas(RunningStack run) {
-        String node = " rabbit@db-%d.db-headless." + run.scenario.namespace + ".svc.cluster.local";
-        run.shell("rabbitmq-queues delete_member -p orders three-1" + node.formatted(1));
-        run.shell("rabbitmq-queues delete_member -p orders three-1" + node.formatted(2));
-        run.shell("rabbitmq-streams delete_replica -p orders three-stream" + node.formatted(2));
+        run.shell("rabbitmq-queues delete_member -p orders three-1" + node(run, 1));
+        run.shell("rabbitmq-queues delete_member -p orders three-1" + node(run, 2));
+        run.shell("rabbitmq-streams delete_replica -p orders three-stream" + node(run, 2));
         String status = NamespaceAdmin.MAIN + "status -n " + run.scenario.namespace;
         run.scenario.eventually(
                 "status reports them",
@@ -198,11 +197,17 @@ final class ScaleDownStages {
         run.logged(status);
     }
 
+    private static String node(RunningStack run, int ordinal) {
+        return " rabbit@db-" + ordinal + ".db-headless." + run.scenario.namespace + ".svc.cluster.local";
+    }
+
     private static void removeDead(RunningStack run) {
         String pod = fourth(run.system);
         // Its data must have other copies.
         switch (run.system) {
             case KAFKA -> run.shell("kafka-topics.sh --delete --topic single");
+            // The scale-up has given it a second replica, and one of two is no majority.
+            case RABBITMQ -> run.shell("rabbitmq-queues delete_member -p orders one-queue" + node(run, 3));
             case CASSANDRA -> run.shell("cqlsh -e 'DROP KEYSPACE single'");
             case ELASTICSEARCH -> run.shell("es /single -XDELETE");
             default -> {}

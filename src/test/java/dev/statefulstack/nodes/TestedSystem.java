@@ -3,7 +3,6 @@ package dev.statefulstack.nodes;
 import static dev.statefulstack.nodes.BackupRun.STORE;
 
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.postgresql.PostgreSqlStack;
 import dev.statefulstack.stack.ServerBase;
 import java.util.List;
 import java.util.Locale;
@@ -87,11 +86,6 @@ enum TestedSystem {
 
     ServerBase<?> stack() {
         return row().plain();
-    }
-
-    /** Returns the stack for stages that lose a member. PostgreSQL then keeps its writes only with synchronous replication. */
-    ServerBase<?> durableStack() {
-        return stack() instanceof PostgreSqlStack db ? db.synchronousReplication() : stack();
     }
 
     boolean isOneOf(TestedSystem... systems) {

@@ -159,7 +159,7 @@ record Procedure(String name, String before, Command command) {
         Store.parse(Volumes.CLASSES).forEach(cluster.store::create);
         if (!before.isEmpty()) {
             cluster.store.create(Store.parse(
-                            "{apiVersion: v1, kind: Secret, metadata: {name: s3}, data: {access-key-id: YQ==, secret-access-key: Yg==}}")
+                            "{apiVersion: v1, kind: Secret, metadata: {name: s3, annotations: {statefulstack.dev/passphrase-copied: 'yes'}}, data: {access-key-id: YQ==, secret-access-key: Yg==}}")
                     .getFirst());
             Outcome outcome = apply("", "", before).run(cluster, cluster);
             assertThat(outcome.isSuccess()).as(outcome.output()).isTrue();

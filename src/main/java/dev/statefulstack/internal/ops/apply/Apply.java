@@ -15,6 +15,7 @@ import dev.statefulstack.internal.ops.engine.Survey;
 import dev.statefulstack.internal.ops.engine.Suspension;
 import dev.statefulstack.internal.ops.engine.Target;
 import dev.statefulstack.internal.ops.engine.User;
+import dev.statefulstack.internal.ops.secrets.PassphraseCopies;
 import dev.statefulstack.internal.ops.secrets.SecretPlan;
 import dev.statefulstack.internal.ops.secrets.SecretStatus.State;
 import java.io.PrintStream;
@@ -85,6 +86,7 @@ public final class Apply {
             Session session = new Session(cluster, diagnostics, options, user, out);
             new MissingReplicas(session, target.documents(), systems, out).restoreIfApproved(user);
             drift.runAlone(session, user);
+            PassphraseCopies.require(cluster.kube(), target.documents());
             return;
         }
         proposal.check(options);
@@ -93,7 +95,7 @@ public final class Apply {
         }
         check(secrets);
         certificates.check();
-        RestorePreview.print(target.documents(), survey.objects().documents(), cluster, out);
+        RestorePreview.check(target.documents(), survey.objects().documents(), options.acceptedRisks(), cluster, out);
         out.print(suspension.text(hasSteps(proposal, secrets)));
         out.flush();
         if (!user.approves()) {
@@ -112,6 +114,7 @@ public final class Apply {
                     () -> execute(session, rounds, proposal, secrets, certificates));
             new MissingReplicas(session, target.documents(), systems, out).restore();
             drift.run(session);
+            PassphraseCopies.require(cluster.kube(), target.documents());
             session.log.heading("applied");
         });
     }
