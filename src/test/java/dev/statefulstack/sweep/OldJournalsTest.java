@@ -70,6 +70,11 @@ class OldJournalsTest {
         return StoredData.read(commit, "journals/" + file + ".yaml.gz");
     }
 
+    /** Returns the apply of today's manifests, which make an older PostgreSQL synchronous. */
+    private static Procedure upgrading(PostgreSqlStack db) {
+        return Procedure.apply("", "", db.yaml(), "automatic-failover-ends");
+    }
+
     private static Operator after(String commit, String name) throws IOException {
         SimulatedCluster cluster = new SimulatedCluster();
         Store.parse(recorded(commit, name + ".cluster"))
@@ -114,7 +119,7 @@ class OldJournalsTest {
         KafkaStack kafka =
                 StatefulStack.kafka("kafka").namespace("shop").replicas(3).image("apache/kafka:4.4.0");
 
-        assertThat(after("913f752", "postgresql-upgrade").finishes(Operator.applying(db)))
+        assertThat(after("913f752", "postgresql-upgrade").finishes(upgrading(db)))
                 .containsSubsequence("vacuumdb", "applied");
         assertThat(after("913f752", "kafka-upgrade").finishes(Operator.applying(kafka)))
                 .containsSubsequence("kafka-features.sh", "applied");
@@ -138,7 +143,7 @@ class OldJournalsTest {
         assertThat(user.fails(Operator.applying(db.image("timescale/timescaledb-ha:pg17.12-ts2.32.1-oss"))))
                 .contains("do not confirm its target", "commit 6c90cb7b");
         user.succeeds(Operator.applying(ZK));
-        assertThat(user.finishes(Operator.applying(db.annotation("example.com/other", "bytes"))))
+        assertThat(user.finishes(upgrading(db.annotation("example.com/other", "bytes"))))
                 .containsSubsequence("continues at step 5", "vacuumdb", "applied");
         assertThat(user.succeeds(Operator.applying(db.annotation("example.com/other", "bytes"))))
                 .contains("nothing changes");
@@ -198,8 +203,7 @@ class OldJournalsTest {
         Operator user = after("dd9d2910", "held-rollout");
         assertThat(user.field("statefulset/db", "/spec/updateStrategy/type")).isEqualTo("OnDelete");
 
-        user.finishes(Operator.applying(
-                StatefulStack.postgresql("db").namespace("shop").cpu("3")));
+        user.finishes(upgrading(StatefulStack.postgresql("db").namespace("shop").cpu("3")));
 
         assertThat(user.cluster().witness.stopped).endsWith("db-0", "db-1");
         assertThat(user.cluster().store.objects.get("statefulset/db").toString())
