@@ -177,10 +177,12 @@ public final class CassandraChange implements SystemComparison {
                 .doneIf("already decommissioned|DECOMMISSIONED state");
     }
 
-    /** A node cannot stream to a dead one, so it waits for {@link #haveLeft}. */
+    /** A node that does not run cannot decommission, and none can stream to a dead one. {@link #haveLeft} then does the work. */
     private static boolean mayDecommission(Console console, StatefulSetPair set, String pod) {
         List<Nodetool.RingNode> ring = Nodetool.ring(console, set.before().firstPod());
-        return Nodetool.isUp(console, ring, pod) && ring.stream().noneMatch(Nodetool.RingNode::isDown);
+        boolean isReady =
+                console.read("pod/" + pod).filter(Workload::isReadyPod).isPresent();
+        return (isReady || Nodetool.isUp(console, ring, pod)) && ring.stream().noneMatch(Nodetool.RingNode::isDown);
     }
 
     /** A decommissioned node that has restarted on an empty volume has joined again. */
