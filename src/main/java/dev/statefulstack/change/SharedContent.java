@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 final class SharedContent {
     private static final Pattern VARIABLE = Pattern.compile("(\\w+)='(.*)'");
 
-    /** They repeat the retention, or facts that the stack's other objects show. */
+    /** They repeat the retention, the store, or facts that the stack's other objects show. */
     private static final List<String> REPEATED =
-            List.of("keep", "keep_days", "system", "members", "version", "dump", "has_source");
+            List.of("keep", "keep_days", "system", "members", "version", "dump", "has_source", "store_digest");
 
     private SharedContent() {}
 
