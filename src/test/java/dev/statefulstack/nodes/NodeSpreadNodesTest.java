@@ -146,6 +146,8 @@ class NodeSpreadNodesTest {
                         ETCD.cpu("20m").yaml());
                 assertThat(nodes(scenario, "etcd")).doesNotHaveDuplicates();
 
+                // A drain refuses pods without a controller.
+                scenario.type("kubectl -n ballast delete pods --all");
                 scenario.drainNodeOf("etcd-1");
             } finally {
                 scenario.type(RESET);
