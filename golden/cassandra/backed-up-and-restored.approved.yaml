@@ -215,7 +215,7 @@ data:
     # A member with data starts at once. An empty one answers "empty" on the gate port until its server has joined the cluster.
     # So a peer is empty (its gate answers), has data (no gate, and its server port is open), or is unknown.
 
-    gate_port=24680 bind=''
+    gate_port=24680 bind='' only_joins=/opt/statefulstack/backup/tmp/only-joins
     # Set by system.sh, which also defines has_data, has_joined and perhaps recover.
     # Each group is "ROLE STATEFULSET FIRST-ORDINAL REPLICAS DOMAIN".
     volume='' server_port='' votes='' groups=()
@@ -344,7 +344,7 @@ data:
       else
         survey "${witnesses[@]}"
         BOOTSTRAP_GATE=bootstrap waits_for=("${unknown[@]}" "${data[@]}")
-        ((${#waits_for[@]} == 0 && answers == ${#members[@]} + ${#witnesses[@]}))
+        ((${#waits_for[@]} == 0 && answers == ${#members[@]} + ${#witnesses[@]})) && [[ ! -e $only_joins ]]
       fi
     }
 
@@ -359,7 +359,11 @@ data:
         fi
         [[ $hinted ]] || say "if a member is gone for good, this skips the wait, and can lose its data: touch $marker/start"
         hinted=yes names=${waits_for[*]} with_data=${data[*]:-none}
-        say "this volume is empty; waiting for ${names// /, }; has data: ${with_data// /, }"
+        if [[ ! $names && $BOOTSTRAP_GATE == bootstrap && -e $only_joins ]]; then
+          say 'this volume is empty, and so are all others; waiting for a restore. Delete this pod, so that it reads the backup store again'
+        else
+          say "this volume is empty; waiting for ${names// /, }; has data: ${with_data// /, }"
+        fi
         sleep 1 &
         wait $!
       done
@@ -697,7 +701,7 @@ data:
     # system.sh replaces the functions below that its system needs. Each backup has a directory of files, which "take" fills and
     # "unpack" reads, and a ref, which names the data that is stored elsewhere.
     set -eu -o pipefail
-    here=${0%/*} busybox=/opt/statefulstack/backup/shell/busybox tmp=/opt/statefulstack/backup/tmp
+    here=${0%/*} busybox=/opt/statefulstack/backup/shell/busybox tmp=/opt/statefulstack/backup/tmp only_joins=/opt/statefulstack/backup/tmp/only-joins
     # Where the data volume is mounted, or the restore test's scratch volume.
     volume=$tmp
     if [ ! -e "$tmp/bin/installed" ]; then
@@ -809,8 +813,38 @@ data:
     verified_refs() { :; }
     list_details() { :; }
 
+    # state_of HOST: prints "empty", "data" or nothing. $server_port is open while a server runs, also without a quorum.
+    state_of() {
+      if printf 'GET /state HTTP/1.0\r\n\r\n' | timeout 3 nc "$1" 24680 | grep -E "^empty ${1%%.*}( |\$)" >/dev/null; then
+        echo empty
+      elif nc -z -w 3 "$1" "$server_port"; then
+        echo data
+      fi
+    }
+
+    a_peer_has_data() {
+      local host
+      for host in $members; do
+        [ "${host%%.*}" = "$POD_NAME" ] || [ "$(state_of "$host" 2>/dev/null)" != data ] || return 0
+      done
+      return 1
+    }
+
+    # The data appears in one rename, so a killed restore starts over.
+    restore_member() {
+      # The kubelet updates the settings of a pod, but not its mounts.
+      (source_settings && [ -e "$passphrase_file" ]) ||
+        fail "this pod is older than .$restore_option: delete all pods of the stack, and the new ones restore the backup"
+      restores_here || { join_only && return; }
+      open_source
+      unpack "$staging/backup" "$staging/data"
+      sync
+      install_data "$staging/data"
+      say "the backup of $time is restored"
+    }
+
     # The first member restores when all others have answered that they are empty, and they replicate from it. Until then, their
-    # bootstrap gates keep them from starting. state_of HOST prints "empty", "data" or nothing.
+    # bootstrap gates keep them from starting.
     restores_here() {
       local first="${members%% *}" host unknown said=''
       [ "${first%%.*}" = "$POD_NAME" ] || return 1
@@ -940,18 +974,39 @@ data:
       list_catalog
     }
 
-    # The data appears in one rename, so a killed restore starts over.
+    # The others may lose their data before this member has copied it. The file then keeps its bootstrap gate from starting a new cluster.
+    join_only() {
+      : >"$only_joins"
+      say 'this member gets its data from the others: nothing is restored'
+    }
+
+    # Fails unless the store is known to have no backup of this stack. The kubelet repeats the check, with the current settings.
+    check_no_backups() {
+      local all=''
+      say 'this volume is empty, and no other member answers with data: looking for backups'
+      (store_settings && [ -e "$passphrase_file" ] && [ -e "${key_file:-/}" ] && [ -e "$ca_file" ] ||
+        fail "the Secret $secret or the store's CA lacks a key: run statefulstack requirements") || exit
+      use store
+      open_catalog optional
+      [ -z "$has_catalog" ] || all=$(backups_of '')
+      [ -z "$all" ] || fail "this stack would start empty, but $location has its backups, up to $(echo "$all" | sed -n '$s/ .*//p')." \
+        "If a member with data is down, start it. Otherwise, add the .$restore_option call that statefulstack backups prints," \
+        'or .startsEmpty() to start without that data'
+    }
+
+    # Runs before each start of a member. One that has data never asks the store.
     command_restore() {
+      rm -f "$only_joins"
       if has_data; then
         say 'this member has data: nothing is restored'
-      elif ! restores_here; then
-        say 'this member gets its data from the others: nothing is restored'
+      elif [ -n "$has_source" ]; then
+        restore_member
+      elif [ -n "$starts_empty" ]; then
+        say 'this stack may start empty'
+      elif a_peer_has_data; then
+        join_only
       else
-        open_source
-        unpack "$staging/backup" "$staging/data"
-        sync
-        install_data "$staging/data"
-        say "the backup of $time is restored"
+        check_no_backups
       fi
       rm -rf "$volume/restoring"
     }
@@ -1206,7 +1261,8 @@ data:
       done
     }
   restore.sh: |
-    # Restores this node's part of a backup. The gate's file "waiting" lets the probes pass meanwhile.
+    # Restores this node's part of a backup. Without a restore, it fails if the ring would start empty beside its backups.
+    # The gate's file "waiting" lets the probes pass meanwhile.
     if [ ! -e /var/lib/cassandra/data/system ]; then
       mkdir -p /var/lib/cassandra/bootstrap-gate
       touch /var/lib/cassandra/bootstrap-gate/waiting
@@ -1447,10 +1503,12 @@ data:
       [ ! -e "$pending" ] || echo yes
     }
 
+    a_peer_has_data() { [ -n "$BOOTSTRAP_GATE_PEER" ]; }
+
     # The bootstrap gate has run. If another node has data, this one restores only while that ring still lacks nodes.
     restores_here() {
       local answer
-      [ -n "$BOOTSTRAP_GATE_PEER" ] || return 0
+      a_peer_has_data || return 0
       until answer=$(ask "$BOOTSTRAP_GATE_PEER" pending); do sleep 5; done
       [ "$answer" = yes ]
     }
@@ -1537,6 +1595,7 @@ data:
     is_differential=''
     test_seconds='14400'
     version='5.0'
+    starts_empty=''
     store_digest='3d85fd573e4a'
     store_settings() {
       kind='s3'

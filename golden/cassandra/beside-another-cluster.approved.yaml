@@ -215,7 +215,7 @@ data:
     # A member with data starts at once. An empty one answers "empty" on the gate port until its server has joined the cluster.
     # So a peer is empty (its gate answers), has data (no gate, and its server port is open), or is unknown.
 
-    gate_port=24680 bind=''
+    gate_port=24680 bind='' only_joins=/opt/statefulstack/backup/tmp/only-joins
     # Set by system.sh, which also defines has_data, has_joined and perhaps recover.
     # Each group is "ROLE STATEFULSET FIRST-ORDINAL REPLICAS DOMAIN".
     volume='' server_port='' votes='' groups=()
@@ -344,7 +344,7 @@ data:
       else
         survey "${witnesses[@]}"
         BOOTSTRAP_GATE=bootstrap waits_for=("${unknown[@]}" "${data[@]}")
-        ((${#waits_for[@]} == 0 && answers == ${#members[@]} + ${#witnesses[@]}))
+        ((${#waits_for[@]} == 0 && answers == ${#members[@]} + ${#witnesses[@]})) && [[ ! -e $only_joins ]]
       fi
     }
 
@@ -359,7 +359,11 @@ data:
         fi
         [[ $hinted ]] || say "if a member is gone for good, this skips the wait, and can lose its data: touch $marker/start"
         hinted=yes names=${waits_for[*]} with_data=${data[*]:-none}
-        say "this volume is empty; waiting for ${names// /, }; has data: ${with_data// /, }"
+        if [[ ! $names && $BOOTSTRAP_GATE == bootstrap && -e $only_joins ]]; then
+          say 'this volume is empty, and so are all others; waiting for a restore. Delete this pod, so that it reads the backup store again'
+        else
+          say "this volume is empty; waiting for ${names// /, }; has data: ${with_data// /, }"
+        fi
         sleep 1 &
         wait $!
       done

@@ -93,7 +93,7 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: db-config-programs-e475114ec7
+  name: db-config-programs-b581268580
   namespace: shop
   labels:
     app.kubernetes.io/instance: db
@@ -445,6 +445,9 @@ data:
             states = {name: self.state_of(member) for name, member in hosts.items() if name != NAME}
             unknown, data = ([name for name in states if states[name] == state] for state in ("unknown", "data"))
             if not unknown and not data:
+                if Path("/opt/statefulstack/backup/tmp/only-joins").exists():
+                    self.log("this volume is empty, and so are all others; waiting for a restore. Delete this pod, so that it reads the backup store again")
+                    return True
                 self.open_since = self.open_since or time.monotonic()
                 # Patroni runs initdb in its next cycle, unless its store knows a cluster.
                 is_stuck = time.monotonic() > self.open_since + 30
@@ -1925,7 +1928,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: db-patroni
       annotations:
-        statefulstack.dev/config-checksum: "2c48f36e954ec752a8e844e3f31e0b284d55df940be851f82aae9f8edde7de46"
+        statefulstack.dev/config-checksum: a08b09adbecb709e9586d9e2c68646e59c97c60def6e803cd08729abd455257f
     spec:
       terminationGracePeriodSeconds: 300
       serviceAccountName: db
@@ -2083,7 +2086,7 @@ spec:
           - configMap:
               name: db-config-fb1fba2623
           - configMap:
-              name: db-config-programs-e475114ec7
+              name: db-config-programs-b581268580
       - name: secret-etc-patroni-tls
         secret:
           secretName: db-tls
@@ -2166,7 +2169,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: db-reconcile-4f855ac3
+  name: db-reconcile-fb54605f
   namespace: shop
   labels:
     app.kubernetes.io/instance: db

@@ -178,7 +178,7 @@ data:
     # A member with data starts at once. An empty one answers "empty" on the gate port until its server has joined the cluster.
     # So a peer is empty (its gate answers), has data (no gate, and its server port is open), or is unknown.
 
-    gate_port=24680 bind=''
+    gate_port=24680 bind='' only_joins=/opt/statefulstack/backup/tmp/only-joins
     # Set by system.sh, which also defines has_data, has_joined and perhaps recover.
     # Each group is "ROLE STATEFULSET FIRST-ORDINAL REPLICAS DOMAIN".
     volume='' server_port='' votes='' groups=()
@@ -307,7 +307,7 @@ data:
       else
         survey "${witnesses[@]}"
         BOOTSTRAP_GATE=bootstrap waits_for=("${unknown[@]}" "${data[@]}")
-        ((${#waits_for[@]} == 0 && answers == ${#members[@]} + ${#witnesses[@]}))
+        ((${#waits_for[@]} == 0 && answers == ${#members[@]} + ${#witnesses[@]})) && [[ ! -e $only_joins ]]
       fi
     }
 
@@ -322,7 +322,11 @@ data:
         fi
         [[ $hinted ]] || say "if a member is gone for good, this skips the wait, and can lose its data: touch $marker/start"
         hinted=yes names=${waits_for[*]} with_data=${data[*]:-none}
-        say "this volume is empty; waiting for ${names// /, }; has data: ${with_data// /, }"
+        if [[ ! $names && $BOOTSTRAP_GATE == bootstrap && -e $only_joins ]]; then
+          say 'this volume is empty, and so are all others; waiting for a restore. Delete this pod, so that it reads the backup store again'
+        else
+          say "this volume is empty; waiting for ${names// /, }; has data: ${with_data// /, }"
+        fi
         sleep 1 &
         wait $!
       done
@@ -383,7 +387,7 @@ data:
       'member search 0 3 .search-headless.production.svc.cluster.local'
     )
     has_data() {
-      [[ -d $volume/_state || -d $volume/nodes ]]
+      [ -d "$volume/_state" ] || [ -d "$volume/nodes" ]
     }
     has_joined() {
       is_open "$POD_IP" 8080
@@ -779,7 +783,7 @@ data:
     # system.sh replaces the functions below that its system needs. Each backup has a directory of files, which "take" fills and
     # "unpack" reads, and a ref, which names the data that is stored elsewhere.
     set -eu -o pipefail
-    here=${0%/*} busybox=/opt/statefulstack/backup/shell/busybox tmp=/opt/statefulstack/backup/tmp
+    here=${0%/*} busybox=/opt/statefulstack/backup/shell/busybox tmp=/opt/statefulstack/backup/tmp only_joins=/opt/statefulstack/backup/tmp/only-joins
     # Where the data volume is mounted, or the restore test's scratch volume.
     volume=$tmp
     if [ ! -e "$tmp/bin/installed" ]; then
@@ -891,8 +895,38 @@ data:
     verified_refs() { :; }
     list_details() { :; }
 
+    # state_of HOST: prints "empty", "data" or nothing. $server_port is open while a server runs, also without a quorum.
+    state_of() {
+      if printf 'GET /state HTTP/1.0\r\n\r\n' | timeout 3 nc "$1" 24680 | grep -E "^empty ${1%%.*}( |\$)" >/dev/null; then
+        echo empty
+      elif nc -z -w 3 "$1" "$server_port"; then
+        echo data
+      fi
+    }
+
+    a_peer_has_data() {
+      local host
+      for host in $members; do
+        [ "${host%%.*}" = "$POD_NAME" ] || [ "$(state_of "$host" 2>/dev/null)" != data ] || return 0
+      done
+      return 1
+    }
+
+    # The data appears in one rename, so a killed restore starts over.
+    restore_member() {
+      # The kubelet updates the settings of a pod, but not its mounts.
+      (source_settings && [ -e "$passphrase_file" ]) ||
+        fail "this pod is older than .$restore_option: delete all pods of the stack, and the new ones restore the backup"
+      restores_here || { join_only && return; }
+      open_source
+      unpack "$staging/backup" "$staging/data"
+      sync
+      install_data "$staging/data"
+      say "the backup of $time is restored"
+    }
+
     # The first member restores when all others have answered that they are empty, and they replicate from it. Until then, their
-    # bootstrap gates keep them from starting. state_of HOST prints "empty", "data" or nothing.
+    # bootstrap gates keep them from starting.
     restores_here() {
       local first="${members%% *}" host unknown said=''
       [ "${first%%.*}" = "$POD_NAME" ] || return 1
@@ -1022,18 +1056,39 @@ data:
       list_catalog
     }
 
-    # The data appears in one rename, so a killed restore starts over.
+    # The others may lose their data before this member has copied it. The file then keeps its bootstrap gate from starting a new cluster.
+    join_only() {
+      : >"$only_joins"
+      say 'this member gets its data from the others: nothing is restored'
+    }
+
+    # Fails unless the store is known to have no backup of this stack. The kubelet repeats the check, with the current settings.
+    check_no_backups() {
+      local all=''
+      say 'this volume is empty, and no other member answers with data: looking for backups'
+      (store_settings && [ -e "$passphrase_file" ] && [ -e "${key_file:-/}" ] && [ -e "$ca_file" ] ||
+        fail "the Secret $secret or the store's CA lacks a key: run statefulstack requirements") || exit
+      use store
+      open_catalog optional
+      [ -z "$has_catalog" ] || all=$(backups_of '')
+      [ -z "$all" ] || fail "this stack would start empty, but $location has its backups, up to $(echo "$all" | sed -n '$s/ .*//p')." \
+        "If a member with data is down, start it. Otherwise, add the .$restore_option call that statefulstack backups prints," \
+        'or .startsEmpty() to start without that data'
+    }
+
+    # Runs before each start of a member. One that has data never asks the store.
     command_restore() {
+      rm -f "$only_joins"
       if has_data; then
         say 'this member has data: nothing is restored'
-      elif ! restores_here; then
-        say 'this member gets its data from the others: nothing is restored'
+      elif [ -n "$has_source" ]; then
+        restore_member
+      elif [ -n "$starts_empty" ]; then
+        say 'this stack may start empty'
+      elif a_peer_has_data; then
+        join_only
       else
-        open_source
-        unpack "$staging/backup" "$staging/data"
-        sync
-        install_data "$staging/data"
-        say "the backup of $time is restored"
+        check_no_backups
       fi
       rm -rf "$volume/restoring"
     }
@@ -1361,10 +1416,14 @@ data:
     # shellcheck shell=dash disable=SC2034,SC2154
     # A backup is a snapshot, which the nodes write themselves. Two writers would corrupt a repository, so each cluster has its own,
     # named after its UUID, and a source is registered read-only.
-    own=statefulstack source=statefulstack-source scratch=statefulstack-restore-test part_plural=indices
+    own=statefulstack source=statefulstack-source scratch=statefulstack-restore-test part_plural=indices server_port=9300
     . "$here/sample.sh"
     # Elasticsearch creates the others by itself.
     user_data='*,-.*,-ilm-history-*'
+
+    # Only the members mount this volume.
+    has_data() (volume=/usr/share/elasticsearch/data && { [ -d "$volume/_state" ] || [ -d "$volume/nodes" ]; })
+    restore_member() { say 'the restore Job runs when the nodes have started'; }
 
     # api METHOD PATH [BODY]: prints the answer. The password reaches curl on its standard input.
     api() {
@@ -1545,6 +1604,7 @@ data:
     is_differential=''
     test_seconds='14400'
     version='9.5'
+    starts_empty=''
     store_digest='d404648e5274'
     store_settings() {
       kind='azure'
@@ -1696,6 +1756,75 @@ spec:
             drop:
             - ALL
           readOnlyRootFilesystem: true
+      - name: copy-backup-shell
+        image: busybox:1.37.0-musl
+        command:
+        - cp
+        - "-f"
+        - /bin/busybox
+        - /copy
+        resources:
+          limits:
+            memory: 4Gi
+          requests:
+            cpu: "1"
+            memory: 4Gi
+        volumeMounts:
+        - name: backup-shell
+          mountPath: /copy
+        terminationMessagePolicy: FallbackToLogsOnError
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+      - name: copy-backup-restic
+        image: restic/restic:0.18.1
+        command:
+        - cp
+        - "-f"
+        - /usr/bin/restic
+        - /copy
+        resources:
+          limits:
+            memory: 4Gi
+          requests:
+            cpu: "1"
+            memory: 4Gi
+        volumeMounts:
+        - name: backup-restic
+          mountPath: /copy
+        terminationMessagePolicy: FallbackToLogsOnError
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+      - name: copy-backup-cas
+        image: restic/restic:0.18.1
+        command:
+        - cp
+        - "-f"
+        - /etc/ssl/certs/ca-certificates.crt
+        - /copy
+        resources:
+          limits:
+            memory: 4Gi
+          requests:
+            cpu: "1"
+            memory: 4Gi
+        volumeMounts:
+        - name: backup-cas
+          mountPath: /copy
+        terminationMessagePolicy: FallbackToLogsOnError
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
       - name: make-keystore
         image: docker.elastic.co/elasticsearch/elasticsearch:9.5.7
         command:
@@ -1716,7 +1845,7 @@ spec:
             memory: 4Gi
           requests:
             cpu: "1"
-            ephemeral-storage: 1296Mi
+            ephemeral-storage: 1552Mi
             memory: 4Gi
         volumeMounts:
         - name: config
@@ -1725,9 +1854,141 @@ spec:
           mountPath: /usr/share/elasticsearch/logs
         - name: tmp
           mountPath: /tmp
+        - name: backup-tmp
+          mountPath: /opt/statefulstack/backup/tmp
         - name: secrets
           readOnly: true
           mountPath: /secrets
+        terminationMessagePolicy: FallbackToLogsOnError
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+      - name: backup-check
+        image: docker.elastic.co/elasticsearch/elasticsearch:9.5.7
+        command:
+        - /opt/statefulstack/backup/shell/busybox
+        - sh
+        - /etc/statefulstack/backup/backup.sh
+        - restore
+        env:
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: POD_IP
+          valueFrom:
+            fieldRef:
+              fieldPath: status.podIP
+        - name: cluster.name
+          value: search
+        - name: node.name
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: network.host
+          value: "0.0.0.0"
+        - name: network.publish_host
+          value: $(POD_IP)
+        - name: discovery.seed_hosts
+          value: search-headless.production.svc.cluster.local
+        - name: cluster.initial_master_nodes
+          valueFrom:
+            configMapKeyRef:
+              name: search-bootstrap
+              key: initial-master-nodes
+              optional: true
+        - name: readiness.port
+          value: "8080"
+        - name: xpack.security.enabled
+          value: "true"
+        - name: xpack.security.transport.ssl.enabled
+          value: "true"
+        - name: xpack.security.transport.ssl.verification_mode
+          value: certificate
+        - name: xpack.security.transport.ssl.key
+          value: /usr/share/elasticsearch/config/members-tls/tls.key
+        - name: xpack.security.transport.ssl.certificate
+          value: /usr/share/elasticsearch/config/members-tls/tls.crt
+        - name: xpack.security.transport.ssl.certificate_authorities
+          value: /usr/share/elasticsearch/config/members-tls/ca.crt
+        - name: xpack.security.http.ssl.enabled
+          value: "true"
+        - name: xpack.security.http.ssl.key
+          value: /usr/share/elasticsearch/config/certs/tls.key
+        - name: xpack.security.http.ssl.certificate
+          value: /usr/share/elasticsearch/config/certs/tls.crt
+        - name: xpack.security.http.ssl.certificate_authorities
+          value: /usr/share/elasticsearch/config/certs/ca.crt
+        - name: ELASTIC_PASSWORD
+          valueFrom:
+            secretKeyRef:
+              name: search-admin
+              key: password
+        - name: gcs.client.statefulstack_source.endpoint
+          value: https://storage.googleapis.com
+        - name: azure.client.statefulstack_store.endpoint
+          value: https://shop.blob.core.windows.net
+        - name: AZURE_FEDERATED_TOKEN_FILE
+          value: /usr/share/elasticsearch/config/azure/tokens/azure-identity-token
+        - name: ES_JAVA_OPTS
+          value: -Xms2048m -Xmx2048m -Xlog:disable -Xlog:all=warning:stderr:utctime,level,tags -Xlog:gc*:file=/usr/share/elasticsearch/logs/gc.log:utctime,level,tags:filecount=3,filesize=10m -XX:-HeapDumpOnOutOfMemoryError -Des.networkaddress.cache.ttl=1 -Des.networkaddress.cache.negative.ttl=1
+        - name: transport.tcp.keep_count
+          value: "4"
+        - name: transport.tcp.keep_idle
+          value: "5"
+        - name: transport.tcp.keep_interval
+          value: "2"
+        resources:
+          limits:
+            memory: 4Gi
+          requests:
+            cpu: "1"
+            ephemeral-storage: 1625Mi
+            memory: 4Gi
+        volumeMounts:
+        - name: data
+          mountPath: /usr/share/elasticsearch/data
+        - name: config
+          mountPath: /usr/share/elasticsearch/config
+        - name: logs
+          mountPath: /usr/share/elasticsearch/logs
+        - name: tmp
+          mountPath: /tmp
+        - name: backup-tmp
+          mountPath: /opt/statefulstack/backup/tmp
+        - name: backup-shell
+          readOnly: true
+          mountPath: /opt/statefulstack/backup/shell
+        - name: backup-restic
+          readOnly: true
+          mountPath: /opt/statefulstack/backup/restic
+        - name: backup-cas
+          readOnly: true
+          mountPath: /opt/statefulstack/backup/cas
+        - name: certificates
+          readOnly: true
+          mountPath: /usr/share/elasticsearch/config/certs
+        - name: members-tls
+          readOnly: true
+          mountPath: /usr/share/elasticsearch/config/members-tls
+        - name: azure-token
+          readOnly: true
+          mountPath: /usr/share/elasticsearch/config/azure/tokens
+        - name: files
+          readOnly: true
+          mountPath: /etc/statefulstack/files
+        - name: bootstrap-gate
+          readOnly: true
+          mountPath: /etc/statefulstack/gate
+        - name: backup-scripts
+          readOnly: true
+          mountPath: /etc/statefulstack/backup
+        - name: backup-passphrase
+          readOnly: true
+          mountPath: /etc/statefulstack/backup-store/passphrase
         terminationMessagePolicy: FallbackToLogsOnError
         securityContext:
           allowPrivilegeEscalation: false
@@ -1844,7 +2105,7 @@ spec:
             memory: 4Gi
           requests:
             cpu: "1"
-            ephemeral-storage: 1296Mi
+            ephemeral-storage: 1625Mi
             memory: 4Gi
         volumeMounts:
         - name: data
@@ -1855,6 +2116,17 @@ spec:
           mountPath: /usr/share/elasticsearch/logs
         - name: tmp
           mountPath: /tmp
+        - name: backup-tmp
+          mountPath: /opt/statefulstack/backup/tmp
+        - name: backup-shell
+          readOnly: true
+          mountPath: /opt/statefulstack/backup/shell
+        - name: backup-restic
+          readOnly: true
+          mountPath: /opt/statefulstack/backup/restic
+        - name: backup-cas
+          readOnly: true
+          mountPath: /opt/statefulstack/backup/cas
         - name: certificates
           readOnly: true
           mountPath: /usr/share/elasticsearch/config/certs
@@ -1870,6 +2142,9 @@ spec:
         - name: bootstrap-gate
           readOnly: true
           mountPath: /etc/statefulstack/gate
+        - name: backup-scripts
+          readOnly: true
+          mountPath: /etc/statefulstack/backup
         readinessProbe:
           exec:
             command:
@@ -1918,6 +2193,18 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 1Gi
+      - name: backup-tmp
+        emptyDir:
+          sizeLimit: 256Mi
+      - name: backup-shell
+        emptyDir:
+          sizeLimit: 8Mi
+      - name: backup-restic
+        emptyDir:
+          sizeLimit: 64Mi
+      - name: backup-cas
+        emptyDir:
+          sizeLimit: 1Mi
       - name: certificates
         secret:
           secretName: search-tls
@@ -1936,6 +2223,20 @@ spec:
       - name: bootstrap-gate
         configMap:
           name: search-gate
+      - name: backup-scripts
+        projected:
+          sources:
+          - configMap:
+              name: search-backup-e3b0c44298
+          - configMap:
+              name: search-backup-programs
+      - name: backup-passphrase
+        secret:
+          items:
+          - key: passphrase
+            path: passphrase
+          optional: true
+          secretName: azure-keys
       - name: secrets
         projected:
           sources:

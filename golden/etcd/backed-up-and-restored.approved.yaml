@@ -1,6 +1,114 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
+  name: etcd-gate
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: etcd
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: etcd
+    statefulstack.dev/content: programs
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
+data:
+  gate.sh: |
+    # shellcheck shell=dash
+    # etcd's bootstrap gate: gate.sh ETCD FLAG... It has the port, the marker and the log lines of gate/gate.sh, but runs in a copy of
+    # BusyBox, because the image has no shell.
+    #
+    # A member with a write-ahead log starts at once. An empty one bootstraps only if all others answer that they are empty. It answers
+    # "empty" itself until its cluster has had a leader, because etcd refuses to join a cluster that has never had one.
+    busybox=/opt/statefulstack/gate/busybox marker=/var/lib/etcd/bootstrap-gate wal=/var/lib/etcd/data/member/wal only_joins=/opt/statefulstack/backup/tmp/only-joins
+    gate_port=24680 ready=http://127.0.0.1:8080/readyz
+
+    has_log() { "$busybox" ls "$wal"/*.wal >/dev/null 2>&1; }
+    get() { "$busybox" timeout 3 "$busybox" wget -q -Y off -O - "$1" 2>/dev/null; }
+
+    say() {
+      [ "$1" = "${said-}" ] || echo "bootstrap gate: $1"
+      said=$1
+    }
+
+    # state_of POD HOST PORT: prints empty, data or unknown. A server listens for peers even without a quorum.
+    state_of() {
+      case $(get "http://$2:$gate_port/state") in
+        "empty $1") echo empty ;;
+        # The gate of another pod, behind a stale DNS record.
+        empty*) echo unknown ;;
+        *) if "$busybox" nc -z -w 3 "$2" "$3" 2>/dev/null; then echo data; else echo unknown; fi ;;
+      esac
+    }
+
+    # Sorts the other members into $data and $unknown, and sets $has_majority if most members have data.
+    survey() {
+      local member name address count=0 holders=0
+      data='' unknown=''
+      for member in $(echo "$cluster" | "$busybox" tr , ' '); do
+        name=${member%%=*} address=${member##*/} count=$((count + 1))
+        [ "$name" != "$POD_NAME" ] || continue
+        case $(state_of "$name" "${address%:*}" "${address##*:}") in
+          data) data=${data:+$data, }$name holders=$((holders + 1)) ;;
+          unknown) unknown=${unknown:+$unknown, }$name ;;
+        esac
+      done
+      has_majority=$((2 * holders > count))
+    }
+
+    # An empty member votes for any candidate, so it waits for a member that may have newer data than those that answer.
+    may_start() {
+      survey
+      if [ "$has_majority" = 1 ] || [ -e "$marker/start" ]; then
+        return
+      elif [ -n "$unknown" ]; then
+        [ -n "${said-}" ] || say "if a member is gone for good, this skips the wait, and can lose its data: touch $marker/start"
+        say "this volume is empty; waiting for $unknown; has data: ${data:-none}"
+      elif [ -z "$data" ] && [ -e "$only_joins" ]; then
+        say 'this volume is empty, and so are all others; waiting for a restore. Delete this pod, so that it reads the backup store again'
+      else
+        return 0
+      fi
+      return 1
+    }
+
+    [ ! -d "$marker" ] && has_log && exec "$@"
+
+    cluster='' is_fixed=''
+    for flag; do
+      case $flag in
+        --initial-cluster=*) cluster=${flag#*=} ;;
+        --initial-cluster-state=*) is_fixed=yes ;;
+      esac
+    done
+    [ -z "${ETCD_INITIAL_CLUSTER_STATE-}" ] || is_fixed=yes
+
+    # The first process of a container gets no signal that it does not handle.
+    trap 'exit 143' TERM INT
+    "$busybox" mkdir -p "$marker" && echo "empty $POD_NAME" >"$marker/state" || exit
+    "$busybox" httpd -f -p "$gate_port" -h "$marker" &
+    listener=$!
+
+    if ! has_log; then
+      until may_start; do
+        "$busybox" sleep 1 &
+        wait $!
+      done
+      "$busybox" rm -f "$marker/start"
+      if [ -n "$data$is_fixed" ]; then say 'starting the server: join'; else say 'starting the server: bootstrap'; fi
+      # The default is "new".
+      [ -z "$data" ] || [ -n "$is_fixed" ] || set -- "$@" --initial-cluster-state=existing
+    fi
+    {
+      until get "$ready" >/dev/null; do "$busybox" sleep 1; done
+      "$busybox" rm -r "$marker"
+      kill "$listener"
+      say 'this member has joined'
+    } &
+    exec "$@"
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
   name: etcd-backup-programs
   namespace: production
   labels:
@@ -135,7 +243,7 @@ data:
     # system.sh replaces the functions below that its system needs. Each backup has a directory of files, which "take" fills and
     # "unpack" reads, and a ref, which names the data that is stored elsewhere.
     set -eu -o pipefail
-    here=${0%/*} busybox=/opt/statefulstack/backup/shell/busybox tmp=/opt/statefulstack/backup/tmp
+    here=${0%/*} busybox=/opt/statefulstack/backup/shell/busybox tmp=/opt/statefulstack/backup/tmp only_joins=/opt/statefulstack/backup/tmp/only-joins
     # Where the data volume is mounted, or the restore test's scratch volume.
     volume=$tmp
     if [ ! -e "$tmp/bin/installed" ]; then
@@ -247,8 +355,38 @@ data:
     verified_refs() { :; }
     list_details() { :; }
 
+    # state_of HOST: prints "empty", "data" or nothing. $server_port is open while a server runs, also without a quorum.
+    state_of() {
+      if printf 'GET /state HTTP/1.0\r\n\r\n' | timeout 3 nc "$1" 24680 | grep -E "^empty ${1%%.*}( |\$)" >/dev/null; then
+        echo empty
+      elif nc -z -w 3 "$1" "$server_port"; then
+        echo data
+      fi
+    }
+
+    a_peer_has_data() {
+      local host
+      for host in $members; do
+        [ "${host%%.*}" = "$POD_NAME" ] || [ "$(state_of "$host" 2>/dev/null)" != data ] || return 0
+      done
+      return 1
+    }
+
+    # The data appears in one rename, so a killed restore starts over.
+    restore_member() {
+      # The kubelet updates the settings of a pod, but not its mounts.
+      (source_settings && [ -e "$passphrase_file" ]) ||
+        fail "this pod is older than .$restore_option: delete all pods of the stack, and the new ones restore the backup"
+      restores_here || { join_only && return; }
+      open_source
+      unpack "$staging/backup" "$staging/data"
+      sync
+      install_data "$staging/data"
+      say "the backup of $time is restored"
+    }
+
     # The first member restores when all others have answered that they are empty, and they replicate from it. Until then, their
-    # bootstrap gates keep them from starting. state_of HOST prints "empty", "data" or nothing.
+    # bootstrap gates keep them from starting.
     restores_here() {
       local first="${members%% *}" host unknown said=''
       [ "${first%%.*}" = "$POD_NAME" ] || return 1
@@ -378,18 +516,39 @@ data:
       list_catalog
     }
 
-    # The data appears in one rename, so a killed restore starts over.
+    # The others may lose their data before this member has copied it. The file then keeps its bootstrap gate from starting a new cluster.
+    join_only() {
+      : >"$only_joins"
+      say 'this member gets its data from the others: nothing is restored'
+    }
+
+    # Fails unless the store is known to have no backup of this stack. The kubelet repeats the check, with the current settings.
+    check_no_backups() {
+      local all=''
+      say 'this volume is empty, and no other member answers with data: looking for backups'
+      (store_settings && [ -e "$passphrase_file" ] && [ -e "${key_file:-/}" ] && [ -e "$ca_file" ] ||
+        fail "the Secret $secret or the store's CA lacks a key: run statefulstack requirements") || exit
+      use store
+      open_catalog optional
+      [ -z "$has_catalog" ] || all=$(backups_of '')
+      [ -z "$all" ] || fail "this stack would start empty, but $location has its backups, up to $(echo "$all" | sed -n '$s/ .*//p')." \
+        "If a member with data is down, start it. Otherwise, add the .$restore_option call that statefulstack backups prints," \
+        'or .startsEmpty() to start without that data'
+    }
+
+    # Runs before each start of a member. One that has data never asks the store.
     command_restore() {
+      rm -f "$only_joins"
       if has_data; then
         say 'this member has data: nothing is restored'
-      elif ! restores_here; then
-        say 'this member gets its data from the others: nothing is restored'
+      elif [ -n "$has_source" ]; then
+        restore_member
+      elif [ -n "$starts_empty" ]; then
+        say 'this stack may start empty'
+      elif a_peer_has_data; then
+        join_only
       else
-        open_source
-        unpack "$staging/backup" "$staging/data"
-        sync
-        install_data "$staging/data"
-        say "the backup of $time is restored"
+        check_no_backups
       fi
       rm -rf "$volume/restoring"
     }
@@ -702,7 +861,7 @@ data:
     # shellcheck shell=dash disable=SC2034,SC2154
     # A backup is one member's snapshot. Every member restores it. Source: etcd-io/website op-guide/recovery.
     volume=/var/lib/etcd data=/var/lib/etcd/data
-    scheme=http peer_scheme=http peer_port=2380
+    scheme=http peer_scheme=http peer_port=2380 server_port=2380
     export ETCDCTL_ENDPOINTS ETCDCTL_DIAL_TIMEOUT=10s ETCDCTL_COMMAND_TIMEOUT=10s
     ETCDCTL_ENDPOINTS=$(for host in $members; do [ "${host%%.*}" = "${POD_NAME-}" ] || echo "$scheme://$host:2379"; done | tr '\n' ',')
     ETCDCTL_ENDPOINTS=${ETCDCTL_ENDPOINTS%,}
@@ -856,6 +1015,7 @@ data:
     is_differential=''
     test_seconds='14400'
     version='3.6'
+    starts_empty=''
     store_digest='73b87e3ff3aa'
     store_settings() {
       kind='s3'
@@ -921,6 +1081,11 @@ spec:
     port: 8080
     targetPort: 8080
     appProtocol: tcp
+  - name: bootstrap-gate
+    protocol: TCP
+    port: 24680
+    targetPort: 24680
+    appProtocol: tcp
   clusterIP: None
   publishNotReadyAddresses: true
 ---
@@ -976,6 +1141,29 @@ spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
       initContainers:
+      - name: copy-gate-shell
+        image: busybox:1.37.0-musl
+        command:
+        - cp
+        - "-f"
+        - /bin/busybox
+        - /copy
+        resources:
+          limits:
+            memory: 1Gi
+          requests:
+            cpu: 500m
+            memory: 1Gi
+        volumeMounts:
+        - name: gate-shell
+          mountPath: /copy
+        terminationMessagePolicy: FallbackToLogsOnError
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
       - name: copy-backup-shell
         image: busybox:1.37.0-musl
         command:
@@ -1041,19 +1229,25 @@ spec:
             memory: 1Gi
           requests:
             cpu: 500m
-            ephemeral-storage: 328Mi
+            ephemeral-storage: 336Mi
             memory: 1Gi
         volumeMounts:
         - name: data
           mountPath: /var/lib/etcd
         - name: backup-tmp
           mountPath: /opt/statefulstack/backup/tmp
+        - name: gate-shell
+          readOnly: true
+          mountPath: /opt/statefulstack/gate
         - name: backup-shell
           readOnly: true
           mountPath: /opt/statefulstack/backup/shell
         - name: backup-restic
           readOnly: true
           mountPath: /opt/statefulstack/backup/restic
+        - name: bootstrap-gate
+          readOnly: true
+          mountPath: /etc/statefulstack/gate
         - name: backup-scripts
           readOnly: true
           mountPath: /etc/statefulstack/backup
@@ -1080,6 +1274,9 @@ spec:
       - name: etcd
         image: quay.io/coreos/etcd:v3.6.17
         command:
+        - /opt/statefulstack/gate/busybox
+        - sh
+        - /etc/statefulstack/gate/gate.sh
         - /usr/local/bin/etcd
         args:
         - --name=$(POD_NAME)
@@ -1089,14 +1286,12 @@ spec:
         - --initial-advertise-peer-urls=http://$(POD_NAME).etcd-headless.production.svc.cluster.local:2380
         - --advertise-client-urls=http://$(POD_NAME).etcd-headless.production.svc.cluster.local:2379
         - --initial-cluster=etcd-0=http://etcd-0.etcd-headless.production.svc.cluster.local:2380,etcd-1=http://etcd-1.etcd-headless.production.svc.cluster.local:2380,etcd-2=http://etcd-2.etcd-headless.production.svc.cluster.local:2380
-        - --initial-cluster-state=new
         - --initial-cluster-token=production-etcd
         - --listen-metrics-urls=http://0.0.0.0:8080
         - --quota-backend-bytes=5368709120
         - --auto-compaction-mode=periodic
         - --auto-compaction-retention=1h
-        - --feature-gates=InitialCorruptCheck=true
-        - --corrupt-check-time=10m
+        - --feature-gates=CompactHashCheck=true
         - --snapshot-count=1024
         - --snapshot-catchup-entries=1024
         ports:
@@ -1109,6 +1304,9 @@ spec:
         - name: etcd-metrics
           protocol: TCP
           containerPort: 8080
+        - name: bootstrap-gate
+          protocol: TCP
+          containerPort: 24680
         env:
         - name: POD_NAME
           valueFrom:
@@ -1121,19 +1319,25 @@ spec:
             memory: 1Gi
           requests:
             cpu: 500m
-            ephemeral-storage: 328Mi
+            ephemeral-storage: 336Mi
             memory: 1Gi
         volumeMounts:
         - name: data
           mountPath: /var/lib/etcd
         - name: backup-tmp
           mountPath: /opt/statefulstack/backup/tmp
+        - name: gate-shell
+          readOnly: true
+          mountPath: /opt/statefulstack/gate
         - name: backup-shell
           readOnly: true
           mountPath: /opt/statefulstack/backup/shell
         - name: backup-restic
           readOnly: true
           mountPath: /opt/statefulstack/backup/restic
+        - name: bootstrap-gate
+          readOnly: true
+          mountPath: /etc/statefulstack/gate
         - name: backup-scripts
           readOnly: true
           mountPath: /etc/statefulstack/backup
@@ -1181,12 +1385,18 @@ spec:
       - name: backup-tmp
         emptyDir:
           sizeLimit: 256Mi
+      - name: gate-shell
+        emptyDir:
+          sizeLimit: 8Mi
       - name: backup-shell
         emptyDir:
           sizeLimit: 8Mi
       - name: backup-restic
         emptyDir:
           sizeLimit: 64Mi
+      - name: bootstrap-gate
+        configMap:
+          name: etcd-gate
       - name: backup-scripts
         projected:
           sources:
@@ -2074,6 +2284,8 @@ spec:
   - ports:
     - protocol: TCP
       port: 2380
+    - protocol: TCP
+      port: 24680
     from:
     - podSelector:
         matchLabels:

@@ -1,6 +1,115 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
+  name: etcd-gate
+  namespace: production
+  labels:
+    app.kubernetes.io/instance: etcd
+    app.kubernetes.io/managed-by: statefulstack
+    app.kubernetes.io/name: etcd
+    statefulstack.dev/content: programs
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
+    statefulstack.dev/secure: "true"
+data:
+  gate.sh: |
+    # shellcheck shell=dash
+    # etcd's bootstrap gate: gate.sh ETCD FLAG... It has the port, the marker and the log lines of gate/gate.sh, but runs in a copy of
+    # BusyBox, because the image has no shell.
+    #
+    # A member with a write-ahead log starts at once. An empty one bootstraps only if all others answer that they are empty. It answers
+    # "empty" itself until its cluster has had a leader, because etcd refuses to join a cluster that has never had one.
+    busybox=/opt/statefulstack/gate/busybox marker=/var/lib/etcd/bootstrap-gate wal=/var/lib/etcd/data/member/wal only_joins=/opt/statefulstack/backup/tmp/only-joins
+    gate_port=24680 ready=http://127.0.0.1:8080/readyz
+
+    has_log() { "$busybox" ls "$wal"/*.wal >/dev/null 2>&1; }
+    get() { "$busybox" timeout 3 "$busybox" wget -q -Y off -O - "$1" 2>/dev/null; }
+
+    say() {
+      [ "$1" = "${said-}" ] || echo "bootstrap gate: $1"
+      said=$1
+    }
+
+    # state_of POD HOST PORT: prints empty, data or unknown. A server listens for peers even without a quorum.
+    state_of() {
+      case $(get "http://$2:$gate_port/state") in
+        "empty $1") echo empty ;;
+        # The gate of another pod, behind a stale DNS record.
+        empty*) echo unknown ;;
+        *) if "$busybox" nc -z -w 3 "$2" "$3" 2>/dev/null; then echo data; else echo unknown; fi ;;
+      esac
+    }
+
+    # Sorts the other members into $data and $unknown, and sets $has_majority if most members have data.
+    survey() {
+      local member name address count=0 holders=0
+      data='' unknown=''
+      for member in $(echo "$cluster" | "$busybox" tr , ' '); do
+        name=${member%%=*} address=${member##*/} count=$((count + 1))
+        [ "$name" != "$POD_NAME" ] || continue
+        case $(state_of "$name" "${address%:*}" "${address##*:}") in
+          data) data=${data:+$data, }$name holders=$((holders + 1)) ;;
+          unknown) unknown=${unknown:+$unknown, }$name ;;
+        esac
+      done
+      has_majority=$((2 * holders > count))
+    }
+
+    # An empty member votes for any candidate, so it waits for a member that may have newer data than those that answer.
+    may_start() {
+      survey
+      if [ "$has_majority" = 1 ] || [ -e "$marker/start" ]; then
+        return
+      elif [ -n "$unknown" ]; then
+        [ -n "${said-}" ] || say "if a member is gone for good, this skips the wait, and can lose its data: touch $marker/start"
+        say "this volume is empty; waiting for $unknown; has data: ${data:-none}"
+      elif [ -z "$data" ] && [ -e "$only_joins" ]; then
+        say 'this volume is empty, and so are all others; waiting for a restore. Delete this pod, so that it reads the backup store again'
+      else
+        return 0
+      fi
+      return 1
+    }
+
+    [ ! -d "$marker" ] && has_log && exec "$@"
+
+    cluster='' is_fixed=''
+    for flag; do
+      case $flag in
+        --initial-cluster=*) cluster=${flag#*=} ;;
+        --initial-cluster-state=*) is_fixed=yes ;;
+      esac
+    done
+    [ -z "${ETCD_INITIAL_CLUSTER_STATE-}" ] || is_fixed=yes
+
+    # The first process of a container gets no signal that it does not handle.
+    trap 'exit 143' TERM INT
+    "$busybox" mkdir -p "$marker" && echo "empty $POD_NAME" >"$marker/state" || exit
+    "$busybox" httpd -f -p "$gate_port" -h "$marker" &
+    listener=$!
+
+    if ! has_log; then
+      until may_start; do
+        "$busybox" sleep 1 &
+        wait $!
+      done
+      "$busybox" rm -f "$marker/start"
+      if [ -n "$data$is_fixed" ]; then say 'starting the server: join'; else say 'starting the server: bootstrap'; fi
+      # The default is "new".
+      [ -z "$data" ] || [ -n "$is_fixed" ] || set -- "$@" --initial-cluster-state=existing
+    fi
+    {
+      until get "$ready" >/dev/null; do "$busybox" sleep 1; done
+      "$busybox" rm -r "$marker"
+      kill "$listener"
+      say 'this member has joined'
+    } &
+    exec "$@"
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
   name: etcd-reconcile-programs
   namespace: production
   labels:
@@ -362,6 +471,11 @@ spec:
     port: 8080
     targetPort: 8080
     appProtocol: tcp
+  - name: bootstrap-gate
+    protocol: TCP
+    port: 24680
+    targetPort: 24680
+    appProtocol: tcp
   clusterIP: None
   publishNotReadyAddresses: true
 ---
@@ -418,10 +532,37 @@ spec:
       terminationGracePeriodSeconds: 30
       automountServiceAccountToken: false
       enableServiceLinks: false
+      initContainers:
+      - name: copy-gate-shell
+        image: busybox:1.37.0-musl
+        command:
+        - cp
+        - "-f"
+        - /bin/busybox
+        - /copy
+        resources:
+          limits:
+            memory: 1Gi
+          requests:
+            cpu: 500m
+            memory: 1Gi
+        volumeMounts:
+        - name: gate-shell
+          mountPath: /copy
+        terminationMessagePolicy: FallbackToLogsOnError
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
       containers:
       - name: etcd
         image: quay.io/coreos/etcd:v3.6.17
         command:
+        - /opt/statefulstack/gate/busybox
+        - sh
+        - /etc/statefulstack/gate/gate.sh
         - /usr/local/bin/etcd
         args:
         - --name=$(POD_NAME)
@@ -431,14 +572,12 @@ spec:
         - --initial-advertise-peer-urls=https://$(POD_NAME).etcd-headless.production.svc.cluster.local:2382
         - --advertise-client-urls=https://$(POD_NAME).etcd-headless.production.svc.cluster.local:2379
         - --initial-cluster=etcd-0=https://etcd-0.etcd-headless.production.svc.cluster.local:2382,etcd-1=https://etcd-1.etcd-headless.production.svc.cluster.local:2382,etcd-2=https://etcd-2.etcd-headless.production.svc.cluster.local:2382
-        - --initial-cluster-state=new
         - --initial-cluster-token=production-etcd
         - --listen-metrics-urls=http://0.0.0.0:8080
         - --quota-backend-bytes=5368709120
         - --auto-compaction-mode=periodic
         - --auto-compaction-retention=1h
-        - --feature-gates=InitialCorruptCheck=true
-        - --corrupt-check-time=10m
+        - --feature-gates=CompactHashCheck=true
         - --snapshot-count=1024
         - --snapshot-catchup-entries=1024
         - --cert-file=/etc/statefulstack/tls/tls.crt
@@ -458,6 +597,9 @@ spec:
         - name: etcd-metrics
           protocol: TCP
           containerPort: 8080
+        - name: bootstrap-gate
+          protocol: TCP
+          containerPort: 24680
         env:
         - name: POD_NAME
           valueFrom:
@@ -481,16 +623,23 @@ spec:
             memory: 1Gi
           requests:
             cpu: 500m
+            ephemeral-storage: 8Mi
             memory: 1Gi
         volumeMounts:
         - name: data
           mountPath: /var/lib/etcd
+        - name: gate-shell
+          readOnly: true
+          mountPath: /opt/statefulstack/gate
         - name: tls
           readOnly: true
           mountPath: /etc/statefulstack/tls
         - name: members-tls
           readOnly: true
           mountPath: /etc/statefulstack/members-tls
+        - name: bootstrap-gate
+          readOnly: true
+          mountPath: /etc/statefulstack/gate
         livenessProbe:
           failureThreshold: 6
           httpGet:
@@ -520,12 +669,18 @@ spec:
           periodSeconds: 10
           timeoutSeconds: 5
       volumes:
+      - name: gate-shell
+        emptyDir:
+          sizeLimit: 8Mi
       - name: tls
         secret:
           secretName: etcd-tls
       - name: members-tls
         secret:
           secretName: etcd-members
+      - name: bootstrap-gate
+        configMap:
+          name: etcd-gate
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
@@ -909,6 +1064,8 @@ spec:
   - ports:
     - protocol: TCP
       port: 2382
+    - protocol: TCP
+      port: 24680
     from:
     - podSelector:
         matchLabels:

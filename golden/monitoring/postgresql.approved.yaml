@@ -90,7 +90,7 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: postgresql-config-programs-40fee55745
+  name: postgresql-config-programs-1c68dd1a45
   namespace: production
   labels:
     app.kubernetes.io/instance: postgresql
@@ -440,6 +440,9 @@ data:
             states = {name: self.state_of(member) for name, member in hosts.items() if name != NAME}
             unknown, data = ([name for name in states if states[name] == state] for state in ("unknown", "data"))
             if not unknown and not data:
+                if Path("/opt/statefulstack/backup/tmp/only-joins").exists():
+                    self.log("this volume is empty, and so are all others; waiting for a restore. Delete this pod, so that it reads the backup store again")
+                    return True
                 self.open_since = self.open_since or time.monotonic()
                 # Patroni runs initdb in its next cycle, unless its store knows a cluster.
                 is_stuck = time.monotonic() > self.open_since + 30
@@ -964,7 +967,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: postgresql-patroni
       annotations:
-        statefulstack.dev/config-checksum: aaaccd118ccadc1aa3e342ebed376052aab873de240589f322603428a289a9df
+        statefulstack.dev/config-checksum: "931a5f4e8afde50cbd257975570f8010aa4dec4761b28372557aa99b12ec6095"
     spec:
       terminationGracePeriodSeconds: 300
       serviceAccountName: postgresql
@@ -1108,7 +1111,7 @@ spec:
           - configMap:
               name: postgresql-config-17e23c5110
           - configMap:
-              name: postgresql-config-programs-40fee55745
+              name: postgresql-config-programs-1c68dd1a45
       - name: secret-etc-patroni-tls
         secret:
           secretName: postgresql-tls

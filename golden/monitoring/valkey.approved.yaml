@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: valkey-config-programs-75ec78ffb7
+  name: valkey-config-programs-80bde3cc44
   namespace: production
   labels:
     app.kubernetes.io/instance: valkey
@@ -388,7 +388,7 @@ data:
         return
       fi
       survey
-      if [ -z "$data$unknown" ] || [ -e /data/bootstrap ]; then
+      if { [ -z "$data$unknown" ] && [ ! -e /opt/statefulstack/backup/tmp/only-joins ]; } || [ -e /data/bootstrap ]; then
         # If the primary was scaled away, Sentinel needs a replica to promote.
         if [ "$primary" = "$SELF" ] || [ -e /data/bootstrap ] || ! servers | grep -qxF "$primary"; then
           rm -f /data/bootstrap
@@ -397,6 +397,7 @@ data:
       fi
       [ -z "$data" ] || step_down
       line="this volume is empty; waiting for ${unknown:-a primary}; has data: ${data:-none}"
+      [ -n "$data$unknown" ] || [ ! -e /opt/statefulstack/backup/tmp/only-joins ] || line='this volume is empty, and so are all others; waiting for a restore. Delete this pod, so that it reads the backup store again'
       [ "$line" != "$said" ] || return 1
       if [ -n "$unknown" ] && [ -z "$data" ] && [ "$primary" = "$SELF" ]; then
         echo "bootstrap gate: if a server is gone for good, this skips the wait, and can lose its data: touch /data/bootstrap"
@@ -897,7 +898,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "1f82105810e557dd4155fa1c893e8d20a377bf4ca3af8e895e0823ead488b6a2"
+        statefulstack.dev/config-checksum: "7ab02a14b6c341834f2f70b617a87edbdb94eb5cf66d7d845903e687f2977dcc"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1044,7 +1045,7 @@ spec:
           - configMap:
               name: valkey-config-fae6db3e40
           - configMap:
-              name: valkey-config-programs-75ec78ffb7
+              name: valkey-config-programs-80bde3cc44
       - name: members
         configMap:
           name: valkey-members

@@ -90,7 +90,7 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-config-programs-40fee55745
+  name: shop-config-programs-1c68dd1a45
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -440,6 +440,9 @@ data:
             states = {name: self.state_of(member) for name, member in hosts.items() if name != NAME}
             unknown, data = ([name for name in states if states[name] == state] for state in ("unknown", "data"))
             if not unknown and not data:
+                if Path("/opt/statefulstack/backup/tmp/only-joins").exists():
+                    self.log("this volume is empty, and so are all others; waiting for a restore. Delete this pod, so that it reads the backup store again")
+                    return True
                 self.open_since = self.open_since or time.monotonic()
                 # Patroni runs initdb in its next cycle, unless its store knows a cluster.
                 is_stuck = time.monotonic() > self.open_since + 30
@@ -1191,7 +1194,7 @@ data:
     # system.sh replaces the functions below that its system needs. Each backup has a directory of files, which "take" fills and
     # "unpack" reads, and a ref, which names the data that is stored elsewhere.
     set -eu -o pipefail
-    here=${0%/*} busybox=/opt/statefulstack/backup/shell/busybox tmp=/opt/statefulstack/backup/tmp
+    here=${0%/*} busybox=/opt/statefulstack/backup/shell/busybox tmp=/opt/statefulstack/backup/tmp only_joins=/opt/statefulstack/backup/tmp/only-joins
     # Where the data volume is mounted, or the restore test's scratch volume.
     volume=$tmp
     if [ ! -e "$tmp/bin/installed" ]; then
@@ -1303,8 +1306,38 @@ data:
     verified_refs() { :; }
     list_details() { :; }
 
+    # state_of HOST: prints "empty", "data" or nothing. $server_port is open while a server runs, also without a quorum.
+    state_of() {
+      if printf 'GET /state HTTP/1.0\r\n\r\n' | timeout 3 nc "$1" 24680 | grep -E "^empty ${1%%.*}( |\$)" >/dev/null; then
+        echo empty
+      elif nc -z -w 3 "$1" "$server_port"; then
+        echo data
+      fi
+    }
+
+    a_peer_has_data() {
+      local host
+      for host in $members; do
+        [ "${host%%.*}" = "$POD_NAME" ] || [ "$(state_of "$host" 2>/dev/null)" != data ] || return 0
+      done
+      return 1
+    }
+
+    # The data appears in one rename, so a killed restore starts over.
+    restore_member() {
+      # The kubelet updates the settings of a pod, but not its mounts.
+      (source_settings && [ -e "$passphrase_file" ]) ||
+        fail "this pod is older than .$restore_option: delete all pods of the stack, and the new ones restore the backup"
+      restores_here || { join_only && return; }
+      open_source
+      unpack "$staging/backup" "$staging/data"
+      sync
+      install_data "$staging/data"
+      say "the backup of $time is restored"
+    }
+
     # The first member restores when all others have answered that they are empty, and they replicate from it. Until then, their
-    # bootstrap gates keep them from starting. state_of HOST prints "empty", "data" or nothing.
+    # bootstrap gates keep them from starting.
     restores_here() {
       local first="${members%% *}" host unknown said=''
       [ "${first%%.*}" = "$POD_NAME" ] || return 1
@@ -1434,18 +1467,39 @@ data:
       list_catalog
     }
 
-    # The data appears in one rename, so a killed restore starts over.
+    # The others may lose their data before this member has copied it. The file then keeps its bootstrap gate from starting a new cluster.
+    join_only() {
+      : >"$only_joins"
+      say 'this member gets its data from the others: nothing is restored'
+    }
+
+    # Fails unless the store is known to have no backup of this stack. The kubelet repeats the check, with the current settings.
+    check_no_backups() {
+      local all=''
+      say 'this volume is empty, and no other member answers with data: looking for backups'
+      (store_settings && [ -e "$passphrase_file" ] && [ -e "${key_file:-/}" ] && [ -e "$ca_file" ] ||
+        fail "the Secret $secret or the store's CA lacks a key: run statefulstack requirements") || exit
+      use store
+      open_catalog optional
+      [ -z "$has_catalog" ] || all=$(backups_of '')
+      [ -z "$all" ] || fail "this stack would start empty, but $location has its backups, up to $(echo "$all" | sed -n '$s/ .*//p')." \
+        "If a member with data is down, start it. Otherwise, add the .$restore_option call that statefulstack backups prints," \
+        'or .startsEmpty() to start without that data'
+    }
+
+    # Runs before each start of a member. One that has data never asks the store.
     command_restore() {
+      rm -f "$only_joins"
       if has_data; then
         say 'this member has data: nothing is restored'
-      elif ! restores_here; then
-        say 'this member gets its data from the others: nothing is restored'
+      elif [ -n "$has_source" ]; then
+        restore_member
+      elif [ -n "$starts_empty" ]; then
+        say 'this stack may start empty'
+      elif a_peer_has_data; then
+        join_only
       else
-        open_source
-        unpack "$staging/backup" "$staging/data"
-        sync
-        install_data "$staging/data"
-        say "the backup of $time is restored"
+        check_no_backups
       fi
       rm -rf "$volume/restoring"
     }
@@ -2049,6 +2103,7 @@ data:
     is_differential=''
     test_seconds='14400'
     version='18.7'
+    starts_empty=''
     store_digest='29fe8061c98b'
     store_settings() {
       kind='s3'
@@ -2200,7 +2255,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: shop-patroni
       annotations:
-        statefulstack.dev/config-checksum: "727c8cf821d0a3b4c29763ff2baa3201e644224b2bd7d68bf4a63b5b62bb2f41"
+        statefulstack.dev/config-checksum: "9c3a573fb9c23d886a227773ff674e7f808442cd076119d21b511ff88b0a9af2"
     spec:
       terminationGracePeriodSeconds: 300
       serviceAccountName: shop
@@ -2672,7 +2727,7 @@ spec:
           - configMap:
               name: shop-config-9999670af0
           - configMap:
-              name: shop-config-programs-40fee55745
+              name: shop-config-programs-1c68dd1a45
       - name: password-0
         secret:
           items:
@@ -2804,7 +2859,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-first-backup-e9b1b8cb
+  name: shop-first-backup-a83d32cd
   namespace: production
   labels:
     app.kubernetes.io/instance: shop

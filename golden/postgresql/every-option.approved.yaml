@@ -90,7 +90,7 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-config-programs-40fee55745
+  name: shop-config-programs-1c68dd1a45
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -440,6 +440,9 @@ data:
             states = {name: self.state_of(member) for name, member in hosts.items() if name != NAME}
             unknown, data = ([name for name in states if states[name] == state] for state in ("unknown", "data"))
             if not unknown and not data:
+                if Path("/opt/statefulstack/backup/tmp/only-joins").exists():
+                    self.log("this volume is empty, and so are all others; waiting for a restore. Delete this pod, so that it reads the backup store again")
+                    return True
                 self.open_since = self.open_since or time.monotonic()
                 # Patroni runs initdb in its next cycle, unless its store knows a cluster.
                 is_stuck = time.monotonic() > self.open_since + 30
@@ -936,7 +939,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: shop-patroni
       annotations:
-        statefulstack.dev/config-checksum: "3f3b2eac3734737d0f89cb210d975e10a26de1c2bed6a513becef1705abb71b2"
+        statefulstack.dev/config-checksum: "1611a176a71ea64169369a7979a44410b60987c22455cabeb76d7bf678366491"
     spec:
       terminationGracePeriodSeconds: 300
       serviceAccountName: shop
@@ -1083,7 +1086,7 @@ spec:
           - configMap:
               name: shop-config-9461385980
           - configMap:
-              name: shop-config-programs-40fee55745
+              name: shop-config-programs-1c68dd1a45
       - name: secret-etc-patroni-tls
         secret:
           secretName: shop-tls

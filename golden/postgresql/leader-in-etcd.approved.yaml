@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-config-programs-40fee55745
+  name: shop-config-programs-1c68dd1a45
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -351,6 +351,9 @@ data:
             states = {name: self.state_of(member) for name, member in hosts.items() if name != NAME}
             unknown, data = ([name for name in states if states[name] == state] for state in ("unknown", "data"))
             if not unknown and not data:
+                if Path("/opt/statefulstack/backup/tmp/only-joins").exists():
+                    self.log("this volume is empty, and so are all others; waiting for a restore. Delete this pod, so that it reads the backup store again")
+                    return True
                 self.open_since = self.open_since or time.monotonic()
                 # Patroni runs initdb in its next cycle, unless its store knows a cluster.
                 is_stuck = time.monotonic() > self.open_since + 30
@@ -767,7 +770,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: shop-patroni
       annotations:
-        statefulstack.dev/config-checksum: "63fa3ae1c29ba983fceea14f8bd5757be87617fd9f6ce203b27b5bb8124661ac"
+        statefulstack.dev/config-checksum: d4238349a4e4b7f225810494c5dfdc879468ecf71edec2c2d8c8e704633bb496
     spec:
       terminationGracePeriodSeconds: 300
       serviceAccountName: default
@@ -910,7 +913,7 @@ spec:
           - configMap:
               name: shop-config-ad31ea0bea
           - configMap:
-              name: shop-config-programs-40fee55745
+              name: shop-config-programs-1c68dd1a45
       - name: password-0
         secret:
           items:

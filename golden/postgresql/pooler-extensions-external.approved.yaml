@@ -93,7 +93,7 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-config-programs-83edba8127
+  name: shop-config-programs-04dfea2f89
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -445,6 +445,9 @@ data:
             states = {name: self.state_of(member) for name, member in hosts.items() if name != NAME}
             unknown, data = ([name for name in states if states[name] == state] for state in ("unknown", "data"))
             if not unknown and not data:
+                if Path("/opt/statefulstack/backup/tmp/only-joins").exists():
+                    self.log("this volume is empty, and so are all others; waiting for a restore. Delete this pod, so that it reads the backup store again")
+                    return True
                 self.open_since = self.open_since or time.monotonic()
                 # Patroni runs initdb in its next cycle, unless its store knows a cluster.
                 is_stuck = time.monotonic() > self.open_since + 30
@@ -1911,7 +1914,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: shop-patroni
       annotations:
-        statefulstack.dev/config-checksum: "628243bfa23fea004e2b973aa53fbe099c9f0edd4eb308a9474e4ba910f09972"
+        statefulstack.dev/config-checksum: "9338cf9c4c1b1895bbe319599b712d536f80290f2d68b742ba8f93e0cf19736b"
     spec:
       terminationGracePeriodSeconds: 300
       serviceAccountName: shop
@@ -2065,7 +2068,7 @@ spec:
           - configMap:
               name: shop-config-9530e0ec7e
           - configMap:
-              name: shop-config-programs-83edba8127
+              name: shop-config-programs-04dfea2f89
       - name: secret-etc-patroni-tls
         secret:
           secretName: shop-tls
@@ -2322,7 +2325,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-reconcile-60222e46
+  name: shop-reconcile-9010ec02
   namespace: production
   labels:
     app.kubernetes.io/instance: shop

@@ -90,7 +90,7 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-postgresql-config-programs-40fee55745
+  name: shop-postgresql-config-programs-1c68dd1a45
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -440,6 +440,9 @@ data:
             states = {name: self.state_of(member) for name, member in hosts.items() if name != NAME}
             unknown, data = ([name for name in states if states[name] == state] for state in ("unknown", "data"))
             if not unknown and not data:
+                if Path("/opt/statefulstack/backup/tmp/only-joins").exists():
+                    self.log("this volume is empty, and so are all others; waiting for a restore. Delete this pod, so that it reads the backup store again")
+                    return True
                 self.open_since = self.open_since or time.monotonic()
                 # Patroni runs initdb in its next cycle, unless its store knows a cluster.
                 is_stuck = time.monotonic() > self.open_since + 30
@@ -901,7 +904,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: shop-postgresql-patroni
       annotations:
-        statefulstack.dev/config-checksum: "09b6d37ae6f59096ba3f18cfd3e39a2d17550a6344fdd4d7309ac556a4ae8952"
+        statefulstack.dev/config-checksum: "377bf7df61daecd6e9bd3ed14f8db070a81488ddea75d66457a7c2cb7d4c7d2e"
     spec:
       terminationGracePeriodSeconds: 300
       serviceAccountName: shop-postgresql
@@ -1042,7 +1045,7 @@ spec:
           - configMap:
               name: shop-postgresql-config-3f7e24980a
           - configMap:
-              name: shop-postgresql-config-programs-40fee55745
+              name: shop-postgresql-config-programs-1c68dd1a45
       - name: password-0
         secret:
           items:

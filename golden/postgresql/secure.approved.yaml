@@ -93,7 +93,7 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-config-programs-83edba8127
+  name: shop-config-programs-04dfea2f89
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -445,6 +445,9 @@ data:
             states = {name: self.state_of(member) for name, member in hosts.items() if name != NAME}
             unknown, data = ([name for name in states if states[name] == state] for state in ("unknown", "data"))
             if not unknown and not data:
+                if Path("/opt/statefulstack/backup/tmp/only-joins").exists():
+                    self.log("this volume is empty, and so are all others; waiting for a restore. Delete this pod, so that it reads the backup store again")
+                    return True
                 self.open_since = self.open_since or time.monotonic()
                 # Patroni runs initdb in its next cycle, unless its store knows a cluster.
                 is_stuck = time.monotonic() > self.open_since + 30
@@ -1606,7 +1609,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: shop-patroni
       annotations:
-        statefulstack.dev/config-checksum: de7b15f419e2fdfeeabddcb1cd8208a4067c1497b93fcefb9901d1b41d83aa1f
+        statefulstack.dev/config-checksum: "346879ffd0719872efd9f37b935a672cfaa699d36b397b0789987d99d92d85b6"
     spec:
       terminationGracePeriodSeconds: 300
       serviceAccountName: shop
@@ -1760,7 +1763,7 @@ spec:
           - configMap:
               name: shop-config-6877eb4a19
           - configMap:
-              name: shop-config-programs-83edba8127
+              name: shop-config-programs-04dfea2f89
       - name: secret-etc-patroni-tls
         secret:
           secretName: shop-tls
@@ -1843,7 +1846,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-reconcile-c5ff8dbd
+  name: shop-reconcile-e79bdd71
   namespace: production
   labels:
     app.kubernetes.io/instance: shop

@@ -90,7 +90,7 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-config-programs-40fee55745
+  name: shop-config-programs-1c68dd1a45
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -440,6 +440,9 @@ data:
             states = {name: self.state_of(member) for name, member in hosts.items() if name != NAME}
             unknown, data = ([name for name in states if states[name] == state] for state in ("unknown", "data"))
             if not unknown and not data:
+                if Path("/opt/statefulstack/backup/tmp/only-joins").exists():
+                    self.log("this volume is empty, and so are all others; waiting for a restore. Delete this pod, so that it reads the backup store again")
+                    return True
                 self.open_since = self.open_since or time.monotonic()
                 # Patroni runs initdb in its next cycle, unless its store knows a cluster.
                 is_stuck = time.monotonic() > self.open_since + 30
@@ -891,7 +894,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: shop-patroni
       annotations:
-        statefulstack.dev/config-checksum: b06a3f6aa1621494a8bd670e64205e8d7d49e0f039e47e23276466cad783dc03
+        statefulstack.dev/config-checksum: e51183df03e4339e2a4edaccc431be8a67a24ed8833d3dcd87d7582d5e210ac7
     spec:
       terminationGracePeriodSeconds: 300
       serviceAccountName: shop
@@ -1032,7 +1035,7 @@ spec:
           - configMap:
               name: shop-config-cfa520977a
           - configMap:
-              name: shop-config-programs-40fee55745
+              name: shop-config-programs-1c68dd1a45
       - name: password-0
         secret:
           items:

@@ -150,7 +150,7 @@ data:
     # A member with data starts at once. An empty one answers "empty" on the gate port until its server has joined the cluster.
     # So a peer is empty (its gate answers), has data (no gate, and its server port is open), or is unknown.
 
-    gate_port=24680 bind=''
+    gate_port=24680 bind='' only_joins=/opt/statefulstack/backup/tmp/only-joins
     # Set by system.sh, which also defines has_data, has_joined and perhaps recover.
     # Each group is "ROLE STATEFULSET FIRST-ORDINAL REPLICAS DOMAIN".
     volume='' server_port='' votes='' groups=()
@@ -279,7 +279,7 @@ data:
       else
         survey "${witnesses[@]}"
         BOOTSTRAP_GATE=bootstrap waits_for=("${unknown[@]}" "${data[@]}")
-        ((${#waits_for[@]} == 0 && answers == ${#members[@]} + ${#witnesses[@]}))
+        ((${#waits_for[@]} == 0 && answers == ${#members[@]} + ${#witnesses[@]})) && [[ ! -e $only_joins ]]
       fi
     }
 
@@ -294,7 +294,11 @@ data:
         fi
         [[ $hinted ]] || say "if a member is gone for good, this skips the wait, and can lose its data: touch $marker/start"
         hinted=yes names=${waits_for[*]} with_data=${data[*]:-none}
-        say "this volume is empty; waiting for ${names// /, }; has data: ${with_data// /, }"
+        if [[ ! $names && $BOOTSTRAP_GATE == bootstrap && -e $only_joins ]]; then
+          say 'this volume is empty, and so are all others; waiting for a restore. Delete this pod, so that it reads the backup store again'
+        else
+          say "this volume is empty; waiting for ${names// /, }; has data: ${with_data// /, }"
+        fi
         sleep 1 &
         wait $!
       done
@@ -355,7 +359,7 @@ data:
       'member rabbitmq 0 3 .rabbitmq-headless.production.svc.cluster.local'
     )
     has_data() {
-      compgen -G "$volume/*@*/" >/dev/null
+      ls -d "$volume"/*@*/ >/dev/null 2>&1
     }
     has_joined() {
       is_open 127.0.0.1 5672 || is_open "${RABBITMQ_NODENAME#*@}" 5672
@@ -521,7 +525,7 @@ data:
     # system.sh replaces the functions below that its system needs. Each backup has a directory of files, which "take" fills and
     # "unpack" reads, and a ref, which names the data that is stored elsewhere.
     set -eu -o pipefail
-    here=${0%/*} busybox=/opt/statefulstack/backup/shell/busybox tmp=/opt/statefulstack/backup/tmp
+    here=${0%/*} busybox=/opt/statefulstack/backup/shell/busybox tmp=/opt/statefulstack/backup/tmp only_joins=/opt/statefulstack/backup/tmp/only-joins
     # Where the data volume is mounted, or the restore test's scratch volume.
     volume=$tmp
     if [ ! -e "$tmp/bin/installed" ]; then
@@ -633,8 +637,38 @@ data:
     verified_refs() { :; }
     list_details() { :; }
 
+    # state_of HOST: prints "empty", "data" or nothing. $server_port is open while a server runs, also without a quorum.
+    state_of() {
+      if printf 'GET /state HTTP/1.0\r\n\r\n' | timeout 3 nc "$1" 24680 | grep -E "^empty ${1%%.*}( |\$)" >/dev/null; then
+        echo empty
+      elif nc -z -w 3 "$1" "$server_port"; then
+        echo data
+      fi
+    }
+
+    a_peer_has_data() {
+      local host
+      for host in $members; do
+        [ "${host%%.*}" = "$POD_NAME" ] || [ "$(state_of "$host" 2>/dev/null)" != data ] || return 0
+      done
+      return 1
+    }
+
+    # The data appears in one rename, so a killed restore starts over.
+    restore_member() {
+      # The kubelet updates the settings of a pod, but not its mounts.
+      (source_settings && [ -e "$passphrase_file" ]) ||
+        fail "this pod is older than .$restore_option: delete all pods of the stack, and the new ones restore the backup"
+      restores_here || { join_only && return; }
+      open_source
+      unpack "$staging/backup" "$staging/data"
+      sync
+      install_data "$staging/data"
+      say "the backup of $time is restored"
+    }
+
     # The first member restores when all others have answered that they are empty, and they replicate from it. Until then, their
-    # bootstrap gates keep them from starting. state_of HOST prints "empty", "data" or nothing.
+    # bootstrap gates keep them from starting.
     restores_here() {
       local first="${members%% *}" host unknown said=''
       [ "${first%%.*}" = "$POD_NAME" ] || return 1
@@ -764,18 +798,39 @@ data:
       list_catalog
     }
 
-    # The data appears in one rename, so a killed restore starts over.
+    # The others may lose their data before this member has copied it. The file then keeps its bootstrap gate from starting a new cluster.
+    join_only() {
+      : >"$only_joins"
+      say 'this member gets its data from the others: nothing is restored'
+    }
+
+    # Fails unless the store is known to have no backup of this stack. The kubelet repeats the check, with the current settings.
+    check_no_backups() {
+      local all=''
+      say 'this volume is empty, and no other member answers with data: looking for backups'
+      (store_settings && [ -e "$passphrase_file" ] && [ -e "${key_file:-/}" ] && [ -e "$ca_file" ] ||
+        fail "the Secret $secret or the store's CA lacks a key: run statefulstack requirements") || exit
+      use store
+      open_catalog optional
+      [ -z "$has_catalog" ] || all=$(backups_of '')
+      [ -z "$all" ] || fail "this stack would start empty, but $location has its backups, up to $(echo "$all" | sed -n '$s/ .*//p')." \
+        "If a member with data is down, start it. Otherwise, add the .$restore_option call that statefulstack backups prints," \
+        'or .startsEmpty() to start without that data'
+    }
+
+    # Runs before each start of a member. One that has data never asks the store.
     command_restore() {
+      rm -f "$only_joins"
       if has_data; then
         say 'this member has data: nothing is restored'
-      elif ! restores_here; then
-        say 'this member gets its data from the others: nothing is restored'
+      elif [ -n "$has_source" ]; then
+        restore_member
+      elif [ -n "$starts_empty" ]; then
+        say 'this stack may start empty'
+      elif a_peer_has_data; then
+        join_only
       else
-        open_source
-        unpack "$staging/backup" "$staging/data"
-        sync
-        install_data "$staging/data"
-        say "the backup of $time is restored"
+        check_no_backups
       fi
       rm -rf "$volume/restoring"
     }
@@ -1251,8 +1306,11 @@ data:
   system.sh: |
     # shellcheck shell=dash disable=SC2034,SC2154
     # A backup has the definitions, and no messages: RabbitMQ can save those only from stopped nodes.
-    volume=/var/lib/rabbitmq/mnesia
+    volume=/var/lib/rabbitmq/mnesia server_port=25672
     nodes=$(for host in $members; do echo "rabbit@$host"; done)
+
+    has_data() { ls -d "$volume"/*@*/ >/dev/null 2>&1; }
+    restore_member() { say 'the restore Job runs when the nodes have started'; }
 
     definitions() {
       # shellcheck disable=SC2086
@@ -1328,6 +1386,7 @@ data:
     is_differential=''
     test_seconds='14400'
     version='4.3'
+    starts_empty=''
     store_digest='2d28c824b51a'
     store_settings() {
       kind='s3'
@@ -1475,6 +1534,52 @@ spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
       initContainers:
+      - name: copy-backup-shell
+        image: busybox:1.37.0-musl
+        command:
+        - cp
+        - "-f"
+        - /bin/busybox
+        - /copy
+        resources:
+          limits:
+            memory: 2Gi
+          requests:
+            cpu: "1"
+            memory: 2Gi
+        volumeMounts:
+        - name: backup-shell
+          mountPath: /copy
+        terminationMessagePolicy: FallbackToLogsOnError
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+      - name: copy-backup-restic
+        image: restic/restic:0.18.1
+        command:
+        - cp
+        - "-f"
+        - /usr/bin/restic
+        - /copy
+        resources:
+          limits:
+            memory: 2Gi
+          requests:
+            cpu: "1"
+            memory: 2Gi
+        volumeMounts:
+        - name: backup-restic
+          mountPath: /copy
+        terminationMessagePolicy: FallbackToLogsOnError
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
       - name: copy-secret-files
         image: rabbitmq:4.3.8-management
         command:
@@ -1502,6 +1607,91 @@ spec:
             drop:
             - ALL
           readOnlyRootFilesystem: true
+      - name: backup-check
+        image: rabbitmq:4.3.8-management
+        command:
+        - /opt/statefulstack/backup/shell/busybox
+        - sh
+        - /etc/statefulstack/backup/backup.sh
+        - restore
+        env:
+        - name: POD_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: RABBITMQ_USE_LONGNAME
+          value: "true"
+        - name: RABBITMQ_NODENAME
+          value: rabbit@$(POD_NAME).rabbitmq-headless.production.svc.cluster.local
+        - name: RABBITMQ_DEFAULT_USER
+          value: admin
+        - name: RABBITMQ_DEFAULT_PASS
+          valueFrom:
+            secretKeyRef:
+              name: rabbitmq
+              key: password
+        resources:
+          limits:
+            memory: 2Gi
+          requests:
+            cpu: "1"
+            ephemeral-storage: 328Mi
+            memory: 2Gi
+        volumeMounts:
+        - name: data
+          mountPath: /var/lib/rabbitmq/mnesia
+        - name: backup-tmp
+          mountPath: /opt/statefulstack/backup/tmp
+        - name: backup-shell
+          readOnly: true
+          mountPath: /opt/statefulstack/backup/shell
+        - name: backup-restic
+          readOnly: true
+          mountPath: /opt/statefulstack/backup/restic
+        - name: config
+          readOnly: true
+          mountPath: /etc/rabbitmq/enabled_plugins
+          subPath: etc.rabbitmq.enabled_plugins
+        - name: config
+          readOnly: true
+          mountPath: /etc/rabbitmq/conf.d/90-stack.conf
+          subPath: etc.rabbitmq.conf.d.90-stack.conf
+        - name: config
+          readOnly: true
+          mountPath: /etc/rabbitmq/catch-up.erl
+          subPath: etc.rabbitmq.catch-up.erl
+        - name: config
+          readOnly: true
+          mountPath: /etc/rabbitmq/catch-up.sh
+          subPath: etc.rabbitmq.catch-up.sh
+        - name: secret-files
+          readOnly: true
+          mountPath: /var/lib/rabbitmq/.erlang.cookie
+          subPath: var.lib.rabbitmq..erlang.cookie
+        - name: bootstrap-gate
+          readOnly: true
+          mountPath: /etc/statefulstack/gate
+        - name: backup-scripts
+          readOnly: true
+          mountPath: /etc/statefulstack/backup
+        - name: backup-passphrase
+          readOnly: true
+          mountPath: /etc/statefulstack/backup-store/passphrase
+        - name: backup-access-key-id
+          readOnly: true
+          mountPath: /etc/statefulstack/backup-store/access-key-id
+        - name: backup-secret-access-key
+          readOnly: true
+          mountPath: /etc/statefulstack/backup-store/secret-access-key
+        - name: backup-ca
+          readOnly: true
+          mountPath: /etc/statefulstack/backup-store/ca
+        terminationMessagePolicy: FallbackToLogsOnError
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
       containers:
       - name: rabbitmq
         image: rabbitmq:4.3.8-management
@@ -1556,10 +1746,19 @@ spec:
             memory: 2Gi
           requests:
             cpu: "1"
+            ephemeral-storage: 328Mi
             memory: 2Gi
         volumeMounts:
         - name: data
           mountPath: /var/lib/rabbitmq/mnesia
+        - name: backup-tmp
+          mountPath: /opt/statefulstack/backup/tmp
+        - name: backup-shell
+          readOnly: true
+          mountPath: /opt/statefulstack/backup/shell
+        - name: backup-restic
+          readOnly: true
+          mountPath: /opt/statefulstack/backup/restic
         - name: config
           readOnly: true
           mountPath: /etc/rabbitmq/enabled_plugins
@@ -1583,6 +1782,9 @@ spec:
         - name: bootstrap-gate
           readOnly: true
           mountPath: /etc/statefulstack/gate
+        - name: backup-scripts
+          readOnly: true
+          mountPath: /etc/statefulstack/backup
         readinessProbe:
           exec:
             command:
@@ -1615,6 +1817,15 @@ spec:
             drop:
             - ALL
       volumes:
+      - name: backup-tmp
+        emptyDir:
+          sizeLimit: 256Mi
+      - name: backup-shell
+        emptyDir:
+          sizeLimit: 8Mi
+      - name: backup-restic
+        emptyDir:
+          sizeLimit: 64Mi
       - name: config
         projected:
           sources:
@@ -1629,6 +1840,41 @@ spec:
       - name: bootstrap-gate
         configMap:
           name: rabbitmq-gate
+      - name: backup-scripts
+        projected:
+          sources:
+          - configMap:
+              name: rabbitmq-backup-e3b0c44298
+          - configMap:
+              name: rabbitmq-backup-programs
+      - name: backup-passphrase
+        secret:
+          items:
+          - key: passphrase
+            path: passphrase
+          optional: true
+          secretName: s3-keys
+      - name: backup-access-key-id
+        secret:
+          items:
+          - key: access-key-id
+            path: access-key-id
+          optional: true
+          secretName: s3-keys
+      - name: backup-secret-access-key
+        secret:
+          items:
+          - key: secret-access-key
+            path: secret-access-key
+          optional: true
+          secretName: s3-keys
+      - name: backup-ca
+        secret:
+          items:
+          - key: ca.crt
+            path: ca.crt
+          optional: true
+          secretName: s3-ca
       - name: secrets
         projected:
           sources:

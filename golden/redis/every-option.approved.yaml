@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-programs-0be45ce29d
+  name: cache-config-programs-c24e971a7e
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -394,7 +394,7 @@ data:
         return
       fi
       survey
-      if [ -z "$data$unknown" ] || [ -e /data/bootstrap ]; then
+      if { [ -z "$data$unknown" ] && [ ! -e /opt/statefulstack/backup/tmp/only-joins ]; } || [ -e /data/bootstrap ]; then
         # If the primary was scaled away, Sentinel needs a replica to promote.
         if [ "$primary" = "$SELF" ] || [ -e /data/bootstrap ] || ! servers | grep -qxF "$primary"; then
           rm -f /data/bootstrap
@@ -403,6 +403,7 @@ data:
       fi
       [ -z "$data" ] || step_down
       line="this volume is empty; waiting for ${unknown:-a primary}; has data: ${data:-none}"
+      [ -n "$data$unknown" ] || [ ! -e /opt/statefulstack/backup/tmp/only-joins ] || line='this volume is empty, and so are all others; waiting for a restore. Delete this pod, so that it reads the backup store again'
       [ "$line" != "$said" ] || return 1
       if [ -n "$unknown" ] && [ -z "$data" ] && [ "$primary" = "$SELF" ]; then
         echo "bootstrap gate: if a server is gone for good, this skips the wait, and can lose its data: touch /data/bootstrap"
@@ -966,7 +967,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: "68158ce604614598c4053486c23c9ff7cb0af01a1cac5ebac739c0782d5acfb2"
+        statefulstack.dev/config-checksum: "4157100777daebae09b23f8e8c04dc33bccad8f07e44c9d9188cb92634aa243e"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1116,7 +1117,7 @@ spec:
           - configMap:
               name: cache-config-e1b1274d5f
           - configMap:
-              name: cache-config-programs-0be45ce29d
+              name: cache-config-programs-c24e971a7e
       - name: secret-etc-redis-tls
         secret:
           secretName: cache-tls

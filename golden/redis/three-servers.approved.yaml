@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-programs-afdda76c3d
+  name: cache-config-programs-dbb698857c
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -388,7 +388,7 @@ data:
         return
       fi
       survey
-      if [ -z "$data$unknown" ] || [ -e /data/bootstrap ]; then
+      if { [ -z "$data$unknown" ] && [ ! -e /opt/statefulstack/backup/tmp/only-joins ]; } || [ -e /data/bootstrap ]; then
         # If the primary was scaled away, Sentinel needs a replica to promote.
         if [ "$primary" = "$SELF" ] || [ -e /data/bootstrap ] || ! servers | grep -qxF "$primary"; then
           rm -f /data/bootstrap
@@ -397,6 +397,7 @@ data:
       fi
       [ -z "$data" ] || step_down
       line="this volume is empty; waiting for ${unknown:-a primary}; has data: ${data:-none}"
+      [ -n "$data$unknown" ] || [ ! -e /opt/statefulstack/backup/tmp/only-joins ] || line='this volume is empty, and so are all others; waiting for a restore. Delete this pod, so that it reads the backup store again'
       [ "$line" != "$said" ] || return 1
       if [ -n "$unknown" ] && [ -z "$data" ] && [ "$primary" = "$SELF" ]; then
         echo "bootstrap gate: if a server is gone for good, this skips the wait, and can lose its data: touch /data/bootstrap"
@@ -830,7 +831,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: "470b3e337715e670660576988672faf04b21d2a3095cb20920eda86f18f9f261"
+        statefulstack.dev/config-checksum: fa8265514a9570281761b9d44b34aeb805d04f870e9cc21b72f21de8ef302d71
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -977,7 +978,7 @@ spec:
           - configMap:
               name: cache-config-47c2d44968
           - configMap:
-              name: cache-config-programs-afdda76c3d
+              name: cache-config-programs-dbb698857c
       - name: members
         configMap:
           name: cache-members

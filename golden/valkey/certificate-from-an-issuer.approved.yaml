@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-programs-45659bc85a
+  name: cache-config-programs-401e93c2db
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -395,7 +395,7 @@ data:
         return
       fi
       survey
-      if [ -z "$data$unknown" ] || [ -e /data/bootstrap ]; then
+      if { [ -z "$data$unknown" ] && [ ! -e /opt/statefulstack/backup/tmp/only-joins ]; } || [ -e /data/bootstrap ]; then
         # If the primary was scaled away, Sentinel needs a replica to promote.
         if [ "$primary" = "$SELF" ] || [ -e /data/bootstrap ] || ! servers | grep -qxF "$primary"; then
           rm -f /data/bootstrap
@@ -404,6 +404,7 @@ data:
       fi
       [ -z "$data" ] || step_down
       line="this volume is empty; waiting for ${unknown:-a primary}; has data: ${data:-none}"
+      [ -n "$data$unknown" ] || [ ! -e /opt/statefulstack/backup/tmp/only-joins ] || line='this volume is empty, and so are all others; waiting for a restore. Delete this pod, so that it reads the backup store again'
       [ "$line" != "$said" ] || return 1
       if [ -n "$unknown" ] && [ -z "$data" ] && [ "$primary" = "$SELF" ]; then
         echo "bootstrap gate: if a server is gone for good, this skips the wait, and can lose its data: touch /data/bootstrap"
@@ -892,7 +893,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "63b8488b41cc62ece3c177cc3212d1ab07088a6cecb56190bf5fcef34205a214"
+        statefulstack.dev/config-checksum: "2c58c4792203746110f48fe0115c98444f576b69817efb0010f8bf09fbc81a35"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1042,7 +1043,7 @@ spec:
           - configMap:
               name: cache-config-60db76cc5a
           - configMap:
-              name: cache-config-programs-45659bc85a
+              name: cache-config-programs-401e93c2db
       - name: secret-etc-valkey-tls
         secret:
           secretName: cache-tls

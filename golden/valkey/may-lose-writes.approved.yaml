@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-programs-d94d1e4855
+  name: cache-config-programs-f104559061
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -349,7 +349,7 @@ data:
         return
       fi
       survey
-      if [ -z "$data$unknown" ] || [ -e /data/bootstrap ]; then
+      if { [ -z "$data$unknown" ] && [ ! -e /opt/statefulstack/backup/tmp/only-joins ]; } || [ -e /data/bootstrap ]; then
         # If the primary was scaled away, Sentinel needs a replica to promote.
         if [ "$primary" = "$SELF" ] || [ -e /data/bootstrap ] || ! servers | grep -qxF "$primary"; then
           rm -f /data/bootstrap
@@ -358,6 +358,7 @@ data:
       fi
       [ -z "$data" ] || step_down
       line="this volume is empty; waiting for ${unknown:-a primary}; has data: ${data:-none}"
+      [ -n "$data$unknown" ] || [ ! -e /opt/statefulstack/backup/tmp/only-joins ] || line='this volume is empty, and so are all others; waiting for a restore. Delete this pod, so that it reads the backup store again'
       [ "$line" != "$said" ] || return 1
       if [ -n "$unknown" ] && [ -z "$data" ] && [ "$primary" = "$SELF" ]; then
         echo "bootstrap gate: if a server is gone for good, this skips the wait, and can lose its data: touch /data/bootstrap"
@@ -775,7 +776,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "8d1ab9b258f2a3b389c8212e8c286389bd1ac3059acafc82642b22b0c1f94c14"
+        statefulstack.dev/config-checksum: "049ccfa50f9b3ab36af2d4bb7f817ef007fcae7723bbe6015fd0eeb5f8073f9f"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -922,7 +923,7 @@ spec:
           - configMap:
               name: cache-config-84bcca7b88
           - configMap:
-              name: cache-config-programs-d94d1e4855
+              name: cache-config-programs-f104559061
       - name: members
         configMap:
           name: cache-members

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-programs-a94df351bc
+  name: cache-config-programs-cd1513505a
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -388,7 +388,7 @@ data:
         return
       fi
       survey
-      if [ -z "$data$unknown" ] || [ -e /data/bootstrap ]; then
+      if { [ -z "$data$unknown" ] && [ ! -e /opt/statefulstack/backup/tmp/only-joins ]; } || [ -e /data/bootstrap ]; then
         # If the primary was scaled away, Sentinel needs a replica to promote.
         if [ "$primary" = "$SELF" ] || [ -e /data/bootstrap ] || ! servers | grep -qxF "$primary"; then
           rm -f /data/bootstrap
@@ -397,6 +397,7 @@ data:
       fi
       [ -z "$data" ] || step_down
       line="this volume is empty; waiting for ${unknown:-a primary}; has data: ${data:-none}"
+      [ -n "$data$unknown" ] || [ ! -e /opt/statefulstack/backup/tmp/only-joins ] || line='this volume is empty, and so are all others; waiting for a restore. Delete this pod, so that it reads the backup store again'
       [ "$line" != "$said" ] || return 1
       if [ -n "$unknown" ] && [ -z "$data" ] && [ "$primary" = "$SELF" ]; then
         echo "bootstrap gate: if a server is gone for good, this skips the wait, and can lose its data: touch /data/bootstrap"
@@ -920,7 +921,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "393de3c9a16aaffe3ca089d4805be094fc3eec258c00bad31e5c076dbc440e43"
+        statefulstack.dev/config-checksum: e97c92c0d82ce5c08d2992269a3c834323ffd2ad1face60afed93b5ab6b1fdb6
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1067,7 +1068,7 @@ spec:
           - configMap:
               name: cache-config-fae6db3e40
           - configMap:
-              name: cache-config-programs-a94df351bc
+              name: cache-config-programs-cd1513505a
       - name: members
         configMap:
           name: cache-members

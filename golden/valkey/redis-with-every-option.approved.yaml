@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: sessions-config-programs-85f243cb7e
+  name: sessions-config-programs-1677236bb1
   namespace: platform
   labels:
     app.kubernetes.io/instance: sessions
@@ -394,7 +394,7 @@ data:
         return
       fi
       survey
-      if [ -z "$data$unknown" ] || [ -e /data/bootstrap ]; then
+      if { [ -z "$data$unknown" ] && [ ! -e /opt/statefulstack/backup/tmp/only-joins ]; } || [ -e /data/bootstrap ]; then
         # If the primary was scaled away, Sentinel needs a replica to promote.
         if [ "$primary" = "$SELF" ] || [ -e /data/bootstrap ] || ! servers | grep -qxF "$primary"; then
           rm -f /data/bootstrap
@@ -403,6 +403,7 @@ data:
       fi
       [ -z "$data" ] || step_down
       line="this volume is empty; waiting for ${unknown:-a primary}; has data: ${data:-none}"
+      [ -n "$data$unknown" ] || [ ! -e /opt/statefulstack/backup/tmp/only-joins ] || line='this volume is empty, and so are all others; waiting for a restore. Delete this pod, so that it reads the backup store again'
       [ "$line" != "$said" ] || return 1
       if [ -n "$unknown" ] && [ -z "$data" ] && [ "$primary" = "$SELF" ]; then
         echo "bootstrap gate: if a server is gone for good, this skips the wait, and can lose its data: touch /data/bootstrap"
@@ -968,7 +969,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: c187ac95aec8df5b5bbfcd6a72a2999f4b4ec46c75db5d19e7bd41419204b666
+        statefulstack.dev/config-checksum: b99b2a2dfeede59cce7d13ece63de70493d15219a8e6d21b583a7be42ad3ab16
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1118,7 +1119,7 @@ spec:
           - configMap:
               name: sessions-config-3d142ef008
           - configMap:
-              name: sessions-config-programs-85f243cb7e
+              name: sessions-config-programs-1677236bb1
       - name: secret-etc-valkey-tls
         secret:
           secretName: sessions-tls

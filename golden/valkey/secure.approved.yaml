@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-programs-4d88dd34b6
+  name: cache-config-programs-b95a0d4882
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -434,7 +434,7 @@ data:
         return
       fi
       survey
-      if [ -z "$data$unknown" ] || [ -e /data/bootstrap ]; then
+      if { [ -z "$data$unknown" ] && [ ! -e /opt/statefulstack/backup/tmp/only-joins ]; } || [ -e /data/bootstrap ]; then
         # If the primary was scaled away, Sentinel needs a replica to promote.
         if [ "$primary" = "$SELF" ] || [ -e /data/bootstrap ] || ! servers | grep -qxF "$primary"; then
           rm -f /data/bootstrap
@@ -443,6 +443,7 @@ data:
       fi
       [ -z "$data" ] || step_down
       line="this volume is empty; waiting for ${unknown:-a primary}; has data: ${data:-none}"
+      [ -n "$data$unknown" ] || [ ! -e /opt/statefulstack/backup/tmp/only-joins ] || line='this volume is empty, and so are all others; waiting for a restore. Delete this pod, so that it reads the backup store again'
       [ "$line" != "$said" ] || return 1
       if [ -n "$unknown" ] && [ -z "$data" ] && [ "$primary" = "$SELF" ]; then
         echo "bootstrap gate: if a server is gone for good, this skips the wait, and can lose its data: touch /data/bootstrap"
@@ -1205,7 +1206,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "273ec34682da11168c926efa73c9fb3a8c7604c291e9ec5568e7e1dcb24f6664"
+        statefulstack.dev/config-checksum: "1e6423cf7d36a05dd4d21e7ed3d88483b04b2300a0dc3f5bcb92845ec085fa77"
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1387,7 +1388,7 @@ spec:
           - configMap:
               name: cache-config-d84bb79d34
           - configMap:
-              name: cache-config-programs-4d88dd34b6
+              name: cache-config-programs-b95a0d4882
       - name: secret-etc-valkey-tls
         secret:
           secretName: cache-tls

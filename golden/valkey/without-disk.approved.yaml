@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-programs-b4e40b8469
+  name: cache-config-programs-6b0be67ad7
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -290,7 +290,7 @@ data:
         return
       fi
       survey
-      if [ -z "$data$unknown" ] || [ -e /data/bootstrap ]; then
+      if { [ -z "$data$unknown" ] && [ ! -e /opt/statefulstack/backup/tmp/only-joins ]; } || [ -e /data/bootstrap ]; then
         # If the primary was scaled away, Sentinel needs a replica to promote.
         if [ "$primary" = "$SELF" ] || [ -e /data/bootstrap ] || ! servers | grep -qxF "$primary"; then
           rm -f /data/bootstrap
@@ -299,6 +299,7 @@ data:
       fi
       [ -z "$data" ] || step_down
       line="this volume is empty; waiting for ${unknown:-a primary}; has data: ${data:-none}"
+      [ -n "$data$unknown" ] || [ ! -e /opt/statefulstack/backup/tmp/only-joins ] || line='this volume is empty, and so are all others; waiting for a restore. Delete this pod, so that it reads the backup store again'
       [ "$line" != "$said" ] || return 1
       if [ -n "$unknown" ] && [ -z "$data" ] && [ "$primary" = "$SELF" ]; then
         echo "bootstrap gate: if a server is gone for good, this skips the wait, and can lose its data: touch /data/bootstrap"
@@ -715,7 +716,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: ce5d8840f4e50cbde486daf4b270a40c9c643866a9674e6a61cd450bb6183169
+        statefulstack.dev/config-checksum: b23c677e9e29fd5c93cbfde1a9248109ee8423f4ffd5a23bc78f52fa9eef0eaa
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -862,7 +863,7 @@ spec:
           - configMap:
               name: cache-config-24bbc669aa
           - configMap:
-              name: cache-config-programs-b4e40b8469
+              name: cache-config-programs-6b0be67ad7
       - name: members
         configMap:
           name: cache-members

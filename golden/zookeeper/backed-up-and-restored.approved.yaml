@@ -19,7 +19,7 @@ data:
     # A member with data starts at once. An empty one answers "empty" on the gate port until its server has joined the cluster.
     # So a peer is empty (its gate answers), has data (no gate, and its server port is open), or is unknown.
 
-    gate_port=24680 bind=''
+    gate_port=24680 bind='' only_joins=/opt/statefulstack/backup/tmp/only-joins
     # Set by system.sh, which also defines has_data, has_joined and perhaps recover.
     # Each group is "ROLE STATEFULSET FIRST-ORDINAL REPLICAS DOMAIN".
     volume='' server_port='' votes='' groups=()
@@ -148,7 +148,7 @@ data:
       else
         survey "${witnesses[@]}"
         BOOTSTRAP_GATE=bootstrap waits_for=("${unknown[@]}" "${data[@]}")
-        ((${#waits_for[@]} == 0 && answers == ${#members[@]} + ${#witnesses[@]}))
+        ((${#waits_for[@]} == 0 && answers == ${#members[@]} + ${#witnesses[@]})) && [[ ! -e $only_joins ]]
       fi
     }
 
@@ -163,7 +163,11 @@ data:
         fi
         [[ $hinted ]] || say "if a member is gone for good, this skips the wait, and can lose its data: touch $marker/start"
         hinted=yes names=${waits_for[*]} with_data=${data[*]:-none}
-        say "this volume is empty; waiting for ${names// /, }; has data: ${with_data// /, }"
+        if [[ ! $names && $BOOTSTRAP_GATE == bootstrap && -e $only_joins ]]; then
+          say 'this volume is empty, and so are all others; waiting for a restore. Delete this pod, so that it reads the backup store again'
+        else
+          say "this volume is empty; waiting for ${names// /, }; has data: ${with_data// /, }"
+        fi
         sleep 1 &
         wait $!
       done
@@ -367,7 +371,7 @@ data:
     # system.sh replaces the functions below that its system needs. Each backup has a directory of files, which "take" fills and
     # "unpack" reads, and a ref, which names the data that is stored elsewhere.
     set -eu -o pipefail
-    here=${0%/*} busybox=/opt/statefulstack/backup/shell/busybox tmp=/opt/statefulstack/backup/tmp
+    here=${0%/*} busybox=/opt/statefulstack/backup/shell/busybox tmp=/opt/statefulstack/backup/tmp only_joins=/opt/statefulstack/backup/tmp/only-joins
     # Where the data volume is mounted, or the restore test's scratch volume.
     volume=$tmp
     if [ ! -e "$tmp/bin/installed" ]; then
@@ -479,8 +483,38 @@ data:
     verified_refs() { :; }
     list_details() { :; }
 
+    # state_of HOST: prints "empty", "data" or nothing. $server_port is open while a server runs, also without a quorum.
+    state_of() {
+      if printf 'GET /state HTTP/1.0\r\n\r\n' | timeout 3 nc "$1" 24680 | grep -E "^empty ${1%%.*}( |\$)" >/dev/null; then
+        echo empty
+      elif nc -z -w 3 "$1" "$server_port"; then
+        echo data
+      fi
+    }
+
+    a_peer_has_data() {
+      local host
+      for host in $members; do
+        [ "${host%%.*}" = "$POD_NAME" ] || [ "$(state_of "$host" 2>/dev/null)" != data ] || return 0
+      done
+      return 1
+    }
+
+    # The data appears in one rename, so a killed restore starts over.
+    restore_member() {
+      # The kubelet updates the settings of a pod, but not its mounts.
+      (source_settings && [ -e "$passphrase_file" ]) ||
+        fail "this pod is older than .$restore_option: delete all pods of the stack, and the new ones restore the backup"
+      restores_here || { join_only && return; }
+      open_source
+      unpack "$staging/backup" "$staging/data"
+      sync
+      install_data "$staging/data"
+      say "the backup of $time is restored"
+    }
+
     # The first member restores when all others have answered that they are empty, and they replicate from it. Until then, their
-    # bootstrap gates keep them from starting. state_of HOST prints "empty", "data" or nothing.
+    # bootstrap gates keep them from starting.
     restores_here() {
       local first="${members%% *}" host unknown said=''
       [ "${first%%.*}" = "$POD_NAME" ] || return 1
@@ -610,18 +644,39 @@ data:
       list_catalog
     }
 
-    # The data appears in one rename, so a killed restore starts over.
+    # The others may lose their data before this member has copied it. The file then keeps its bootstrap gate from starting a new cluster.
+    join_only() {
+      : >"$only_joins"
+      say 'this member gets its data from the others: nothing is restored'
+    }
+
+    # Fails unless the store is known to have no backup of this stack. The kubelet repeats the check, with the current settings.
+    check_no_backups() {
+      local all=''
+      say 'this volume is empty, and no other member answers with data: looking for backups'
+      (store_settings && [ -e "$passphrase_file" ] && [ -e "${key_file:-/}" ] && [ -e "$ca_file" ] ||
+        fail "the Secret $secret or the store's CA lacks a key: run statefulstack requirements") || exit
+      use store
+      open_catalog optional
+      [ -z "$has_catalog" ] || all=$(backups_of '')
+      [ -z "$all" ] || fail "this stack would start empty, but $location has its backups, up to $(echo "$all" | sed -n '$s/ .*//p')." \
+        "If a member with data is down, start it. Otherwise, add the .$restore_option call that statefulstack backups prints," \
+        'or .startsEmpty() to start without that data'
+    }
+
+    # Runs before each start of a member. One that has data never asks the store.
     command_restore() {
+      rm -f "$only_joins"
       if has_data; then
         say 'this member has data: nothing is restored'
-      elif ! restores_here; then
-        say 'this member gets its data from the others: nothing is restored'
+      elif [ -n "$has_source" ]; then
+        restore_member
+      elif [ -n "$starts_empty" ]; then
+        say 'this stack may start empty'
+      elif a_peer_has_data; then
+        join_only
       else
-        open_source
-        unpack "$staging/backup" "$staging/data"
-        sync
-        install_data "$staging/data"
-        say "the backup of $time is restored"
+        check_no_backups
       fi
       rm -rf "$volume/restoring"
     }
@@ -934,7 +989,7 @@ data:
     # shellcheck shell=dash disable=SC2034,SC2154
     # A backup is the leader's newest snapshots with the transaction logs that follow them. The first server restores it.
     # The AdminServer could send a snapshot, but gives it to any made-up login. Source: apache/zookeeper zookeeperAdmin.md, file management.
-    volume=/data data=${ZOO_DATA_DIR:-/data}/version-2 logs=${ZOO_DATA_LOG_DIR:-/data/log}/version-2
+    volume=/data server_port=2181 data=${ZOO_DATA_DIR:-/data}/version-2 logs=${ZOO_DATA_LOG_DIR:-/data/log}/version-2
 
     # An unread line end would reset the connection, and nc could drop the answer.
     four_letters() { printf %s "$2" | timeout 10 nc 127.0.0.1 "$1"; }
@@ -1017,14 +1072,6 @@ data:
       sync
       mv -T "$1/data/version-2" "$data"
     }
-
-    state_of() {
-      if printf 'GET /state HTTP/1.0\r\n\r\n' | timeout 3 nc "$1" 24680 | grep "^empty ${1%%.*} " >/dev/null; then
-        echo empty
-      elif timeout 3 bash -c ": <>/dev/tcp/$1/2181"; then
-        echo data
-      fi
-    }
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -1055,6 +1102,7 @@ data:
     is_differential=''
     test_seconds='14400'
     version='3.9'
+    starts_empty=''
     store_digest='eb14bedd0d12'
     store_settings() {
       kind='s3'

@@ -4,7 +4,7 @@
 # system.sh replaces the functions below that its system needs. Each backup has a directory of files, which "take" fills and
 # "unpack" reads, and a ref, which names the data that is stored elsewhere.
 set -eu -o pipefail
-here=${0%/*} busybox=@{busybox} tmp=@{tmp}
+here=${0%/*} busybox=@{busybox} tmp=@{tmp} only_joins=@{only-joins}
 # Where the data volume is mounted, or the restore test's scratch volume.
 volume=$tmp
 if [ ! -e "$tmp/bin/installed" ]; then
@@ -116,8 +116,38 @@ choose_base() { :; }
 verified_refs() { :; }
 list_details() { :; }
 
+# state_of HOST: prints "empty", "data" or nothing. $server_port is open while a server runs, also without a quorum.
+state_of() {
+  if printf 'GET /state HTTP/1.0\r\n\r\n' | timeout 3 nc "$1" @{gate-port} | grep -E "^empty ${1%%.*}( |\$)" >/dev/null; then
+    echo empty
+  elif nc -z -w 3 "$1" "$server_port"; then
+    echo data
+  fi
+}
+
+a_peer_has_data() {
+  local host
+  for host in $members; do
+    [ "${host%%.*}" = "$POD_NAME" ] || [ "$(state_of "$host" 2>/dev/null)" != data ] || return 0
+  done
+  return 1
+}
+
+# The data appears in one rename, so a killed restore starts over.
+restore_member() {
+  # The kubelet updates the settings of a pod, but not its mounts.
+  (source_settings && [ -e "$passphrase_file" ]) ||
+    fail "this pod is older than .$restore_option: delete all pods of the stack, and the new ones restore the backup"
+  restores_here || { join_only && return; }
+  open_source
+  unpack "$staging/backup" "$staging/data"
+  sync
+  install_data "$staging/data"
+  say "the backup of $time is restored"
+}
+
 # The first member restores when all others have answered that they are empty, and they replicate from it. Until then, their
-# bootstrap gates keep them from starting. state_of HOST prints "empty", "data" or nothing.
+# bootstrap gates keep them from starting.
 restores_here() {
   local first="${members%% *}" host unknown said=''
   [ "${first%%.*}" = "$POD_NAME" ] || return 1
@@ -247,18 +277,39 @@ command_preview() {
   list_catalog
 }
 
-# The data appears in one rename, so a killed restore starts over.
+# The others may lose their data before this member has copied it. The file then keeps its bootstrap gate from starting a new cluster.
+join_only() {
+  : >"$only_joins"
+  say 'this member gets its data from the others: nothing is restored'
+}
+
+# Fails unless the store is known to have no backup of this stack. The kubelet repeats the check, with the current settings.
+check_no_backups() {
+  local all=''
+  say 'this volume is empty, and no other member answers with data: looking for backups'
+  (store_settings && [ -e "$passphrase_file" ] && [ -e "${key_file:-/}" ] && [ -e "$ca_file" ] ||
+    fail "the Secret $secret or the store's CA lacks a key: run statefulstack requirements") || exit
+  use store
+  open_catalog optional
+  [ -z "$has_catalog" ] || all=$(backups_of '')
+  [ -z "$all" ] || fail "this stack would start empty, but $location has its backups, up to $(echo "$all" | sed -n '$s/ .*//p')." \
+    "If a member with data is down, start it. Otherwise, add the .$restore_option call that statefulstack backups prints," \
+    'or .startsEmpty() to start without that data'
+}
+
+# Runs before each start of a member. One that has data never asks the store.
 command_restore() {
+  rm -f "$only_joins"
   if has_data; then
     say 'this member has data: nothing is restored'
-  elif ! restores_here; then
-    say 'this member gets its data from the others: nothing is restored'
+  elif [ -n "$has_source" ]; then
+    restore_member
+  elif [ -n "$starts_empty" ]; then
+    say 'this stack may start empty'
+  elif a_peer_has_data; then
+    join_only
   else
-    open_source
-    unpack "$staging/backup" "$staging/data"
-    sync
-    install_data "$staging/data"
-    say "the backup of $time is restored"
+    check_no_backups
   fi
   rm -rf "$volume/restoring"
 }

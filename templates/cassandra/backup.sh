@@ -123,10 +123,12 @@ agent_pending() {
   [ ! -e "$pending" ] || echo yes
 }
 
+a_peer_has_data() { [ -n "$BOOTSTRAP_GATE_PEER" ]; }
+
 # The bootstrap gate has run. If another node has data, this one restores only while that ring still lacks nodes.
 restores_here() {
   local answer
-  [ -n "$BOOTSTRAP_GATE_PEER" ] || return 0
+  a_peer_has_data || return 0
   until answer=$(ask "$BOOTSTRAP_GATE_PEER" pending); do sleep 5; done
   [ "$answer" = yes ]
 }

@@ -1,4 +1,5 @@
-# Restores this node's part of a backup. The gate's file "waiting" lets the probes pass meanwhile.
+# Restores this node's part of a backup. Without a restore, it fails if the ring would start empty beside its backups.
+# The gate's file "waiting" lets the probes pass meanwhile.
 if [ ! -e @{data}/data/system ]; then
   mkdir -p @{data}/@{gate}
   touch @{data}/@{gate}/waiting

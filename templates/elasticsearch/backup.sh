@@ -1,10 +1,14 @@
 # shellcheck shell=dash disable=SC2034,SC2154
 # A backup is a snapshot, which the nodes write themselves. Two writers would corrupt a repository, so each cluster has its own,
 # named after its UUID, and a source is registered read-only.
-own=statefulstack source=statefulstack-source scratch=@{scratch} part_plural=indices
+own=statefulstack source=statefulstack-source scratch=@{scratch} part_plural=indices server_port=@{port}
 . "$here/sample.sh"
 # Elasticsearch creates the others by itself.
 user_data='*,-.*,-ilm-history-*'
+
+# Only the members mount this volume.
+has_data() (volume=@{volume} && { @{has-data}; })
+restore_member() { say 'the restore Job runs when the nodes have started'; }
 
 # api METHOD PATH [BODY]: prints the answer. The password reaches curl on its standard input.
 api() {

@@ -1,7 +1,7 @@
 # shellcheck shell=dash disable=SC2034,SC2154
 # A backup is one member's snapshot. Every member restores it. Source: etcd-io/website op-guide/recovery.
 volume=/var/lib/etcd data=/var/lib/etcd/data
-scheme=@{scheme} peer_scheme=@{peer-scheme} peer_port=@{peer-port}
+scheme=@{scheme} peer_scheme=@{peer-scheme} peer_port=@{peer-port} server_port=@{peer-port}
 export ETCDCTL_ENDPOINTS ETCDCTL_DIAL_TIMEOUT=10s ETCDCTL_COMMAND_TIMEOUT=10s
 ETCDCTL_ENDPOINTS=$(for host in $members; do [ "${host%%.*}" = "${POD_NAME-}" ] || echo "$scheme://$host:2379"; done | tr '\n' ',')
 ETCDCTL_ENDPOINTS=${ETCDCTL_ENDPOINTS%,}

@@ -171,6 +171,9 @@ class Gate:
         states = {name: self.state_of(member) for name, member in hosts.items() if name != NAME}
         unknown, data = ([name for name in states if states[name] == state] for state in ("unknown", "data"))
         if not unknown and not data:
+            if Path("@{only-joins}").exists():
+                self.log("@{all-empty}")
+                return True
             self.open_since = self.open_since or time.monotonic()
             # Patroni runs initdb in its next cycle, unless its store knows a cluster.
             is_stuck = time.monotonic() > self.open_since + 30

@@ -1,7 +1,10 @@
 # shellcheck shell=dash disable=SC2034,SC2154
 # A backup has the definitions, and no messages: RabbitMQ can save those only from stopped nodes.
-volume=@{volume}
+volume=@{volume} server_port=@{port}
 nodes=$(for host in $members; do echo "rabbit@$host"; done)
+
+has_data() { @{has-data}; }
+restore_member() { say 'the restore Job runs when the nodes have started'; }
 
 definitions() {
   # shellcheck disable=SC2086

@@ -35,7 +35,7 @@ may_start_empty() {
     return
   fi
   survey
-  if [ -z "$data$unknown" ] || [ -e /data/bootstrap ]; then
+  if { [ -z "$data$unknown" ] && [ ! -e @{only-joins} ]; } || [ -e /data/bootstrap ]; then
     # If the primary was scaled away, Sentinel needs a replica to promote.
     if [ "$primary" = "$SELF" ] || [ -e /data/bootstrap ] || ! servers | grep -qxF "$primary"; then
       rm -f /data/bootstrap
@@ -44,6 +44,7 @@ may_start_empty() {
   fi
   [ -z "$data" ] || step_down
   line="this volume is empty; waiting for ${unknown:-a primary}; has data: ${data:-none}"
+  [ -n "$data$unknown" ] || [ ! -e @{only-joins} ] || line='@{all-empty}'
   [ "$line" != "$said" ] || return 1
   if [ -n "$unknown" ] && [ -z "$data" ] && [ "$primary" = "$SELF" ]; then
     echo "bootstrap gate: if a server is gone for good, this skips the wait, and can lose its data: touch /data/bootstrap"

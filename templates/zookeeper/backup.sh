@@ -1,7 +1,7 @@
 # shellcheck shell=dash disable=SC2034,SC2154
 # A backup is the leader's newest snapshots with the transaction logs that follow them. The first server restores it.
 # The AdminServer could send a snapshot, but gives it to any made-up login. Source: apache/zookeeper zookeeperAdmin.md, file management.
-volume=/data data=${ZOO_DATA_DIR:-/data}/version-2 logs=${ZOO_DATA_LOG_DIR:-/data/log}/version-2
+volume=/data server_port=2181 data=${ZOO_DATA_DIR:-/data}/version-2 logs=${ZOO_DATA_LOG_DIR:-/data/log}/version-2
 
 # An unread line end would reset the connection, and nc could drop the answer.
 four_letters() { printf %s "$2" | timeout 10 nc 127.0.0.1 "$1"; }
@@ -83,12 +83,4 @@ install_data() {
   mv -T "$1/log/version-2" "$logs"
   sync
   mv -T "$1/data/version-2" "$data"
-}
-
-state_of() {
-  if printf 'GET /state HTTP/1.0\r\n\r\n' | timeout 3 nc "$1" @{gate-port} | grep "^empty ${1%%.*} " >/dev/null; then
-    echo empty
-  elif timeout 3 bash -c ": <>/dev/tcp/$1/2181"; then
-    echo data
-  fi
 }

@@ -30,9 +30,9 @@ final class CassandraBackup {
 
     private CassandraBackup() {}
 
-    /** Returns the part of the start script that restores the node; empty without a restore. */
+    /** Returns the part of the start script that restores the node, or keeps it from starting empty beside its backups. */
     static String restoreScript(Settings settings) {
-        return settings.restore() == null ? "" : ". " + BackupPaths.SCRIPTS + "/" + RESTORE + "\n";
+        return settings.backupOrRestoreSetting() == null ? "" : ". " + BackupPaths.SCRIPTS + "/" + RESTORE + "\n";
     }
 
     static BackupMethod method(Settings settings, StackModel model) {

@@ -96,7 +96,7 @@ final class BackupChange {
                         Effect.IGNORED,
                         EXISTING,
                         pair.spot(),
-                        "the cluster exists, so the backup is not restored in its place",
+                        "the stack exists, so the backup is restored only if all its volumes are empty",
                         "restore into a stack with a new name, or first uninstall this one with its volumes");
             }
         }

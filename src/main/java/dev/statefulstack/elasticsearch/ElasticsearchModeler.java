@@ -43,6 +43,10 @@ final class ElasticsearchModeler {
     private static final int READINESS_PORT = 8080;
 
     private static final String TRANSPORT = "transport";
+
+    /** A shell command that succeeds if a node has run on the volume. */
+    static final String HAS_DATA = "[ -d \"$volume/_state\" ] || [ -d \"$volume/nodes\" ]";
+
     private static final String READINESS = "readiness";
 
     /** The key in the bootstrap ConfigMap, which is removed once the cluster has formed. */
@@ -155,11 +159,7 @@ final class ElasticsearchModeler {
 
     /** Votes are bound to node IDs, so empty nodes that join cannot outvote a node with data. */
     private static BootstrapGate gate() {
-        return new BootstrapGate(
-                "[[ -d $volume/_state || -d $volume/nodes ]]",
-                TRANSPORT,
-                "is_open \"$POD_IP\" " + READINESS_PORT,
-                false);
+        return new BootstrapGate(HAS_DATA, TRANSPORT, "is_open \"$POD_IP\" " + READINESS_PORT, false);
     }
 
     /** The script finally runs the image's entrypoint. Source: elastic/elasticsearch, dockerfiles/default/Dockerfile. */

@@ -101,7 +101,7 @@ public final class Etcd {
                                     "member",
                                     "list")
                             .destructive("{copy} has the data: remove {pod} with etcdctl member remove, apply"
-                                    + " --initial-cluster-state=existing (a stack does so after .bootstrapped()), add it with"
+                                    + " --initial-cluster-state=existing (a stack does so by itself), add it with"
                                     + " etcdctl member add, and delete the pod and its PVC")
                             .when(RunningNotes::isRunning),
                     // etcd-io/etcd server/etcdserver/api/membership/cluster.go ValidateClusterAndAssignIDs.
@@ -142,12 +142,10 @@ public final class Etcd {
             return Remedy.fix("add one member at a time: apply " + (set.before().replicas() + 1)
                     + " replicas, and the next one when all members are healthy");
         }
-        if (!setting(now, "--initial-cluster-state").equals("existing")) {
+        if (!EtcdGate.joins(now)) {
             return Remedy.fix(
-                    set.after().document().isGenerated()
-                            ? "call .bootstrapped(), so that the new member joins the cluster instead of bootstrapping a new one"
-                            : "set --initial-cluster-state=existing, so that the new member joins the cluster instead of"
-                                    + " bootstrapping a new one");
+                    "set --initial-cluster-state=existing, so that the new member joins the cluster instead of"
+                            + " bootstrapping a new one");
         }
         String added = set.addedPods().getFirst();
         return Remedy.steps()

@@ -36,12 +36,11 @@ final class EtcdConfig {
     }
 
     /**
-     * Members compare the hashes that compaction computes anyway. Until the stack is bootstrapped, empty members can form a second
-     * cluster, which the checks of the whole database notice at once. Those block a member's writes while it reads all its data, also
-     * when a peer restarts.
+     * Members compare the hashes that compaction computes anyway. Before 3.5.5, they can only check the whole database, which blocks a
+     * member's writes while it reads all its data.
      *
-     * <p>etcd exits on an unknown
-     * flag and on an option that is set twice, so the flags are omitted if the version is unknown or the user set the option.
+     * <p>etcd exits on an unknown flag and on an option that is set twice, so the flags are omitted if the version is unknown or the user
+     * set the option.
      * Source: etcd-io/etcd server/embed/config.go.
      */
     private static Map<String, String> corruptionChecks(Settings settings) {
@@ -52,14 +51,13 @@ final class EtcdConfig {
             return flags;
         }
         boolean hasGates = version.isAtLeast(Version.of(3, 6, 0));
-        boolean isIncremental = EtcdStack.isBootstrapped(settings) && version.isAtLeast(Version.of(3, 5, 5));
+        boolean isIncremental = version.isAtLeast(Version.of(3, 5, 5));
         String former = isIncremental ? COMPACTION_CHECK : INITIAL_CHECK;
-        String gate = isIncremental ? "CompactHashCheck=true" : "InitialCorruptCheck=true";
         if (!hasVariable(settings, GATES) && !isSet(settings, former)) {
-            flags.put(hasGates ? GATES : former, hasGates ? gate : "true");
+            flags.put(hasGates ? GATES : former, hasGates ? "CompactHashCheck=true" : "true");
         }
         if (!isIncremental && !isSet(settings, INTERVAL) && !isSet(settings, FORMER_INTERVAL)) {
-            flags.put(hasGates ? INTERVAL : FORMER_INTERVAL, "10m");
+            flags.put(FORMER_INTERVAL, "10m");
         }
         return flags;
     }

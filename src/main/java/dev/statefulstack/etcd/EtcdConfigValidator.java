@@ -77,7 +77,8 @@ final class EtcdConfigValidator extends ChecksBase {
         return switch (key) {
             case "quota-backend-bytes" -> "call .quota(size)";
             case "auto-compaction-mode", "auto-compaction-retention" -> "call .history(time)";
-            case "initial-cluster-state" -> "call .bootstrapped()";
+            case "initial-cluster-state" ->
+                "remove it, because each member chooses at its start. .bootstrapped() forbids a bootstrap";
             default -> key.matches(TLS) ? "call .tls(secret) or .secure()" : null;
         };
     }

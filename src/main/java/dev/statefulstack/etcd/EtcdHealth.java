@@ -70,8 +70,8 @@ final class EtcdHealth {
             LogMessage.of(
                             NO_PEER,
                             Fact.cause("it has no data, and no other member responds")
-                                    .why("start a member that has the data. Only a first apply needs"
-                                            + " --initial-cluster-state=new, which is a stack without .bootstrapped()"))
+                                    .why("start a member that has the data. A first apply needs"
+                                            + " --initial-cluster-state=new, or a stack without .bootstrapped()"))
                     .until("starting local member"),
             // etcd-io/etcd server/etcdserver/corrupt.go InitialCheck.
             LogMessage.of(

@@ -15,12 +15,11 @@ final class EtcdRebuild implements Rebuild {
 
     @Override
     public @Nullable Obstacle obstacle(Workload set, List<Workload> sets) {
-        String state = Etcd.setting(Server.of(set), "--initial-cluster-state");
-        return set.replicas() < 3 || state.equals("existing")
+        return set.replicas() < 3 || EtcdGate.joins(Server.of(set))
                 ? Rebuild.withoutQuorum(set.replicas())
                 : new Obstacle(
-                        "an empty member joins only after you have applied the stack with .bootstrapped()",
-                        "add .bootstrapped() and apply, with --repair if a member is down",
+                        "an empty member would not join, because the pods lack the bootstrap gate",
+                        "apply the manifests of this release, with --repair if a member is down",
                         true);
     }
 

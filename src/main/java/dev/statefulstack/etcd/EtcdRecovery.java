@@ -16,7 +16,7 @@ import java.util.List;
  * etcd-io/etcd server/etcdserver/bootstrap.go bootstrapExistingClusterNoWAL.
  */
 final class EtcdRecovery {
-    private static final String STATE = "--initial-cluster-state";
+    private static final String STATE = EtcdGate.STATE;
 
     private EtcdRecovery() {}
 
@@ -29,7 +29,7 @@ final class EtcdRecovery {
                     && !image.isBitnami()
                     && Etcd.setting(server, STATE).equals("new")) {
                 return (set.document().isGenerated()
-                                ? "add .bootstrapped() to the stack"
+                                ? "apply the manifests of this release, which have the bootstrap gate"
                                 : "set " + STATE + "=existing")
                         + ". Until then, members that lose their disks can bootstrap a second, empty cluster";
             }
@@ -40,13 +40,13 @@ final class EtcdRecovery {
     static List<String> commands(Recovery.Loss loss) {
         Workload set = loss.set();
         Server server = Etcd.SPEC.servers(set).getFirst();
-        if (Etcd.setting(server, STATE).equals("existing")) {
+        if (EtcdGate.joins(server)) {
             return List.of();
         }
         List<String> commands = new ArrayList<>();
         commands.add(
                 set.document().isGenerated()
-                        ? "# Also add .bootstrapped() to the stack, or the next apply reverts this."
+                        ? "# Then apply the manifests of this release, which have the bootstrap gate."
                         : "# Also set " + STATE + "=existing in the manifest, or the next apply reverts this.");
         commands.add(setExisting(set, server));
         // A pod that is not ready keeps the old template until it is deleted.

@@ -61,6 +61,8 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
     private static final Option<String> HISTORY = Option.of("history");
     private static final Option<Boolean> BOOTSTRAPPED = Option.of("bootstrapped");
 
+    static final int METRICS_PORT = 8080;
+
     /** etcd warns at startup about a larger quota. Source: etcd documentation, system limits: storage size limit. */
     private static final long MAX_QUOTA = 8L << 30;
 
@@ -113,8 +115,8 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
     }
 
     /**
-     * Declares that the cluster is bootstrapped ({@code --initial-cluster-state=existing}), so that a member without data
-     * joins it instead of starting a new one. Add it after the first apply; it causes one rolling restart.
+     * Forbids any bootstrap ({@code --initial-cluster-state=existing}), even if all members have lost their volumes. Add it only after the
+     * first apply; it causes one rolling restart.
      */
     public EtcdStack bootstrapped() {
         return record(BOOTSTRAPPED, true);
@@ -253,10 +255,6 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
         return new EtcdSizing(settings);
     }
 
-    static boolean isBootstrapped(Settings settings) {
-        return Boolean.TRUE.equals(settings.options().find(BOOTSTRAPPED));
-    }
-
     private static long quota(Settings settings) {
         String explicit = settings.options().find(QUOTA_SIZE);
         Long bytes = Quantities.parseBytes(explicit == null ? settings.storageSize() : explicit);
@@ -281,7 +279,7 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
         for (EtcdSecurityMode.PeerPort port : mode.peerPorts()) {
             member = member.port(port.name, port.number, Port.Role.PEER);
         }
-        member = member.port("etcd-metrics", 8080, Port.Role.METRICS)
+        member = member.port("etcd-metrics", METRICS_PORT, Port.Role.METRICS)
                 .command("/usr/local/bin/etcd")
                 .arg("--name=$(POD_NAME)")
                 // A subdirectory, because a new volume contains lost+found.
@@ -293,7 +291,6 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
                 .arg("--initial-advertise-peer-urls=", Peers.self(peer))
                 .arg("--advertise-client-urls=", Peers.self(mode.clientSchemes().getFirst() + client))
                 .arg("--initial-cluster=", Peers.all("{name}=" + peer))
-                .arg("--initial-cluster-state=" + (isBootstrapped(settings) ? "existing" : "new"))
                 .arg("--initial-cluster-token=" + settings.target().namespace() + "-" + settings.name())
                 .arg("--listen-metrics-urls=", Peers.self("http://0.0.0.0:{port:etcd-metrics}"))
                 .arg("--quota-backend-bytes=" + quota(settings))
@@ -303,7 +300,11 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
                 .startup(Lifecycle.patient(Probe.http("etcd-metrics", "/readyz")))
                 .readiness(Probe.http("etcd-metrics", "/readyz"))
                 .liveness(Probe.http("etcd-metrics", "/livez").failures(6));
-        List<String> flags = new ArrayList<>(EtcdConfig.flags(settings));
+        List<String> flags = new ArrayList<>();
+        if (Boolean.TRUE.equals(settings.options().find(BOOTSTRAPPED))) {
+            flags.add(EtcdGate.STATE + "=existing");
+        }
+        flags.addAll(EtcdConfig.flags(settings));
         flags.addAll(EtcdSecurity.flags(settings));
         for (String flag : flags) {
             member = member.arg(flag);
@@ -315,7 +316,7 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
 
     @Override
     protected StackModel complete(StackModel members, Settings settings) {
-        return EtcdSecurity.addTo(members, settings.security());
+        return EtcdGate.addTo(EtcdSecurity.addTo(members, settings.security()));
     }
 
     @Override

@@ -1,6 +1,8 @@
 package dev.statefulstack.postgresql;
 
 import dev.statefulstack.custom.CustomStack;
+import dev.statefulstack.internal.model.stack.BackupPaths;
+import dev.statefulstack.internal.model.stack.BootstrapGate;
 import dev.statefulstack.internal.model.stack.MembersFile;
 import dev.statefulstack.internal.model.stack.SecurePaths;
 import dev.statefulstack.internal.text.values.Template;
@@ -50,6 +52,10 @@ final class MemberScripts {
                         Timeouts.PRINT_OPTIONS,
                         "members",
                         MembersFile.FILE,
+                        "only-joins",
+                        BackupPaths.ONLY_JOINS,
+                        "all-empty",
+                        BootstrapGate.ALL_EMPTY,
                         "import-tls",
                         hasTls ? "\nimport " + TLS_MODULE : "",
                         "config",

@@ -30,7 +30,13 @@ final class RabbitMqBackup {
         files.put(
                 BackupMethod.SCRIPT,
                 Template.load("rabbitmq/backup.sh")
-                        .fill("volume", nodes.storage().claims().getFirst().mountPath()));
+                        .fill(
+                                "volume",
+                                nodes.storage().claims().getFirst().mountPath(),
+                                "port",
+                                Integer.toString(RabbitMqStack.DISTRIBUTION_PORT),
+                                "has-data",
+                                RabbitMqStack.HAS_DATA));
         files.put(PROGRAM, Template.load("rabbitmq/" + PROGRAM).fill("declared", RabbitMqStack.DEFINITIONS_FOLDER));
         files.put("enabled_plugins", "[" + String.join(",", plugins) + "].\n");
         if (RabbitMqSecurityMode.of(settings.security()).hasDistributionTls()) {

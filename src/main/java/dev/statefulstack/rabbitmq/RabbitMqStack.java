@@ -70,6 +70,11 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     private static final String MANAGEMENT = "management";
     static final String EPMD = "epmd";
     static final String DISTRIBUTION = "cluster-rpc";
+    static final int DISTRIBUTION_PORT = 25672;
+
+    /** A shell command that succeeds if a node has run on the volume. */
+    static final String HAS_DATA = "ls -d \"$volume\"/*@*/ >/dev/null 2>&1";
+
     static final int AMQPS = 5671;
     static final int MANAGEMENT_TLS = 15671;
     static final int MANAGEMENT_PLAIN = 15672;
@@ -326,7 +331,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     /** A node has a directory with its name, and opens the AMQP port only after it has joined. */
     private static BootstrapGate gate(int amqp) {
         return new BootstrapGate(
-                "compgen -G \"$volume/*@*/\" >/dev/null",
+                HAS_DATA,
                 DISTRIBUTION,
                 "is_open 127.0.0.1 " + amqp + " || is_open \"${RABBITMQ_NODENAME#*@}\" " + amqp,
                 true,
@@ -457,7 +462,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
                 .port(amqp, tls == null ? 5672 : AMQPS)
                 .port(MANAGEMENT, tls == null ? MANAGEMENT_PLAIN : MANAGEMENT_TLS)
                 .port(EPMD, 4369, Port.Role.PEER)
-                .port(DISTRIBUTION, 25672, Port.Role.PEER)
+                .port(DISTRIBUTION, DISTRIBUTION_PORT, Port.Role.PEER)
                 // Nodes connect back to rabbitmqctl in other pods on this port. Source: RabbitMQ documentation,
                 // networking.
                 .port("cli", 35672, Port.Role.PEER)

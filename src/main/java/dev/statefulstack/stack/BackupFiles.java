@@ -6,6 +6,7 @@ import dev.statefulstack.internal.model.stack.BackupMethod;
 import dev.statefulstack.internal.model.stack.BackupPaths;
 import dev.statefulstack.internal.model.stack.BackupSettings;
 import dev.statefulstack.internal.model.stack.BackupStore;
+import dev.statefulstack.internal.model.stack.BootstrapGate;
 import dev.statefulstack.internal.model.stack.ConfigData;
 import dev.statefulstack.internal.model.stack.Group;
 import dev.statefulstack.internal.model.stack.RestoreSettings;
@@ -34,7 +35,6 @@ record BackupFiles(BackupMethod method, Settings settings, String option) {
     /** Its program is linked statically, so it runs in any image. Source: restic/restic helpers/build-release-binaries/main.go. */
     private static final String RESTIC = "restic/restic:0.18.1";
 
-    private static final String TMP = BackupPaths.TOOLS + "tmp";
     private static final String PUBLIC_CAS = BackupPaths.TOOLS + "cas";
     private static final String BUNDLE = "ca-certificates.crt";
     private static final String DUMP = BackupPaths.TOOLS + "dump";
@@ -60,7 +60,11 @@ record BackupFiles(BackupMethod method, Settings settings, String option) {
                                 "busybox",
                                 BackupPaths.BUSYBOX,
                                 "tmp",
-                                TMP,
+                                BackupPaths.TMP,
+                                "only-joins",
+                                BackupPaths.ONLY_JOINS,
+                                "gate-port",
+                                Integer.toString(BootstrapGate.PORT.number()),
                                 "restic",
                                 BackupPaths.TOOLS + "restic",
                                 "token",
@@ -124,6 +128,7 @@ record BackupFiles(BackupMethod method, Settings settings, String option) {
                     .append(setting(
                             "test_seconds", Integer.toString(backup.schedule().sampleSeconds())))
                     .append(setting("version", series()))
+                    .append(setting("starts_empty", settings.startsEmpty() ? "yes" : ""))
                     .append(setting("store_digest", storeDigest(backup)))
                     .append(storeFunction(backup));
         }
@@ -184,16 +189,26 @@ record BackupFiles(BackupMethod method, Settings settings, String option) {
 
     /** Returns the volumes of a pod that uses the stack's own store, its source, or both. */
     Storage volumes(@Nullable BackupSettings backup, @Nullable RestoreSettings restore) {
+        return volumes(backup, restore, Storage.Files.Source.WATCHED_SECRET);
+    }
+
+    /** Returns the volumes of a member whose server does not use the store, and so must not have its keys. */
+    Storage volumesOfCheck(BackupSettings backup) {
+        return volumes(backup, null, Storage.Files.Source.INIT_SECRET);
+    }
+
+    private Storage volumes(
+            @Nullable BackupSettings backup, @Nullable RestoreSettings restore, Storage.Files.Source keys) {
         List<Storage.Files> files = new ArrayList<>();
         files.add(new Storage.Files(
                 BackupPaths.SCRIPTS_VOLUME, BackupPaths.SCRIPTS, Storage.Files.Source.CONFIG_MAP, configMap()));
         boolean usesPublicCas = false;
         if (backup != null) {
-            files.addAll(secrets(backup.store(), BackupPaths.VOLUME, BackupPaths.STORE));
+            files.addAll(secrets(backup.store(), BackupPaths.VOLUME, BackupPaths.STORE, keys));
             usesPublicCas = backup.store().options().ca() == null;
         }
         if (restore != null) {
-            files.addAll(secrets(restore.store(), BackupPaths.RESTORE + "-", BackupPaths.SOURCE));
+            files.addAll(secrets(restore.store(), BackupPaths.RESTORE + "-", BackupPaths.SOURCE, keys));
             usesPublicCas |= restore.store().options().ca() == null;
         }
         List<Storage.Copy> copies = new ArrayList<>();
@@ -206,7 +221,7 @@ record BackupFiles(BackupMethod method, Settings settings, String option) {
         }
         return new Storage(
                 List.of(),
-                List.of(new Storage.Scratch(BackupPaths.VOLUME + "tmp", TMP, "256Mi", false)),
+                List.of(new Storage.Scratch(BackupPaths.VOLUME + "tmp", BackupPaths.TMP, "256Mi", false)),
                 files,
                 copies);
     }
@@ -219,16 +234,12 @@ record BackupFiles(BackupMethod method, Settings settings, String option) {
     }
 
     /** The kubelet updates these mounts, so new keys need no restart. */
-    private static List<Storage.Files> secrets(BackupStore store, String prefix, String directory) {
+    private static List<Storage.Files> secrets(
+            BackupStore store, String prefix, String directory, Storage.Files.Source source) {
         List<Storage.Files> files = new ArrayList<>();
         for (Env.SecretKey key : store.secretKeys()) {
             String name = nameOf(store, key);
-            files.add(new Storage.Files(
-                    prefix + name,
-                    directory + "/" + name,
-                    Storage.Files.Source.WATCHED_SECRET,
-                    key.secret(),
-                    key.key()));
+            files.add(new Storage.Files(prefix + name, directory + "/" + name, source, key.secret(), key.key()));
         }
         return files;
     }

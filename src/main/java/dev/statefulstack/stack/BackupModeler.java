@@ -31,7 +31,7 @@ final class BackupModeler {
     /** The default size of a member's volume, which every StorageClass of the stack is likely to offer. */
     private static final String SMALL_VOLUME = "10Gi";
 
-    /** The Jobs that must run after each restore, even if the stack has completed them on its former volumes. */
+    /** The Jobs that must run after each restore or empty start, even if the stack has completed them on its former volumes. */
     private static final List<String> AFTER_RESTORE =
             List.of(BackupPaths.RESTORE, DesiredState.JOB, BackupPaths.FIRST_BACKUP);
 
@@ -78,8 +78,8 @@ final class BackupModeler {
         if (backup != null) {
             tasks.addAll(tasks(backup));
         }
-        if (restore != null) {
-            Env choice = choice(restore);
+        if (restore != null || settings.startsEmpty()) {
+            Env choice = restore == null ? Env.of("STARTS_EMPTY", "yes") : choice(restore);
             tasks.replaceAll(task -> AFTER_RESTORE.contains(task.purpose()) ? with(task, choice) : task);
         }
         StackModel with = model.withGroups(groups).withConfig(files.scripts()).withTasks(tasks);
@@ -108,21 +108,28 @@ final class BackupModeler {
 
     private Group member(Group group) {
         boolean restoresFirst = restore != null && needs(BackupMethod.Need.RESTORE_BEFORE_START);
-        if (!hasAgent && !restoresFirst) {
+        boolean isChecked = backup != null
+                && !restoresFirst
+                && !needs(BackupMethod.Need.RESTORE_IN_SERVER)
+                && !group.storage().claims().isEmpty();
+        if (!hasAgent && !restoresFirst && !isChecked) {
             return group;
         }
         Lifecycle lifecycle = group.lifecycle();
-        if (restoresFirst) {
-            lifecycle = lifecycle.withInitContainer(
-                    new Container.Step(BackupPaths.RESTORE, null, BackupPaths.command("restore")));
+        if (restoresFirst || isChecked) {
+            // One command does both, because it reads from the ConfigMap whether there is a restore.
+            String name = restoresFirst ? BackupPaths.RESTORE : BackupPaths.CHECK;
+            lifecycle = lifecycle.withInitContainer(new Container.Step(name, null, BackupPaths.command("restore")));
         }
         if (hasAgent) {
             Container.Step agent = new Container.Step(BackupPaths.AGENT, null, BackupPaths.command("agent"));
             lifecycle = lifecycle.withSidecar(
                     new Sidecar(agent, new Resources("10m", null, Objects.requireNonNull(method.agentMemory()))));
         }
-        return group.withLifecycle(lifecycle)
-                .withStorage(group.storage().with(files.volumes(hasAgent ? backup : null, restore)));
+        Storage volumes = hasAgent || restoresFirst
+                ? files.volumes(hasAgent ? backup : null, restore)
+                : files.volumesOfCheck(Objects.requireNonNull(backup));
+        return group.withLifecycle(lifecycle).withStorage(group.storage().with(volumes));
     }
 
     /** The first backup creates the catalog, and shows at once whether the store works. */

@@ -35,10 +35,14 @@ final class BackupValidator extends ChecksBase {
     }
 
     static void check(StackBase<?> stack, Settings settings, Report report) {
-        if (!(stack instanceof ServerBase<?> server) || settings.backupOrRestoreSetting() == null) {
+        if (!(stack instanceof ServerBase<?> server)) {
             return;
         }
         BackupValidator validator = new BackupValidator(server, settings, report);
+        validator.checkStartsEmpty();
+        if (settings.backupOrRestoreSetting() == null) {
+            return;
+        }
         BackupGap gap = server.backupGap(settings);
         BackupSettings backup = settings.backup();
         RestoreSettings restore = settings.restore();
@@ -49,6 +53,19 @@ final class BackupValidator extends ChecksBase {
         call = settings.options().setting(CommonOptions.RESTORE);
         if (call != null && restore != null && validator.isPossible(call, gap)) {
             validator.restore(call, restore, server.archivesLog());
+        }
+    }
+
+    private void checkStartsEmpty() {
+        Setting<?> call = settings.options().setting(CommonOptions.STARTS_EMPTY);
+        if (call == null || call.isShared() || !settings.startsEmpty() || settings.isDevelopment()) {
+            return;
+        }
+        BackupGap gap = server.backupGap(settings);
+        if (settings.restore() != null) {
+            add(NO_EFFECT, call, "the stack is restored from a backup", "remove .startsEmpty(), or the restore");
+        } else if (settings.backup() == null || (gap != null && gap.isTotal())) {
+            add(NO_EFFECT, call, "a stack without backups never waits for a restore", "remove .startsEmpty()");
         }
     }
 

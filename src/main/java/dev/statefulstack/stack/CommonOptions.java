@@ -86,6 +86,7 @@ final class CommonOptions {
     static final Option<Optional<BackupSettings>> BACKUP = Option.of("backup");
 
     static final Option<RestoreSettings> RESTORE = Option.of("restoredFrom");
+    static final Option<Boolean> STARTS_EMPTY = Option.of("startsEmpty");
 
     static final Option<Edit<?>> EDIT = Option.of("edit");
     static final Option<Consumer<? super PodTemplateSpec>> EDIT_PODS = Option.of("editPods");

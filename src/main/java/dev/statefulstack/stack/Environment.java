@@ -263,6 +263,11 @@ public final class Environment {
         return with(shared.set(CommonOptions.BACKUP, CommonOptions.backup(store), CallSite.ofUser(), store));
     }
 
+    /** Lets every stack start without data although its store has backups of it, unless the stack has a restore. */
+    public Environment startsEmpty() {
+        return with(shared.set(CommonOptions.STARTS_EMPTY, true, CallSite.ofUser()));
+    }
+
     /** Adds Prometheus metrics, alerts and a Grafana dashboard to every stack. */
     public Environment monitoring(Prometheus prometheus) {
         return with(shared.set(

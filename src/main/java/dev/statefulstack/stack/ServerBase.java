@@ -308,7 +308,20 @@ public abstract class ServerBase<S extends ServerBase<S>> extends BuiltInBase<S>
         return record(CommonOptions.BACKUP.called("withoutBackup"), Optional.empty());
     }
 
-    /** Undoes {@code restoredFrom} and its variants, so that a new cluster starts empty. */
+    /**
+     * Lets the stack start without data although its store has backups of it. By default, such a stack waits for a restore. Adding or
+     * removing it restarts no pod.
+     */
+    public S startsEmpty() {
+        return record(CommonOptions.STARTS_EMPTY, true);
+    }
+
+    /** Undoes {@link #startsEmpty}, also that of the stack's environment. */
+    public S withoutStartsEmpty() {
+        return record(CommonOptions.STARTS_EMPTY.called("withoutStartsEmpty"), false);
+    }
+
+    /** Undoes {@code restoredFrom} and its variants. */
     public S withoutRestore() {
         return unset(CommonOptions.RESTORE);
     }

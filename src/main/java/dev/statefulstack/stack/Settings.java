@@ -376,6 +376,10 @@ public final class Settings {
         return options.find(CommonOptions.RESTORE);
     }
 
+    boolean startsEmpty() {
+        return Boolean.TRUE.equals(options.find(CommonOptions.STARTS_EMPTY));
+    }
+
     /** Returns the call that sets the backup, or else the restore; null if there is neither. */
     public @Nullable Setting<?> backupOrRestoreSetting() {
         return backup() == null ? options.setting(CommonOptions.RESTORE) : options.setting(CommonOptions.BACKUP);

@@ -3,6 +3,8 @@ package dev.statefulstack.valkey;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.stack.BackupMethod;
+import dev.statefulstack.internal.model.stack.BackupPaths;
+import dev.statefulstack.internal.model.stack.BootstrapGate;
 import dev.statefulstack.internal.model.stack.CatchUp;
 import dev.statefulstack.internal.model.stack.Dns;
 import dev.statefulstack.internal.model.stack.Identity;
@@ -144,7 +146,19 @@ final class ValkeyFiles {
 
     String start() {
         return Template.load("valkey/start.sh")
-                .fill("folder", folder, "system", system, "program", program, "users", users());
+                .fill(
+                        "folder",
+                        folder,
+                        "system",
+                        system,
+                        "program",
+                        program,
+                        "users",
+                        users(),
+                        "only-joins",
+                        BackupPaths.ONLY_JOINS,
+                        "all-empty",
+                        BootstrapGate.ALL_EMPTY);
     }
 
     /** The line of a here-document that has the directives of users.sh. */

@@ -2,7 +2,6 @@ package dev.statefulstack.zookeeper;
 
 import dev.statefulstack.internal.model.stack.BackupMethod;
 import dev.statefulstack.internal.model.stack.BackupPaths;
-import dev.statefulstack.internal.model.stack.BootstrapGate;
 import dev.statefulstack.internal.model.stack.Group;
 import dev.statefulstack.internal.model.stack.Storage;
 import dev.statefulstack.internal.text.values.Template;
@@ -19,11 +18,7 @@ final class ZooKeeperBackup {
     static BackupMethod method(Settings settings, Group servers) {
 
         String script = Template.load("zookeeper/backup.sh")
-                .fill(
-                        "port",
-                        Integer.toString(new ZooKeeperTls(settings.security()).probePort()),
-                        "gate-port",
-                        Integer.toString(BootstrapGate.PORT.number()));
+                .fill("port", Integer.toString(new ZooKeeperTls(settings.security()).probePort()));
         Map<String, String> files = new TreeMap<>();
         files.put(BackupMethod.SCRIPT, script);
         files.put(BackupPaths.SETTINGS, BackupMethod.setting("test_heap", new ZooKeeperSizing(settings).knownHeap()));

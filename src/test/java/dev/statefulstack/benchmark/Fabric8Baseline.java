@@ -1,5 +1,6 @@
 package dev.statefulstack.benchmark;
 
+import dev.statefulstack.internal.model.stack.BootstrapGate;
 import dev.statefulstack.internal.text.values.Sha256;
 import dev.statefulstack.internal.text.values.Texts;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -131,7 +132,7 @@ public final class Fabric8Baseline {
                 .addToAnnotations("kustomize.toolkit.fluxcd.io/substitute", "disabled")
                 .addToLabels("statefulstack.dev/content", "programs")
                 .endMetadata()
-                .addToData("gate.sh", Texts.of("gate/gate.sh"))
+                .addToData("gate.sh", BootstrapGate.script())
                 .addToData("system.sh", system)
                 .build();
     }

@@ -66,6 +66,7 @@ class BackupNodesTest {
                     .as("the first backup has expired")
                     .hasSize(2)
                     .endsWith(time);
+            run.waitsForRestore(etcd.yaml());
             run.scenario.start(etcd.restoredFrom(BackupRun.printedCall(list)).yaml());
             run.restoredAllUpTo(time);
             for (int i = 0; i < 3; i++) {
@@ -96,6 +97,41 @@ class BackupNodesTest {
                     "a lost disk does not bring back the backup",
                     () -> assertThat(run.scenario.type("kubectl -n production logs etcd-2 -c restore"))
                             .contains("gets its data from the others"));
+        }
+    }
+
+    /** The volumes go, but the namespace stays with its completed Jobs. */
+    @Test
+    @Tag("release")
+    void onlyAnEmptyStackWaitsForTheStore() throws IOException {
+        ValkeyStack cache =
+                StatefulStack.valkey("cache").namespace("production").backup(STORE);
+        String ready = "wait --for=condition=Ready --timeout=5m pod/cache-1 pod/cache-2";
+        try (BackupRun run = new BackupRun("valkey")) {
+            run.scenario.start(cache.yaml());
+            run.in("cache-0", "valkey-cli set old kept");
+            run.scenario.stage(
+                    "members start without the store",
+                    () -> run.withoutStore(() -> {
+                        run.scenario.kubectl("delete pod/cache-1 pod/cache-2 pvc/data-cache-2");
+                        run.scenario.eventually("both are ready", () -> run.scenario.kubectl(ready));
+                    }));
+            assertThat(run.in("cache-2", "valkey-cli get old")).isEqualTo("kept");
+            assertThat(run.in("cache-0", "find /etc/statefulstack/ -name passphrase"))
+                    .as("the server has no keys")
+                    .isEmpty();
+
+            run.scenario.kubectl("delete pvc data-cache-0 data-cache-1 data-cache-2 --wait=false");
+            run.scenario.kubectl("delete pod cache-0 cache-1 cache-2 --grace-period=1");
+            run.awaitRefusal();
+            run.scenario
+                    .restarting("cache-./backup-check")
+                    .update("an empty start", cache.startsEmpty().yaml());
+            assertThat(run.in("cache-0", "valkey-cli dbsize")).isEqualTo("0");
+            String pods = "get pods -l apps.kubernetes.io/pod-index -o jsonpath={..metadata.uid}";
+            String before = run.scenario.kubectl(pods);
+            run.scenario.update("the option is removed", cache.yaml());
+            assertThat(run.scenario.kubectl(pods)).isEqualTo(before);
         }
     }
 
@@ -273,6 +309,7 @@ class BackupNodesTest {
             run.in("zookeeper-0", "zkCli.sh create /orders/later");
 
             run.loseNamespace();
+            run.waitsForRestore(zooKeeper.yaml());
             run.scenario.start(zooKeeper.restoredFrom(run.printedCall()).yaml());
             run.restoredAllUpTo(time);
             for (int i = 0; i < 3; i++) {
@@ -315,6 +352,7 @@ class BackupNodesTest {
 
             run.loseNamespace();
             createOwnSecrets(run.scenario, cassandra, "new%word%%2");
+            run.waitsForRestore(cassandra.yaml());
             run.scenario.start(cassandra.restoredFrom(run.printedCall()).yaml());
             run.restoredAllUpTo(time);
             String logIn = "cqlsh -u orders --password=%s -e 'SELECT now() FROM system.local' 2>&1 || true";
@@ -376,6 +414,7 @@ class BackupNodesTest {
             List<String> oldLogins = List.of(logIn(run, "orders"), logIn(run, "former"));
 
             run.loseNamespace();
+            run.waitsForRestore(rabbitMq.yaml());
             run.scenario.start(
                     rabbitMq.definitionsRestoredFrom(run.printedCall()).yaml());
             run.restoredAllUpTo(time);

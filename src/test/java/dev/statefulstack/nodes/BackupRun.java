@@ -139,7 +139,7 @@ final class BackupRun implements AutoCloseable {
 
     /** Checks that {@code apply} has announced this time as that of the bucket's newest data. */
     void restoredAllUpTo(String time) {
-        assertThat(preview())
+        assertThat(preview().replace("warning: the stack already has PVCs", ""))
                 .startsWith(time)
                 .contains("the bucket has no later data")
                 .doesNotContain("warning");
@@ -157,6 +157,23 @@ final class BackupRun implements AutoCloseable {
         scenario.run(RealNodes.get().saveLogs());
         scenario.type(Namespace.delete());
         scenario.type(Namespace.create() + CA + KEYS + " --from-file=passphrase" + COPIED);
+    }
+
+    /** Applies manifests without a restore, as a GitOps tool would, and checks that no server starts. */
+    void waitsForRestore(String yaml) {
+        scenario.createSecrets(yaml);
+        scenario.apply(yaml);
+        awaitRefusal();
+    }
+
+    void awaitRefusal() {
+        scenario.eventually(
+                "doctor says why the stack waits",
+                () -> assertThat(scenario.ask("doctor -n production").out())
+                        .contains("this stack would start empty", ".startsEmpty()"));
+        assertThat(scenario.kubectl("get pods -l apps.kubernetes.io/pod-index --no-headers")
+                        .lines())
+                .noneMatch(pod -> pod.matches(".* (\\d)/\\1 .*") && !pod.contains("sentinel"));
     }
 
     /** Returns the names of the objects below a path of the namespace, sorted. */

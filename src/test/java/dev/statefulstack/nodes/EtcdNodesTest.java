@@ -20,8 +20,7 @@ class EtcdNodesTest {
     private static final String SECURE_API = "https://etcd.production.svc.cluster.local:2379/v3/";
     private static final String DENIED = "permission denied";
     private static final String ETCDCTL = "kubectl -n production exec etcd-1 -c etcd -- etcdctl ";
-    private static final EtcdStack FOUNDED =
-            StatefulStack.etcd("etcd").namespace("production").bootstrapped();
+    private static final EtcdStack THREE = StatefulStack.etcd("etcd").namespace("production");
 
     @Test
     @Tag("published-etcd")
@@ -75,7 +74,7 @@ class EtcdNodesTest {
                     "the login is disabled",
                     () -> assertThatThrownBy(reads::run).hasMessageContaining("authentication failed"));
             scenario.awaitCertificate("etcd-0", 2379);
-            failAndRecover(scenario, both.bootstrapped(), true);
+            failAndRecover(scenario, both.history("2h"), true);
             scenario.eventually("the restored login reads", reads);
         }
     }
@@ -85,7 +84,7 @@ class EtcdNodesTest {
     void noAcknowledgedWriteIsLostWithoutTls() throws IOException {
         try (Scenario scenario = new Scenario("etcd")) {
             start(scenario);
-            failAndRecover(scenario, FOUNDED, false);
+            failAndRecover(scenario, THREE.bootstrapped(), false);
         }
     }
 
@@ -123,20 +122,18 @@ class EtcdNodesTest {
             scenario.afterEachStage(() -> members(scenario, 4));
             scenario.updateWithKills(
                     "a fourth member",
-                    FOUNDED.replicas(4)
-                            .allow("quorum-even", "on the way to five")
-                            .yaml(),
+                    THREE.replicas(4).allow("quorum-even", "on the way to five").yaml(),
                     "step 2/");
             scenario.afterEachStage(() -> members(scenario, 3));
             // A member ends when it is removed.
             scenario.expecting("the container etcd keeps exiting")
                     .restarting("etcd-3/etcd")
-                    .updateWithKills("three again", FOUNDED.yaml(), "member remove", "delete pvc");
-            String larger = FOUNDED.storage("100Gi").yaml();
+                    .updateWithKills("three again", THREE.yaml(), "member remove", "delete pvc");
+            String larger = THREE.storage("100Gi").yaml();
             scenario.growDisks(larger, "100Gi");
             scenario.restarting("etcd-2/etcd")
                     .failedUpdateAndRevert(
-                            FOUNDED.storage("100Gi")
+                            THREE.storage("100Gi")
                                     .env("ETCD_HEARTBEAT_INTERVAL", "1s")
                                     .yaml(),
                             larger);
@@ -152,7 +149,7 @@ class EtcdNodesTest {
             // The operator's own etcdctl is that of the image.
             scenario.type("cp /proc/$(pgrep -of '^/usr/local/bin/etcd ')/exe etcdctl; PATH=$PWD:$PATH\n"
                     + Pages.block("etcd", "snapshot save") + "grep -q etcd-2.etcd-headless etcd.db");
-            String older = FOUNDED.image("quay.io/coreos/etcd:v3.5.32").yaml();
+            String older = THREE.image("quay.io/coreos/etcd:v3.5.32").yaml();
             scenario.file("manifests.yaml", older);
             scenario.stage("back to 3.5", new Applies(scenario, "--accept-risk image-goes-back")::run);
             assertThat(scenario.type(ETCDCTL + "endpoint status --cluster").lines())
@@ -166,11 +163,9 @@ class EtcdNodesTest {
     void severeFailures() throws IOException {
         try (Scenario scenario = new Scenario("etcd")) {
             EtcdStack small = StatefulStack.etcd("etcd").namespace("production").storage("1Gi");
-            String founded = small.bootstrapped().yaml();
             Failures failures = new Failures(scenario, "etcd");
             failures.useDisksThatCanFill("1Gi");
             Client client = start(scenario, small.yaml());
-            assertThat(scenario.doctor().out()).containsPattern("note: .*\\.bootstrapped\\(\\)");
             // The key has no digit, which would count as a write.
             String large = "{\"key\": \"Zmxvb2Q=\", \"value\": \"" + "AAAA".repeat(200_000) + "\"}";
             failures.allVolumesFull(() -> {
@@ -178,13 +173,10 @@ class EtcdNodesTest {
                     client.ask("POST", KEYS + "put", large);
                 }
             });
-            // Without .bootstrapped(), the recovery needs the commands of doctor, which also asks for these manifests.
-            scenario.file("manifests.yaml", founded);
-            failures.twoDisksLost();
             failures.twoDisksLost();
             failures.twoDisksLostEmptyPairFirst();
             failures.badChangeAndRevert(
-                    small.bootstrapped().env("ETCD_HEARTBEAT_INTERVAL", "1s").yaml(), founded);
+                    small.env("ETCD_HEARTBEAT_INTERVAL", "1s").yaml(), small.yaml());
         }
     }
 

@@ -16,15 +16,6 @@ final class Failures {
     /** The commands that {@code doctor} prints to rebuild a cluster. */
     private static final Pattern RECOVERY = Pattern.compile("(?m)^ *recover:.*\\n((?:    .*\\n)+)");
 
-    /**
-     * The advice if only one of two empty etcd members has joined. One does if its peers do not answer within a second.
-     * Source: etcd server/etcdserver/cluster_util.go, isMemberBootstrapped.
-     */
-    private static final String ONE_HAS_JOINED = "Before that, add .bootstrapped() and apply, with --repair";
-
-    /** The advice among etcd's commands. They patch one flag, and {@code .bootstrapped()} also changes the corruption checks. */
-    private static final String DECLARE_IT = "# Also add .bootstrapped() to the stack";
-
     /** A lost node in the ring of a Cassandra survivor that has restarted. The empty nodes do not learn of it, and join. */
     private static final Pattern WITHOUT_GOSSIP = Pattern.compile("DN (\\S+) \\? ");
 
@@ -159,10 +150,6 @@ final class Failures {
                         scenario.saveState(state);
                         return recovery.group(1).replaceAll("(?m)^    ", "");
                     }
-                    if (doctor.out().contains(ONE_HAS_JOINED)) {
-                        // A leader that was elected after the loss accepts the other member without a replacement.
-                        return "statefulstack apply --yes --repair manifests.yaml";
-                    }
                     if (doctor.out().contains("3 of 3 pods are ready")
                             && WITHOUT_GOSSIP.matcher(doctor.out()).find()) {
                         return removalOfLostNodes(doctor.out());
@@ -173,12 +160,6 @@ final class Failures {
                 });
         scenario.say(commands.isEmpty() ? "it healed by itself" : "recovery by the commands of doctor");
         scenario.type(commands);
-        if (commands.contains(DECLARE_IT)) {
-            assertThat(scenario.ask("plan --live manifests.yaml").out())
-                    .contains("restarts 3 pods")
-                    .doesNotContain("edited-in-cluster");
-            scenario.type("statefulstack apply --yes manifests.yaml");
-        }
     }
 
     /** Once no member is empty, {@code doctor} advises in words, and the manual has the commands. */

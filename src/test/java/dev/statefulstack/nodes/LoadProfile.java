@@ -5,7 +5,6 @@ import static dev.statefulstack.nodes.BackupRun.STORE;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.elasticsearch.ElasticsearchStack;
-import dev.statefulstack.etcd.EtcdStack;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.plan.Prometheus;
 import dev.statefulstack.stack.Environment;
@@ -66,10 +65,7 @@ record LoadProfile(
     static final LoadProfile ETCD = new LoadProfile(
             "etcd",
             Protocol.ETCD,
-            runs -> {
-                EtcdStack db = StatefulStack.etcd("db").backup(STORE);
-                return runs ? db.bootstrapped() : db;
-            },
+            runs -> StatefulStack.etcd("db").backup(STORE),
             new Data(1000, 25_000, 0, ""),
             1000,
             Writer.own("etcd", 20));
@@ -195,7 +191,7 @@ record LoadProfile(
     }
 
     boolean hasBootstrapSettings() {
-        return system.matches("etcd|elasticsearch");
+        return system.equals("elasticsearch");
     }
 
     boolean hasBackups() {

@@ -75,7 +75,7 @@ final class LoadedRun implements AutoCloseable {
         scenario.file("manifests.yaml", yaml());
     }
 
-    /** The first revision adds {@code .bootstrapped()}. {@code replace} needs it, and without it, a starting etcd blocks all writes. */
+    /** The first revision adds the settings of a cluster that runs, such as Elasticsearch's {@code .bootstrapped()}. */
     void reviseOnce() {
         if (revision == 0 && profile.hasBootstrapSettings()) {
             revise();

@@ -5,7 +5,6 @@ import static dev.statefulstack.nodes.SegmentStage.required;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.etcd.EtcdStack;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.ServerBase;
@@ -89,18 +88,13 @@ final class MovingStages {
     /** Three systems also get smaller volumes. */
     private static void changeStorageClass(RunningStack run) {
         boolean shrinks = run.system.isOneOf(TestedSystem.ETCD, TestedSystem.POSTGRESQL, TestedSystem.VALKEY);
-        new DataMoves(run).moveTo(bootstrapped(run.system), shrinks ? "2Gi" : "30Gi");
-    }
-
-    private static ServerBase<?> bootstrapped(TestedSystem system) {
-        return stack(system) instanceof EtcdStack etcd ? etcd.bootstrapped() : stack(system);
+        new DataMoves(run).moveTo(stack(run.system), shrinks ? "2Gi" : "30Gi");
     }
 
     private static void refuseMistakes(RunningStack run) {
         DataMoves moves = new DataMoves(run);
-        moves.refusesToReplace("db-0", ".bootstrapped()");
         String apply = NamespaceAdmin.MAIN + "apply --yes --delete-data manifests.yaml";
-        run.declare(bootstrapped(run.system).storage("2Gi", "fats"), Environment::secure);
+        run.declare(stack(run.system).storage("2Gi", "fats"), Environment::secure);
         moves.refuses(apply, "no StorageClass fats", "fast, standard");
     }
 

@@ -67,6 +67,7 @@ class PostgreSqlBackupNodesTest {
             assertThat(labels(run)).hasSize(2);
 
             run.loseNamespace();
+            run.waitsForRestore(shop.backup(STORE).yaml());
             String restored = shop.backup(STORE)
                     .restoredFrom(STORE.of("production", "shop").at(time))
                     .yaml();
@@ -74,6 +75,7 @@ class PostgreSqlBackupNodesTest {
             run.scenario.type("""
                     statefulstack secrets --create manifests.yaml
                     kubectl apply -f manifests.yaml
+                    kubectl -n production delete pod shop-0 shop-1 shop-2 --wait=false
                     until pgrep -f '^postgres -D /home/postgres/pgdata/restoring/'; do sleep 0.05; done
                     pkill -KILL -f 'backup.sh restore$'
                     """);

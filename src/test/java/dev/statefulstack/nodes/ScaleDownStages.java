@@ -63,7 +63,7 @@ final class ScaleDownStages {
             case CassandraStack ring -> ring.initialReplicas(3).replicas(members);
             case ElasticsearchStack search -> search.bootstrapped().replicas(members);
             case ZooKeeperStack ensemble -> ensemble.replicas(members).allow("quorum-even", EVEN);
-            case EtcdStack etcd -> etcd.bootstrapped().replicas(members).allow("quorum-even", EVEN);
+            case EtcdStack etcd -> etcd.replicas(members).allow("quorum-even", EVEN);
             default -> throw new AssertionError(system);
         };
     }

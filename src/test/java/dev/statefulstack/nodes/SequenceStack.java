@@ -4,7 +4,6 @@ import static dev.statefulstack.nodes.BackupRun.STORE;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.elasticsearch.ElasticsearchStack;
-import dev.statefulstack.etcd.EtcdStack;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.sequence.Declaration;
@@ -75,12 +74,9 @@ record SequenceStack(
                     512,
                     new Question("etcdctl member list", "started, "),
                     List.of(),
-                    (etcd, isRunning) -> {
-                        EtcdStack stack = StatefulStack.etcd("etcd")
-                                .replicas(etcd.number("replicas"))
-                                .backup(store(etcd));
-                        return isRunning ? stack.bootstrapped() : stack;
-                    }),
+                    (etcd, isRunning) -> StatefulStack.etcd("etcd")
+                            .replicas(etcd.number("replicas"))
+                            .backup(store(etcd))),
             new SequenceStack(
                     Declaration.parse("cache"),
                     List.of("valkey-8", "valkey"),

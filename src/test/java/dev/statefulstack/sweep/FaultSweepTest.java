@@ -51,7 +51,7 @@ class FaultSweepTest {
     private static final long SEED = Long.getLong("sweep.seed", 1);
 
     private static final EtcdStack ETCD =
-            StatefulStack.etcd("etcd").namespace("shop").bootstrapped().allow("quorum-even", "a test");
+            StatefulStack.etcd("etcd").namespace("shop").allow("quorum-even", "a test");
     private static final EtcdStack SAVED = ETCD.backup(Backup.toS3("s3://backups/shop", "s3"));
     private static final EtcdStack SECURE =
             StatefulStack.etcd("etcd").namespace("shop").secure();

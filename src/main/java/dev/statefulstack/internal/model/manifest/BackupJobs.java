@@ -55,7 +55,7 @@ public final class BackupJobs {
 
     /** Returns the Secret that the pods mount at this path; empty if there is none. */
     public static String secretAt(Workload workload, String path) {
-        for (MapNode container : workload.containers()) {
+        for (MapNode container : workload.allContainers()) {
             for (MapNode mount : Nodes.maps(container, "volumeMounts")) {
                 if (Nodes.text(mount, "mountPath").equals(path)) {
                     return Nodes.text(

@@ -67,8 +67,8 @@ final class Pods {
         pod.setInitContainers(before);
         pod.setContainers(new ArrayList<>(List.of(container(group))));
         for (Sidecar sidecar : group.lifecycle().sidecars()) {
-            io.fabric8.kubernetes.api.model.Container beside =
-                    container(group.container().running(sidecar.step()), group.storage());
+            io.fabric8.kubernetes.api.model.Container beside = container(
+                    group.container().running(sidecar.step()), group.storage().afterInit());
             beside.setResources(resources(sidecar.resources(), 0));
             pod.getContainers().add(beside);
         }
@@ -134,7 +134,8 @@ final class Pods {
     }
 
     private io.fabric8.kubernetes.api.model.Container container(Group group) {
-        io.fabric8.kubernetes.api.model.Container container = container(group.container(), group.storage());
+        io.fabric8.kubernetes.api.model.Container container =
+                container(group.container(), group.storage().afterInit());
         container.setPorts(ports(group.ports()));
         Lifecycle.Probes probes = group.lifecycle().probes();
         container.setStartupProbe(withProbeGrace(Probes.of(probes.startup(), group.ports()), group));

@@ -96,7 +96,9 @@ final class Volumes {
         for (Storage.Files files : storage.files()) {
             VolumeMount mount = mount(files.name(), files.mountPath());
             mount.setReadOnly(true);
-            if (files.source() != Source.WATCHED_SECRET && files.source() != Source.TOKEN) {
+            if (files.source() != Source.WATCHED_SECRET
+                    && files.source() != Source.INIT_SECRET
+                    && files.source() != Source.TOKEN) {
                 mount.setSubPath(
                         files.source() == Source.PRIVATE_SECRET ? Storage.Files.flat(files.mountPath()) : files.key());
             }
@@ -159,9 +161,12 @@ final class Volumes {
             return memory;
         }
         Volume volume = named(files.name());
-        if (files.source() == Source.SECRET || files.source() == Source.WATCHED_SECRET) {
+        if (files.source() == Source.SECRET
+                || files.source() == Source.WATCHED_SECRET
+                || files.source() == Source.INIT_SECRET) {
             SecretVolumeSource secret = new SecretVolumeSource();
             secret.setSecretName(files.object());
+            secret.setOptional(files.source() == Source.INIT_SECRET ? true : null);
             if (files.key() != null) {
                 // The other keys may be private, such as the server's TLS key.
                 secret.setItems(only(files.key(), files.key()));

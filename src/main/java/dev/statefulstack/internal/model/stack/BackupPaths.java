@@ -17,6 +17,9 @@ public final class BackupPaths {
     /** The init container of the members, and the Job that follows it. */
     public static final String RESTORE = "restore";
 
+    /** The init container that keeps members without a restore from starting empty beside their backups. */
+    public static final String CHECK = "backup-check";
+
     /** The sidecar of the members. */
     public static final String AGENT = "backup-agent";
 
@@ -42,6 +45,12 @@ public final class BackupPaths {
 
     public static final String TOOLS = "/opt/statefulstack/backup/";
     public static final String BUSYBOX = TOOLS + "shell/busybox";
+
+    /** The scripts' scratch volume. */
+    public static final String TMP = TOOLS + "tmp";
+
+    /** Exists if an empty member was let through only to copy the others. Its bootstrap gate then never starts a new cluster. */
+    public static final String ONLY_JOINS = TMP + "/only-joins";
 
     /** The script's exit code for a wrong bucket, key, CA or passphrase: EX_CONFIG of sysexits.h. */
     public static final String MISCONFIGURED = "78";

@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.model.stack;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
@@ -52,8 +53,16 @@ public record BootstrapGate(
 
     private static final String DIRECTORY = "/etc/statefulstack/gate";
 
+    /** Where a member finds the gate's script. */
+    public static final String SCRIPT = DIRECTORY + "/gate.sh";
+
     /** The prefix of the server's command. */
-    public static final List<String> COMMAND = List.of("bash", DIRECTORY + "/gate.sh");
+    public static final List<String> COMMAND = List.of("bash", SCRIPT);
+
+    /** What every gate logs if no member has data, but {@link BackupPaths#ONLY_JOINS} exists. */
+    public static final String ALL_EMPTY =
+            "this volume is empty, and so are all others; waiting for a restore. Delete this pod, so that it"
+                    + " reads the backup store again";
 
     private static final int STARTUP_PERIOD = 5;
 
@@ -98,12 +107,17 @@ public record BootstrapGate(
             groups.add(hasVolume ? gate(group, configMap, isWitness.test(group)) : group);
         }
         Map<String, String> files = new TreeMap<>();
-        files.put("gate.sh", Template.load("gate/gate.sh").fill());
+        files.put("gate.sh", script());
         files.put(SYSTEM_FILE, system(gated, isWitness, new Dns(model.target())));
         // In place, so that scaling restarts no pod.
         return model.withGroups(groups)
                 .withConfig(new ConfigData(configMap, files).inPlace())
                 .withMemberPort(PORT, gated);
+    }
+
+    /** Returns the text of {@link #SCRIPT} for an image with bash. */
+    public static String script() {
+        return Template.load("gate/gate.sh").fill("only-joins", BackupPaths.ONLY_JOINS, "all-empty", ALL_EMPTY);
     }
 
     private String system(List<Group> gated, Predicate<Group> isWitness, Dns dns) {
@@ -147,12 +161,14 @@ public record BootstrapGate(
     }
 
     private static Group gate(Group group, String configMap, boolean isWitness) {
+        Group gated = behind(COMMAND, configMap, group);
+        return isWitness ? gated : gated.withLifecycle(withLongStartup(group.lifecycle()));
+    }
+
+    /** Returns the group with a gate's command before that of the server, and with the ConfigMap that has {@link #SCRIPT}. */
+    public static Group behind(List<String> command, String configMap, Group group) {
         Container server = group.container();
-        List<String> program = new ArrayList<>(COMMAND);
-        program.addAll(server.command().program());
-        Storage storage = group.storage();
-        List<Storage.Files> files = new ArrayList<>(storage.files());
-        files.add(new Storage.Files(MARKER, DIRECTORY, Storage.Files.Source.CONFIG_MAP, configMap));
+        Storage.Files files = new Storage.Files(MARKER, DIRECTORY, Storage.Files.Source.CONFIG_MAP, configMap);
         return new Group(
                 group.kind(),
                 group.identity(),
@@ -160,12 +176,14 @@ public record BootstrapGate(
                 new Container(
                         server.name(),
                         server.image(),
-                        new Container.Command(program, server.command().arguments()),
+                        new Container.Command(
+                                Lists.concat(command, server.command().program()),
+                                server.command().arguments()),
                         server.env(),
                         server.resources(),
                         server.security()),
-                new Storage(storage.claims(), storage.scratch(), files, storage.copies(), storage.keystore()),
-                isWitness ? group.lifecycle() : withLongStartup(group.lifecycle()),
+                group.storage().with(new Storage(List.of(), List.of(), List.of(files))),
+                group.lifecycle(),
                 group.zone(),
                 group.labels(),
                 group.wave());

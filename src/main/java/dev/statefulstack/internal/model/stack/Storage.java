@@ -102,6 +102,8 @@ public record Storage(
             SECRET,
             /** A directory with one key of a Secret, which the kubelet keeps up to date. */
             WATCHED_SECRET,
+            /** Like {@link #WATCHED_SECRET}, but only init containers mount it, and the pod also starts without it. */
+            INIT_SECRET,
             /**
              * A Secret key that an init container copies to a tmpfs, so that only the member's user can read it. A directly mounted key
              * is owned by root and readable by the group. The image must contain {@code install}.
@@ -172,6 +174,13 @@ public record Storage(
             }
         }
         return found;
+    }
+
+    /** Returns what the containers mount that run after the init containers. */
+    public Storage afterInit() {
+        List<Files> kept = new ArrayList<>(files);
+        kept.removeAll(files(Files.Source.INIT_SECRET));
+        return new Storage(claims, scratch, kept, copies, keystore);
     }
 
     /** Returns a copy that also has the volumes of the other, which has no keystore. */

@@ -60,8 +60,7 @@ class BootstrapGateTest {
             gatePort = gate.getLocalPort();
             serverPort = server.getLocalPort();
         }
-        Files.writeString(
-                folder.resolve("gate.sh"), Template.load("gate/gate.sh").fill());
+        Files.writeString(folder.resolve("gate.sh"), BootstrapGate.script());
         system(true, THREE);
     }
 
