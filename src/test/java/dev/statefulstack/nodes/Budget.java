@@ -8,6 +8,7 @@ public enum Budget {
     NO_SPARE_MEMBER(120, "a member restarts that no other can stand in for, as in a quorum of one or two"),
     /** RabbitMQ's net_ticktime is 60 s. */
     SILENT_PEER(120, "the server waits for its timeouts, because a machine without power closes no connection"),
+    CLIENT_CUT_OFF(180, "the client reaches only a minority for 45 s, and then has to reconnect"),
     AWAITED_PRIMARY(300, "Valkey replicates asynchronously, so writes wait for the only member that has them all"),
     LOST_QUORUM(300, "most members are down or empty, so the rest refuses writes until they have recovered"),
     FULL_VOLUMES(600, "no member can write until the volumes have room, and one that has crashed replays its log"),

@@ -8,7 +8,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import tools.jackson.databind.ObjectMapper;
 
 /**
  * The Kubernetes node of the leader loses power and stays away. Writes must continue without help, and the command that {@code doctor}
@@ -90,7 +89,7 @@ class LostNodeNodesTest {
             running.start(
                     system.stack(),
                     shop -> system == TestedSystem.VALKEY ? shop.secure().mayLoseWrites() : shop.secure());
-            String node = scenario.kubectl("get pod " + leader(scenario) + " -o jsonpath={.spec.nodeName}");
+            String node = scenario.kubectl("get pod " + running.leader() + " -o jsonpath={.spec.nodeName}");
             scenario.stage("the application leaves the node", () -> {
                 scenario.kubectl("cordon " + node);
                 scenario.kubectl(
@@ -117,17 +116,6 @@ class LostNodeNodesTest {
             }
             running.checkNothingIsLeft();
         }
-    }
-
-    /** The first pod, in a system without a leader. */
-    private static String leader(Scenario scenario) {
-        String status = Await.success(
-                "the stack is healthy",
-                Await.LONG,
-                Scenario.PAUSE,
-                () -> scenario.type(NamespaceAdmin.MAIN + "status db --format json -n " + scenario.namespace));
-        var leader = new ObjectMapper().readTree(status).findPath("leader");
-        return leader.isNull() ? "db-0" : leader.asString();
     }
 
     private static String taint(Scenario scenario) {

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -56,10 +55,8 @@ class PostgreSqlCutOffNodesTest {
 
             scenario.stage(
                     "the API server is away for a minute",
-                    () -> without(
-                            scenario,
-                            all.stream().map(PostgreSqlCutOffNodesTest::api).toList(),
-                            () -> {
+                    () -> Routes.without(
+                            scenario, all.stream().map(Routes::fromApiServer).toList(), () -> {
                                 scenario.type("sleep 60");
                                 assertThat(scenario.type("kubectl -n production logs " + primary))
                                         .contains("because failsafe mode is enabled");
@@ -70,7 +67,7 @@ class PostgreSqlCutOffNodesTest {
                     .within(Budget.FAILURE)
                     .stage(
                             "the primary's node loses the API server",
-                            () -> silent(scenario, node, List.of(api(address)), () -> {
+                            () -> silent(scenario, node, List.of(Routes.fromApiServer(address)), () -> {
                                 scenario.eventually(
                                         "Kubernetes gives the pod up",
                                         () -> assertThat(members.field(
@@ -80,11 +77,10 @@ class PostgreSqlCutOffNodesTest {
                                 awaitWrite(scenario, members, address::equals);
                             }));
 
-            List<String> routes = new ArrayList<>(List.of(api(address)));
-            all.stream()
-                    .filter(other -> !other.equals(address))
-                    .forEach(other -> routes.addAll(
-                            List.of("from " + address + " to " + other, "from " + other + " to " + address)));
+            List<String> routes = new ArrayList<>(List.of(Routes.fromApiServer(address)));
+            routes.addAll(Routes.between(
+                    List.of(address),
+                    all.stream().filter(other -> !other.equals(address)).toList()));
             promise.apply(scenario)
                     .expecting(SILENT)
                     .within(Budget.FAILURE)
@@ -129,32 +125,15 @@ class PostgreSqlCutOffNodesTest {
                         .anyMatch(write -> server.test(write.getKey()) && write.getValue() > now));
     }
 
-    /** The answers of the API server. The way to it is local, which no rule can block. */
-    private static String api(String pod) {
-        return "from 10.200.0.100 to " + pod;
-    }
-
     /** All kubelets share one network, so this one is paused instead. */
     private static void silent(Scenario scenario, String node, List<String> routes, Runnable meanwhile) {
         String kubelet = scenario.type("pgrep -f '^\\S*cluster kubelet .*--hostname-override=" + node + " '")
                 .strip();
         scenario.type("kill -STOP " + kubelet);
         try {
-            without(scenario, routes, meanwhile);
+            Routes.without(scenario, routes, meanwhile);
         } finally {
             scenario.type("kill -CONT " + kubelet);
-        }
-    }
-
-    private static void without(Scenario scenario, List<String> routes, Runnable meanwhile) {
-        String add = routes.stream()
-                .map(route -> "ip rule add " + route + " blackhole\n")
-                .collect(Collectors.joining());
-        scenario.type(add);
-        try {
-            meanwhile.run();
-        } finally {
-            scenario.type(add.replace(" add ", " del "));
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.statefulstack.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.kube.Await;
 import dev.statefulstack.kube.ControlPlane.Result;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.ServerBase;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import tools.jackson.databind.ObjectMapper;
 
 /** The server {@code db} in a {@link Scenario}, and an {@link Application} that writes to it. */
 final class RunningStack {
@@ -81,6 +83,17 @@ final class RunningStack {
     String shell(String command) {
         return scenario.type(
                 NamespaceAdmin.MAIN + "shell db -n " + scenario.namespace + " -- " + command + " </dev/null");
+    }
+
+    /** Waits until the stack is healthy, and returns its leader; the first pod in a system without one. */
+    String leader() {
+        String status = Await.success(
+                "the stack is healthy",
+                Await.LONG,
+                Scenario.PAUSE,
+                () -> scenario.type(NamespaceAdmin.MAIN + "status db --format json -n " + scenario.namespace));
+        var leader = new ObjectMapper().readTree(status).findPath("leader");
+        return leader.isNull() ? "db-0" : leader.asString();
     }
 
     /** Checks that the stack is healthy and as declared, and that no rotation is unfinished. */

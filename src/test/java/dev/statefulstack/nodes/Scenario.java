@@ -224,12 +224,42 @@ public final class Scenario extends Workspace {
 
     /** Sends SIGKILL, and waits for the restart. A deleted pod would hand over, and come back with the newest revision. */
     void killContainer(String pod, String name) {
-        String id = "get pod " + pod + " -o 'jsonpath={.status.containerStatuses[?(@.name==\"" + name
-                + "\")].containerID}'";
-        String container = kubectl(id);
-        type("kill -KILL $(cat /run/node-?/containerd/*/k8s.io/" + container.replace("containerd://", "")
+        String container = containerId(pod, name);
+        signal("KILL", container);
+        eventually(
+                "the container restarts",
+                () -> assertThat(containerId(pod, name)).isNotEqualTo(container));
+    }
+
+    /** Deletes a pod whose server is frozen, so that it gets no time to hand over. */
+    void crash(String pod) {
+        signal("STOP", containerId(pod, serverOf(pod)));
+        kubectl("delete pod " + pod + " --grace-period=1");
+    }
+
+    /** Returns the name of the pod's first container. */
+    String serverOf(String pod) {
+        return kubectl("get pod " + pod + " -o 'jsonpath={.spec.containers[0].name}'");
+    }
+
+    private String containerId(String pod, String name) {
+        return kubectl("get pod " + pod + " -o 'jsonpath={.status.containerStatuses[?(@.name==\"" + name
+                + "\")].containerID}'");
+    }
+
+    private void signal(String signal, String container) {
+        type("kill -" + signal + " $(cat /run/node-?/containerd/*/k8s.io/" + container.replace("containerd://", "")
                 + "/init.pid)");
-        eventually("the container restarts", () -> assertThat(kubectl(id)).isNotEqualTo(container));
+    }
+
+    /** Runs the action while all nodes are cordoned. */
+    void withoutNewPods(Runnable meanwhile) {
+        type("kubectl cordon -l kubernetes.io/hostname");
+        try {
+            meanwhile.run();
+        } finally {
+            type("kubectl uncordon -l kubernetes.io/hostname");
+        }
     }
 
     public void drainNodeOf(String pod) {
@@ -416,6 +446,11 @@ public final class Scenario extends Workspace {
                   kubectl -n production logs --tail=100 "$pod" >"%1$s.${pod#pod/}.log" 2>&1 || true
                 done
                 """.formatted(name));
+    }
+
+    /** Returns how many acknowledged writes the stages so far have missed. */
+    int lostWrites() {
+        return Objects.requireNonNull(writes).lostSoFar();
     }
 
     int acknowledged() {

@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.compat.LastRelease;
 import java.io.IOException;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -42,8 +41,8 @@ class ValkeyDurabilityNodesTest {
                     .within(Budget.AWAITED_PRIMARY)
                     .stage(
                             "the primary stays away after a stall",
-                            () -> servers.withoutNewPods(() -> {
-                                servers.withStalledReplicas(() -> servers.crash(first));
+                            () -> scenario.withoutNewPods(() -> {
+                                servers.withStalledReplicas(() -> scenario.crash(first));
                                 for (String command : List.of("status cache", "doctor --ask-servers", "doctor")) {
                                     servers.awaitAdvice(command);
                                 }
@@ -57,8 +56,8 @@ class ValkeyDurabilityNodesTest {
                     .within(Budget.AWAITED_PRIMARY)
                     .stage(
                             "the user promotes a replica",
-                            () -> servers.withoutNewPods(() -> {
-                                scenario.whileNobodyWrites(() -> servers.crash(first));
+                            () -> scenario.withoutNewPods(() -> {
+                                scenario.whileNobodyWrites(() -> scenario.crash(first));
                                 servers.awaitAdvice("status cache");
                                 assertThat(scenario.type(
                                                 Pages.block("valkey", PROMOTE).strip() + " --yes"))
@@ -74,7 +73,7 @@ class ValkeyDurabilityNodesTest {
                             "the primary's volume is gone",
                             () -> scenario.whileNobodyWrites(() -> {
                                 scenario.kubectl("delete pvc data-" + second + " --wait=false");
-                                servers.crash(second);
+                                scenario.crash(second);
                             }));
             assertThat(servers.primary()).isNotEqualTo(second);
             assertThat(servers.client.insist("read", SENTINELS, "early")).isEqualTo("kept");
@@ -101,8 +100,8 @@ class ValkeyDurabilityNodesTest {
                     .within(Budget.FAILURE)
                     .stage(
                             "the Sentinels fail over again",
-                            () -> servers.withoutNewPods(() -> {
-                                servers.withStalledReplicas(() -> servers.crash(first));
+                            () -> scenario.withoutNewPods(() -> {
+                                servers.withStalledReplicas(() -> scenario.crash(first));
                                 scenario.awaitWrites();
                             }));
             assertThat(servers.primary()).isNotEqualTo(first);
@@ -132,22 +131,18 @@ class ValkeyDurabilityNodesTest {
         /** Cuts the replicas off, and writes before min-replicas-to-write notices. The failure follows at once. */
         void withStalledReplicas(Runnable failure) {
             String primary = primary();
-            String from = field(primary, ".status.podIP");
-            String add = PODS.stream()
+            List<String> replicas = PODS.stream()
                     .filter(pod -> !pod.equals(primary))
-                    .map(pod -> "ip rule add from " + from + " to " + field(pod, ".status.podIP") + " blackhole\n")
-                    .collect(Collectors.joining());
+                    .map(this::address)
+                    .toList();
             counter += "+";
-            try {
-                String replies = scenario.type(
-                        add + "kubectl -n production exec " + primary + " -- valkey-cli -r 100 incr " + counter);
+            Routes.without(scenario, Routes.between(List.of(address(primary)), replicas), () -> {
+                String replies = scenario.kubectl("exec " + primary + " -- valkey-cli -r 100 incr " + counter);
                 acknowledged = (int)
                         replies.lines().filter(line -> line.matches("\\d+")).count();
                 assertThat(acknowledged).as(replies).isPositive();
                 failure.run();
-            } finally {
-                scenario.type(add.replace(" add ", " del "));
-            }
+            });
         }
 
         int lostOfStall() {
@@ -155,23 +150,6 @@ class ValkeyDurabilityNodesTest {
             int lost = acknowledged - (value.equals("null") ? 0 : Integer.parseInt(value));
             scenario.say("lost " + lost + " of " + acknowledged + " writes of the stall");
             return lost;
-        }
-
-        /** Deletes a pod whose server is frozen, so that its hook cannot hand over. */
-        void crash(String pod) {
-            String container =
-                    field(pod, ".status.containerStatuses[0].containerID").replace("containerd://", "");
-            scenario.type("kill -STOP $(cat /run/node-?/containerd/*/k8s.io/" + container + "/init.pid)");
-            scenario.kubectl("delete pod " + pod + " --grace-period=1");
-        }
-
-        void withoutNewPods(Runnable meanwhile) {
-            scenario.type("kubectl cordon -l kubernetes.io/hostname");
-            try {
-                meanwhile.run();
-            } finally {
-                scenario.type("kubectl uncordon -l kubernetes.io/hostname");
-            }
         }
 
         void awaitAdvice(String command) {
@@ -202,8 +180,8 @@ class ValkeyDurabilityNodesTest {
             }
         }
 
-        private String field(String pod, String path) {
-            return scenario.kubectl("get pod " + pod + " -o 'jsonpath={" + path + "}'");
+        private String address(String pod) {
+            return scenario.kubectl("get pod " + pod + " -o jsonpath={.status.podIP}");
         }
     }
 }

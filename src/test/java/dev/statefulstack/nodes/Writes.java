@@ -132,6 +132,10 @@ final class Writes {
         return Math.max(longest, System.nanoTime() - last) / 1e9;
     }
 
+    int lostSoFar() {
+        return reported.size();
+    }
+
     int acknowledged() {
         return acknowledged.size();
     }
