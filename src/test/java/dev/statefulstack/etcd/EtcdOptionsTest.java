@@ -6,42 +6,50 @@ import dev.statefulstack.Changes;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.compat.LastRelease;
+import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** etcd's corruption checks, and the note about {@code .bootstrapped()}. */
+/** etcd's corruption checks, and the note about a cluster that could bootstrap again. */
 class EtcdOptionsTest {
     private static final EtcdStack ETCD = StatefulStack.etcd("etcd").namespace("production");
+    private static final String OLD = "quay.io/coreos/etcd:v3.5.4";
 
     @Test
     void theFlagsFitTheVersion() {
-        assertThat(ETCD.yaml()).contains("InitialCorruptCheck=true").doesNotContain("--experimental");
+        assertThat(ETCD.yaml()).contains("CompactHashCheck=true").doesNotContain("--experimental", "corrupt-check");
         assertThat(ETCD.image("quay.io/coreos/etcd:v3.5.32").yaml())
-                .contains("--experimental-initial-corrupt-check=true", "--experimental-corrupt-check-time=10m")
-                .doesNotContain("--feature-gates");
+                .contains("--experimental-compact-hash-check-enabled=true")
+                .doesNotContain("--feature-gates", "corrupt-check");
+        assertThat(ETCD.image(OLD).yaml())
+                .contains("--experimental-initial-corrupt-check=true", "--experimental-corrupt-check-time=10m");
     }
 
     @Test
     void aVariableReplacesItsFlag() {
         assertThat(ETCD.env("ETCD_FEATURE_GATES", "CompactHashCheck=true").yaml())
-                .contains("--corrupt-check-time")
                 .doesNotContain("--feature-gates");
-        assertThat(ETCD.env("ETCD_EXPERIMENTAL_CORRUPT_CHECK_TIME", "1h").yaml())
-                .doesNotContain("--corrupt-check-time");
+        assertThat(ETCD.image(OLD)
+                        .env("ETCD_EXPERIMENTAL_CORRUPT_CHECK_TIME", "1h")
+                        .yaml())
+                .doesNotContain("corrupt-check-time");
     }
 
     @Test
-    void planSuggestsBootstrappedOnceTheClusterRuns() {
-        assertThat(plan(3, ETCD).hint()).contains("StatefulSet production/etcd is running: add .bootstrapped()");
-        assertThat(plan(1, ETCD).hint()).isEmpty();
-        assertThat(plan(3, ETCD.bootstrapped()).hint()).isEmpty();
+    void planNotesARunningClusterWithoutTheGate() throws IOException {
+        String former = LastRelease.manifests().get("etcd/three-members");
+
+        assertThat(plan(3, former).hint())
+                .contains("StatefulSet production/etcd is running: apply the manifests of this release");
+        assertThat(plan(1, former).hint()).isEmpty();
+        assertThat(plan(3, ETCD.yaml()).hint()).isEmpty();
     }
 
-    private static Change plan(int ready, EtcdStack now) {
+    private static Change plan(int ready, String applied) {
         String kind = "kind: StatefulSet\n";
-        String applied = ETCD.yaml();
         String stored = applied.replace(kind, kind + "status: {readyReplicas: " + ready + "}\n");
-        return Changes.between(Snapshot.ofCluster(List.of(stored)), Snapshot.ofText("etcd.yaml", now.yaml()));
+        return Changes.between(Snapshot.ofCluster(List.of(stored)), Snapshot.ofText("etcd.yaml", applied));
     }
 
     @Test

@@ -50,7 +50,10 @@ final class LoadedRun implements AutoCloseable {
     }
 
     void startAndFill() {
-        String yaml = yaml();
+        startAndFill(yaml());
+    }
+
+    void startAndFill(String yaml) {
         scenario.type(NamespaceAdmin.allowMovingData(scenario.namespace));
         if (profile.equals(LoadProfile.ELASTICSEARCH)) {
             new SharedDirectory(scenario).start(yaml);

@@ -32,7 +32,7 @@ class BootstrapGateTest {
     private static final String SYSTEM = """
             volume=$VOLUME gate_port=%d server_port=%d votes=%s groups=(%s)
             host_of() { echo "127.0.$2.$((${1##*-} + 1))"; }
-            bind=$ADDRESS
+            bind=$ADDRESS only_joins=$VOLUME/only-joins
             has_data() { [[ -e $volume/data ]]; }
             has_joined() { [[ -e $volume/joined ]]; }
             """;
@@ -136,6 +136,19 @@ class BootstrapGateTest {
         Files.delete(folder.resolve("broker-0/data"));
         start("broker-0");
         awaitLog("db-0", "server: bootstrap");
+    }
+
+    @Test
+    void aMemberThatMayOnlyJoinNeverBootstraps() throws IOException {
+        touch("db-0", "only-joins");
+        touch("db-1", "only-joins");
+        start("db-0", "db-1", "db-2");
+        awaitLog("db-0", BootstrapGate.ALL_EMPTY);
+        assertThat(log("db-0") + log("db-1")).doesNotContain("starting");
+
+        awaitLog("db-2", "server: bootstrap");
+        touch("db-2", "joined");
+        awaitLog("db-0", "server: join");
     }
 
     @Test
