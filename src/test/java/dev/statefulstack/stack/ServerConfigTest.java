@@ -103,13 +103,13 @@ class ServerConfigTest {
 
     @Test
     void etcdKeepsItsCorruptionChecksUnlessTheyAreSet() {
-        assertThat(ETCD.config("feature-gates", "CompactHashCheck=true")
+        assertThat(ETCD.config("feature-gates", "InitialCorruptCheck=true")
                         .config("corrupt-check-time", "1h30m")
                         .yaml())
                 .contains(
-                        "--feature-gates=InitialCorruptCheck=true,CompactHashCheck=true", "--corrupt-check-time=1h30m")
+                        "--feature-gates=CompactHashCheck=true,InitialCorruptCheck=true", "--corrupt-check-time=1h30m")
                 .containsOnlyOnce("--corrupt-check-time");
-        assertThat(ETCD.config("feature-gates", "InitialCorruptCheck=false").yaml())
-                .doesNotContain("InitialCorruptCheck=true");
+        assertThat(ETCD.config("feature-gates", "CompactHashCheck=false").yaml())
+                .doesNotContain("CompactHashCheck=true");
     }
 }

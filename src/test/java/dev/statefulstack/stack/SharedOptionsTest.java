@@ -142,10 +142,11 @@ class SharedOptionsTest {
         assertThat(environment.manifests().images())
                 .containsEntry("harbor.example.com/hub/library/cassandra:5.0.8", "docker.io/library/cassandra:5.0.8")
                 .containsEntry("registry.example.com/orders:1.4.2", "registry.example.com/orders:1.4.2")
-                .hasSize(4)
+                .hasSize(5)
                 .allSatisfy((image, source) -> assertThat(image)
-                        .matches("(harbor.example.com/(hub/apache/kafka|quay/coreos/etcd|hub/library/cassandra)"
-                                + "|registry.example.com/orders):.*"));
+                        .matches(
+                                "(harbor.example.com/(hub/apache/kafka|quay/coreos/etcd|hub/library/(cassandra|busybox))"
+                                        + "|registry.example.com/orders):.*"));
         assertThat(environment.requirements())
                 .filteredOn(requirement -> requirement.kind() == Kind.REGISTRY)
                 .extracting(Requirement::name)

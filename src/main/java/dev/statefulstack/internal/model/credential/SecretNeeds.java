@@ -11,6 +11,7 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.model.stack.Dns;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -117,7 +118,10 @@ public final class SecretNeeds {
         if (required.isEmpty()) {
             return;
         }
-        for (MapNode container : workload.allContainers()) {
+        List<MapNode> containers = new ArrayList<>(workload.allContainers());
+        // Commands run in the first container that uses a value, and an init container has ended by then.
+        containers.sort(Comparator.comparing(workload.initContainers()::contains));
+        for (MapNode container : containers) {
             ContainerValues values = new ContainerValues(workload, container, stored);
             List<Credential> credentials = new ArrayList<>(Credential.in(workload, container, systems));
             credentials.addAll(BackupCredentials.ALL);

@@ -66,7 +66,7 @@ public class GeneratedFilesTest {
         "STACK, staging, true",
         "SPLIT, staging, true",
         "SPLIT, staging/db.yaml, false",
-        "SPLIT, root.yaml, true kind",
+        "SPLIT, root.yaml, false kind",
         "RESOURCE, eu/production, true arn:aws:eks/prod",
         "RESOURCE, staging/db, true",
         "RESOURCE, eu/production/db/db.statefulset.yaml, false arn:aws:eks/prod"

@@ -49,7 +49,7 @@ class ReplaceAdviceTest {
     @Test
     void theAdviceHasTheStepWithoutWhichReplaceRefuses() {
         assertThat(ofEmptyEtcdMember("new", "member 9b35 has already been bootstrapped\n"))
-                .contains(REPLACE + ". Before that, add .bootstrapped() and apply, with --repair");
+                .contains(REPLACE + ". Before that, apply the manifests of this release, with --repair");
         assertThat(
                         ofEmptyEtcdMember(
                                 "existing",

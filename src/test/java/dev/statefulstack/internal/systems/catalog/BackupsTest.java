@@ -105,8 +105,7 @@ class BackupsTest {
         Change change = between(plain, backedUp(plain, STORE));
 
         assertThat(change.has(Effect.FAILING)).as(change.text()).isFalse();
-        assertThat(change.has(List.of(Effect.ROLLS)))
-                .isEqualTo(!List.of("etcd", "valkey", "redis", "rabbitmq").contains(system));
+        assertThat(change.has(List.of(Effect.ROLLS))).isTrue();
     }
 
     @Test
