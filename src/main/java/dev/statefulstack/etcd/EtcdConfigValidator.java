@@ -7,6 +7,7 @@ import dev.statefulstack.internal.analysis.rules.ServerSettings;
 import dev.statefulstack.internal.analysis.rules.SettingRules;
 import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Version;
+import dev.statefulstack.plan.Env;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Setting;
@@ -29,6 +30,9 @@ final class EtcdConfigValidator extends ChecksBase {
             "(peer-(client-)?)?(cert-file|key-file|auto-tls)|peer-(trusted-ca-file|client-cert-auth)"
                     + "|(experimental-)?peer-skip-client-san-verification";
 
+    private static final String STATE_FIX =
+            "remove it, because each member chooses at its start. .bootstrapped() forbids a bootstrap";
+
     /** Loads the list only for a stack that has settings. */
     private static final class Known {
         static final ServerSettings FLAGS = new ServerSettings("etcd", Severity.ERROR, "etcd");
@@ -41,6 +45,11 @@ final class EtcdConfigValidator extends ChecksBase {
     void run() {
         for (Setting<KeyValue> call : settings.options().given(EtcdConfig.OPTION)) {
             check(call, call.get().key(), call.get().value());
+        }
+        for (Setting<Env> call : settings.envSettings()) {
+            if (call.get().name().equals(Etcd.variable(EtcdGate.STATE))) {
+                add(COMPUTED, call, call.get().name() + " is computed", STATE_FIX);
+            }
         }
     }
 
@@ -77,8 +86,7 @@ final class EtcdConfigValidator extends ChecksBase {
         return switch (key) {
             case "quota-backend-bytes" -> "call .quota(size)";
             case "auto-compaction-mode", "auto-compaction-retention" -> "call .history(time)";
-            case "initial-cluster-state" ->
-                "remove it, because each member chooses at its start. .bootstrapped() forbids a bootstrap";
+            case "initial-cluster-state" -> STATE_FIX;
             default -> key.matches(TLS) ? "call .tls(secret) or .secure()" : null;
         };
     }

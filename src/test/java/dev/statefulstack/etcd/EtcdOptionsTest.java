@@ -37,6 +37,12 @@ class EtcdOptionsTest {
     }
 
     @Test
+    void noVariableBypassesTheGate() {
+        assertThat(ETCD.env("ETCD_INITIAL_CLUSTER_STATE", "new").findings().toString())
+                .contains("ETCD_INITIAL_CLUSTER_STATE is computed");
+    }
+
+    @Test
     void planNotesARunningClusterWithoutTheGate() throws IOException {
         String former = LastRelease.manifests().get("etcd/three-members");
 

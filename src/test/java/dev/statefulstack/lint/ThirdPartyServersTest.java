@@ -53,6 +53,7 @@ class ThirdPartyServersTest {
             etcd-compaction-off ~ bitnami/etcd:3.6.4 ~ env: [] ~ env: [{name: ETCD_AUTO_COMPACTION_RETENTION, value: 1h}]
             etcd-corruption-check-off ~ registry.k8s.io/etcd-amd64:3.5.9 ~ args: [] ~ args: [--experimental-corrupt-check-time=1h]
             etcd-data-dir-unset ~ quay.io/coreos/etcd:v3.5.9 ~ args: [] ~ command: [sh, -c, "exec etcd --data-dir /data"]
+            etcd-members-unlisted ~ quay.io/coreos/etcd:v3.5.9 ~ args: [] ~ args: [--initial-cluster=db-0=http://db-0:2380]
             zookeeper-autopurge-off ~ bitnami/zookeeper:3.9.3 ~ env: [{name: ZOO_AUTOPURGE_INTERVAL, value: "0"}] ~ env: [{name: ZOO_AUTOPURGE_INTERVAL, value: "1"}]
             zookeeper-autopurge-off ~ confluentinc/cp-zookeeper:7.5.0 ~ env: [] ~ env: [{name: ZOOKEEPER_AUTOPURGE_PURGE_INTERVAL, value: "24"}]
             valkey-maxmemory-unset ~ bitnami/redis:7.4 ~ args: [--maxmemory-policy, allkeys-lru] ~ args: [--maxmemory, 600mb]
