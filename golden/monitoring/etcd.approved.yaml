@@ -80,7 +80,6 @@ data:
         --initial-cluster-state=*) is_fixed=yes ;;
       esac
     done
-    [ -z "${ETCD_INITIAL_CLUSTER_STATE-}" ] || is_fixed=yes
 
     # The first process of a container gets no signal that it does not handle.
     trap 'exit 143' TERM INT

@@ -124,9 +124,7 @@ class BackupNodesTest {
             run.scenario.kubectl("delete pvc data-cache-0 data-cache-1 data-cache-2 --wait=false");
             run.scenario.kubectl("delete pod cache-0 cache-1 cache-2 --grace-period=1");
             run.awaitRefusal();
-            run.scenario
-                    .restarting("cache-./backup-check")
-                    .update("an empty start", cache.startsEmpty().yaml());
+            run.scenario.update("an empty start", cache.startsEmpty().yaml());
             assertThat(run.in("cache-0", "valkey-cli dbsize")).isEqualTo("0");
             String pods = "get pods -l apps.kubernetes.io/pod-index -o jsonpath={..metadata.uid}";
             String before = run.scenario.kubectl(pods);

@@ -174,6 +174,9 @@ final class BackupRun implements AutoCloseable {
         assertThat(scenario.kubectl("get pods -l apps.kubernetes.io/pod-index --no-headers")
                         .lines())
                 .noneMatch(pod -> pod.matches(".* (\\d)/\\1 .*") && !pod.contains("sentinel"));
+        // The pods keep failing until the next stage has replaced them.
+        scenario.expecting("the container \\S+ keeps exiting.*(would start empty|older than)")
+                .restarting(".*/(backup-check|cassandra)");
     }
 
     /** Returns the names of the objects below a path of the namespace, sorted. */

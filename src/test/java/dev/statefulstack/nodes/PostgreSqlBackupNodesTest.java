@@ -81,7 +81,7 @@ class PostgreSqlBackupNodesTest {
                     """);
             run.scenario
                     .expecting("the container restore keeps exiting")
-                    .restarting("shop-[012]/restore")
+                    .restarting("shop-[012]/(restore|backup-check)")
                     .update("a restore that was killed", restored);
             for (int i = 0; i < 3; i++) {
                 assertThat(rows(run, "shop-" + i)).isEqualTo("2000|2001000");
