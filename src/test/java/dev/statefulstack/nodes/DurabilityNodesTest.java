@@ -101,7 +101,11 @@ class DurabilityNodesTest {
         }
     }
 
-    private record Pod(String name, String node, String address) {}
+    private record Pod(String name, String node, String address) {
+        boolean isSentinel() {
+            return name.contains("sentinel");
+        }
+    }
 
     private static final class Faults {
         private final RunningStack stack;
@@ -134,7 +138,7 @@ class DurabilityNodesTest {
 
         /** All kubelets share one network, so this node's keeps running. The client stays where it is, but has the node's routes. */
         void cutOff(Pod leader) {
-            List<Pod> inside = new ArrayList<>(pods("-l app.kubernetes.io/instance=orders"));
+            List<Pod> inside = new ArrayList<>();
             List<Pod> outside = new ArrayList<>();
             List<String> routes = new ArrayList<>();
             for (Pod member : members()) {
@@ -146,6 +150,9 @@ class DurabilityNodesTest {
                 }
             }
             routes.addAll(between(inside, outside));
+            // The client asks a Sentinel before each write, where a real one would keep its connection to the primary.
+            outside.removeIf(Pod::isSentinel);
+            routes.addAll(between(pods("-l app.kubernetes.io/instance=orders"), outside));
             Routes.without(scenario, routes, () -> LockSupport.parkNanos(CUT.toNanos()));
         }
 
@@ -159,7 +166,7 @@ class DurabilityNodesTest {
         private void afterStall(Pod leader, Runnable failure) {
             List<Pod> others = new ArrayList<>(members());
             // Valkey's Sentinels are no part of its replication.
-            others.removeIf(pod -> pod.equals(leader) || pod.name().contains("sentinel"));
+            others.removeIf(pod -> pod.equals(leader) || pod.isSentinel());
             Routes.without(scenario, between(List.of(leader), others), () -> {
                 LockSupport.parkNanos(STALL.toNanos());
                 failure.run();
