@@ -86,7 +86,10 @@ class DurabilityNodesTest {
     private static int lostIn(TestedSystem system, boolean mayLoseWrites) throws IOException {
         try (Scenario scenario = RunningStack.newScenario(system, mayLoseWrites ? "lossy" : "durable")) {
             RunningStack stack = new RunningStack(scenario, system);
-            stack.start(system.stack(), mayLoseWrites ? Environment::mayLoseWrites : UnaryOperator.identity());
+            // Elasticsearch generates nothing until its security is decided.
+            stack.start(
+                    system == TestedSystem.ELASTICSEARCH ? system.stack().insecure() : system.stack(),
+                    mayLoseWrites ? Environment::mayLoseWrites : UnaryOperator.identity());
             Faults faults = new Faults(stack, mayLoseWrites);
             Budget failure = system == TestedSystem.RABBITMQ ? Budget.SILENT_PEER : Budget.FAILURE;
             boolean awaitsPrimary = system == TestedSystem.VALKEY && !mayLoseWrites;
