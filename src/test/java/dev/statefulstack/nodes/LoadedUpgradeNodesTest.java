@@ -13,16 +13,6 @@ import org.junit.jupiter.api.Test;
 class LoadedUpgradeNodesTest {
     private static final String ENDS_FAILOVER = "--accept-risk automatic-failover-ends";
 
-    /** The stack of {@link LoadProfile#yaml}. */
-    private static final String SCRIPT = """
-            var store = Backup.toS3("s3://backups/eu1", "s3-keys").endpoint("https://s3.storage.svc.cluster.local:8333")
-                    .ca("s3-ca", "ca.crt").keep(2);
-            var db = StatefulStack.%1$s.backup(store).namespace("%2$s").cpu("300m").monitoring(Prometheus.withoutOperator())
-                    .env("TEST_REVISION", "0");
-            var orders = StatefulStack.deployment("orders").namespace("%2$s").image("orders:1").uses(db);
-            emit(Environment.only(db, orders).secure());
-            """;
-
     @Test
     void postgresql() throws IOException {
         upgrade(LoadProfile.POSTGRESQL, "postgresql(\"db\").storage(\"4Gi\")", ENDS_FAILOVER);
@@ -42,7 +32,7 @@ class LoadedUpgradeNodesTest {
         try (LoadedRun run = new LoadedRun(profile)) {
             Scenario scenario = run.scenario;
             String current = profile.yaml(scenario.namespace, 0);
-            String script = scenario.file("former.jsh", SCRIPT.formatted(stack, scenario.namespace));
+            String script = scenario.file("former.jsh", script(stack, scenario.namespace));
             String former = scenario.type(PackedCommand.lastRelease().words() + "run " + script);
             // The application has today's manifests from the start, because its own restart would count as downtime.
             run.startAndFill(Stream.concat(objectsOf("db", former), objectsOf("orders", current))
@@ -55,6 +45,18 @@ class LoadedUpgradeNodesTest {
             LoadedNodesTest.checkStatusAndData(run);
             assertThat(scenario.ask("plan --live manifests.yaml").out()).contains("nothing changes");
         }
+    }
+
+    /** Returns a script with the stack of {@link LoadProfile#yaml}. */
+    private static String script(String stack, String namespace) {
+        return """
+            var store = Backup.toS3("s3://backups/eu1", "s3-keys").endpoint("https://s3.storage.svc.cluster.local:8333")
+                    .ca("s3-ca", "ca.crt").keep(2);
+            var db = StatefulStack.%1$s.backup(store).namespace("%2$s").cpu("300m").monitoring(Prometheus.withoutOperator())
+                    .env("TEST_REVISION", "0");
+            var orders = StatefulStack.deployment("orders").namespace("%2$s").image("orders:1").uses(db);
+            emit(Environment.only(db, orders).secure());
+            """.formatted(stack, namespace);
     }
 
     private static Stream<String> objectsOf(String stack, String yaml) {
