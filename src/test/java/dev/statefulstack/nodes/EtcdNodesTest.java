@@ -47,6 +47,7 @@ class EtcdNodesTest {
             new Refusals(scenario, "etcd")
                     .clients(2379)
                     .members(2382)
+                    .unused(24680)
                     .plain(8080)
                     .refuses(
                             Attempt.NO_PASSWORD,
