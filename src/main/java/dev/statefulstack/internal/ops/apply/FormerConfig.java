@@ -62,18 +62,17 @@ final class FormerConfig {
         return result;
     }
 
-    /** Returns the new containers with the former mounts, hooks and readiness probes, which name the files. */
+    /** Returns the containers that existed before, with their former mounts, hooks and readiness probes, which name the files. */
     private static ListNode containers(List<MapNode> former, List<MapNode> next) {
         List<Node> all = new ArrayList<>();
         for (MapNode container : next) {
             MapNode old = Nodes.named(former, Nodes.text(container, "name"));
-            all.add(
-                    old == null
-                            ? container
-                            : container
-                                    .withEntry("volumeMounts", old.get("volumeMounts"))
-                                    .withEntry("lifecycle", old.get("lifecycle"))
-                                    .withEntry("readinessProbe", old.get("readinessProbe")));
+            if (old != null) {
+                all.add(container
+                        .withEntry("volumeMounts", old.get("volumeMounts"))
+                        .withEntry("lifecycle", old.get("lifecycle"))
+                        .withEntry("readinessProbe", old.get("readinessProbe")));
+            }
         }
         return new ListNode(all);
     }
