@@ -292,7 +292,7 @@ check_no_backups() {
   use store
   open_catalog optional
   [ -z "$has_catalog" ] || all=$(backups_of '')
-  [ -z "$all" ] || fail "this stack would start empty, but $location has its backups, up to $(echo "$all" | sed -n '$s/ .*//p')." \
+  [ -z "$all" ] || fail "@{would-start-empty}, but $location has its backups, up to $(echo "$all" | sed -n '$s/ .*//p')." \
     "If a member with data is down, start it. Otherwise, add the .$restore_option call that statefulstack backups prints," \
     'or .startsEmpty() to start without that data'
 }

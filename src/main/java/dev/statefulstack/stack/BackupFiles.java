@@ -69,6 +69,8 @@ record BackupFiles(BackupMethod method, Settings settings, String option) {
                                 BackupPaths.TOOLS + "restic",
                                 "token",
                                 ACCOUNT.mountPath() + "/" + ACCOUNT.key(),
+                                "would-start-empty",
+                                BackupPaths.WOULD_START_EMPTY,
                                 "misconfigured",
                                 BackupPaths.MISCONFIGURED));
         List<String> fixed = new ArrayList<>(List.of("catalog", "expiry", "progress"));

@@ -79,7 +79,7 @@ final class BackupModeler {
             tasks.addAll(tasks(backup));
         }
         if (restore != null || settings.startsEmpty()) {
-            Env choice = restore == null ? Env.of("STARTS_EMPTY", "yes") : choice(restore);
+            Env choice = restore == null ? Env.of(BackupPaths.STARTS_EMPTY, "yes") : choice(restore);
             tasks.replaceAll(task -> AFTER_RESTORE.contains(task.purpose()) ? with(task, choice) : task);
         }
         StackModel with = model.withGroups(groups).withConfig(files.scripts()).withTasks(tasks);
@@ -92,7 +92,7 @@ final class BackupModeler {
     /** Identifies a restore by its source and its volumes. A Job is named by its template, so another value runs it again. */
     private Env choice(RestoreSettings restore) {
         return Env.of(
-                "RESTORE_FROM",
+                BackupPaths.RESTORE_FROM,
                 restore.namespace() + "/" + restore.name()
                         + " time=" + Objects.requireNonNullElse(restore.time(), "end")
                         + (restore.history() == null ? "" : " history=" + restore.history())

@@ -66,7 +66,7 @@ class BackupNodesTest {
                     .as("the first backup has expired")
                     .hasSize(2)
                     .endsWith(time);
-            run.waitsForRestore(etcd.yaml());
+            run.applyIsRefused(etcd.yaml());
             run.scenario.start(etcd.restoredFrom(BackupRun.printedCall(list)).yaml());
             run.restoredAllUpTo(time);
             for (int i = 0; i < 3; i++) {

@@ -166,6 +166,15 @@ final class BackupRun implements AutoCloseable {
         awaitRefusal();
     }
 
+    /** The same with {@code apply}, which must stop by itself. */
+    void applyIsRefused(String yaml) {
+        scenario.file("manifests.yaml", yaml);
+        Result result = scenario.run("statefulstack apply --yes manifests.yaml 2>&1 | tee -a apply.log");
+        assertThat(result.out()).contains("waits for a restore: this stack would start empty");
+        assertThat(result.exitCode()).isOne();
+        awaitRefusal();
+    }
+
     void awaitRefusal() {
         scenario.eventually(
                 "doctor says why the stack waits",

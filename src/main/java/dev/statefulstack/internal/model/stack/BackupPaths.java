@@ -55,6 +55,14 @@ public final class BackupPaths {
     /** The script's exit code for a wrong bucket, key, CA or passphrase: EX_CONFIG of sysexits.h. */
     public static final String MISCONFIGURED = "78";
 
+    /** Begins the error of a member that waits for a restore. */
+    public static final String WOULD_START_EMPTY = "this stack would start empty";
+
+    /** The Jobs of a stack that does not wait for a restore have one of these variables. */
+    public static final String RESTORE_FROM = "RESTORE_FROM";
+
+    public static final String STARTS_EMPTY = "STARTS_EMPTY";
+
     private BackupPaths() {}
 
     /** Returns the directory of the passphrase below {@link #STORE} or {@link #SOURCE}. */

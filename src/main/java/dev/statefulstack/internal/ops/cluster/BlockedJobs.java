@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.ops.cluster;
 
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.model.stack.BackupPaths;
 import dev.statefulstack.internal.model.stack.Labels;
@@ -17,7 +18,7 @@ final class BlockedJobs {
 
     private final Kube kube;
 
-    /** For each blocked Job, when its newest attempt had begun at the first look that counts. */
+    /** For each blocked Job or member, when its newest attempt had begun at the first look that counts. */
     private final Map<String, String> settled = new HashMap<>();
 
     BlockedJobs(Kube kube) {
@@ -26,13 +27,44 @@ final class BlockedJobs {
 
     /** The user may just have corrected the Secret. So only an attempt that began during this wait counts. */
     void checkStore(Document job, JobPod pod) {
-        if (pod.began().compareTo(settled.computeIfAbsent(job.uid(), uid -> pod.lastStart())) > 0
-                && pod.restarts() >= STORE_RETRIES
-                && pod.ofExit("exitCode").equals(BackupPaths.MISCONFIGURED)) {
-            throw StoppedException.failed(job + " cannot use the backup store: "
-                    + Redactor.text(pod.lastLine().replaceFirst("^error: ", ""))
+        if (isRepeatedNow(job, pod) && pod.ofExit("exitCode").equals(BackupPaths.MISCONFIGURED)) {
+            throw StoppedException.failed(job + " cannot use the backup store: " + cause(pod)
                     + "\n  fix: correct that, and run the same command");
         }
+    }
+
+    /**
+     * The first backup waits for servers that wait for a restore. The retries give a peer with data the time to start.
+     */
+    void checkServersMayStart(Document job, JobPod pod) {
+        if (Nodes.contains(job.root(), BackupPaths.RESTORE_FROM)
+                || Nodes.contains(job.root(), BackupPaths.STARTS_EMPTY)) {
+            return;
+        }
+        Read read = kube.read(
+                job.namespace(),
+                "pods",
+                "--selector=" + Labels.INSTANCE + "=" + pod.pod().stack());
+        List<JobPod> refusals = (read.isUnknown() ? List.<Document>of() : read.documents())
+                .stream()
+                        .flatMap(JobPod::allOf)
+                        .filter(each -> each.lastLine().contains(BackupPaths.WOULD_START_EMPTY))
+                        .toList();
+        for (JobPod member : refusals) {
+            if (isRepeatedNow(member.pod(), member)) {
+                throw StoppedException.failed(member.pod() + " waits for a restore: " + cause(member)
+                        + "\n  fix: do that, and run the same command");
+            }
+        }
+    }
+
+    private boolean isRepeatedNow(Document owner, JobPod pod) {
+        return pod.began().compareTo(settled.computeIfAbsent(owner.uid(), uid -> pod.lastStart())) > 0
+                && pod.restarts() >= STORE_RETRIES;
+    }
+
+    private static String cause(JobPod pod) {
+        return Redactor.text(pod.lastLine().replaceFirst("^error: ", ""));
     }
 
     /** A rollout may bring what is missing, such as an image with an extension. So only an attempt that began after it counts. */

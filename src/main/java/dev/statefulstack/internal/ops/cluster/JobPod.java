@@ -4,14 +4,22 @@ import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The attempts of a program in a Job's pod. */
+/** The attempts of a program in a Job's pod, or in a container that runs before a server. */
 record JobPod(Document pod, String container) {
     static JobPod ofBackup(Document pod) {
         return new JobPod(pod, BackupJobs.purpose(new Workload(pod)));
+    }
+
+    /** Returns one for each container and init container that has a status. */
+    static Stream<JobPod> allOf(Document pod) {
+        return statuses(pod).stream().map(status -> new JobPod(pod, Nodes.text(status, "name")));
     }
 
     /** Returns when the pod was created. Kubernetes' timestamps sort as strings. */
@@ -62,6 +70,12 @@ record JobPod(Document pod, String container) {
     }
 
     private @Nullable MapNode status() {
-        return Nodes.named(Nodes.maps(pod.root(), "status", "containerStatuses"), container);
+        return Nodes.named(statuses(pod), container);
+    }
+
+    private static List<MapNode> statuses(Document pod) {
+        return Lists.concat(
+                Nodes.maps(pod.root(), "status", "initContainerStatuses"),
+                Nodes.maps(pod.root(), "status", "containerStatuses"));
     }
 }

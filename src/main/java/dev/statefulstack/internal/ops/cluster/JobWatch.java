@@ -74,6 +74,7 @@ final class JobWatch {
         ReconcileRun run = new ReconcileRun(newest.pod());
         if (backsUp(job)) {
             blocked.checkStore(job, newest);
+            blocked.checkServersMayStart(job, newest);
         } else if (run.isBlocked()) {
             blocked.checkRetryCanHelp(job, run);
             return stack + ": not as declared, trying again";

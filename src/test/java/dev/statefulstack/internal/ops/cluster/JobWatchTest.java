@@ -24,20 +24,31 @@ class JobWatchTest {
     private static final String POD =
             "{apiVersion: v1, kind: Pod, metadata: {name: run, namespace: shop, labels: {app.kubernetes.io/instance: db}},"
                     + " spec: " + SPEC + ", status: {containerStatuses: [{name: first-backup, %s}]}}";
+    private static final String MEMBER =
+            "{apiVersion: v1, kind: Pod, metadata: {name: db-0, namespace: shop, uid: member},"
+                    + " status: {initContainerStatuses: [{name: backup-check, %s}]}}";
     private static final String RUNNING = "state: {running: {startedAt: '1'}}";
 
     private final Timer timer = new FakeCluster();
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
+    /** The status of a member's init container in each minute. */
+    private LongFunction<String> check = minute -> RUNNING;
+
+    private String job = JOB;
+
     /** Both functions get the minute. */
     private void await(LongFunction<String> container, LongFunction<String> log) {
         Kube kube = (timeout, input, words) -> {
             long minute = timer.now().toMinutes();
+            if (words.contains("--selector=app.kubernetes.io/instance=db")) {
+                return new Kube.Result(0, MEMBER.formatted(check.apply(minute)), "");
+            }
             String answer = words.contains("logs")
                     ? log.apply(minute)
                     : words.contains("pods")
                             ? POD.formatted(container.apply(minute))
-                            : JOB.formatted(minute < 60 ? "False" : "True");
+                            : job.formatted(minute < 60 ? "False" : "True");
             return new Kube.Result(0, answer, "");
         };
         new Waiter(
@@ -76,6 +87,25 @@ class JobWatchTest {
         assertThatThrownBy(() -> await(minute -> failed(minute, BackupPaths.MISCONFIGURED), minute -> ""))
                 .hasMessageContaining("cannot use the backup store: there is no bucket");
         assertThat(timer.now().toMinutes()).isEqualTo(2);
+    }
+
+    @Test
+    void aStackThatWaitsForARestoreEndsTheWait() {
+        check = minute -> failed(minute, "1").replace("there is no bucket", BackupPaths.WOULD_START_EMPTY);
+
+        assertThatThrownBy(() -> await(minute -> RUNNING, minute -> ""))
+                .hasMessageContaining("Pod shop/db-0 waits for a restore: this stack would start empty");
+        assertThat(timer.now().toMinutes()).isEqualTo(2);
+    }
+
+    @Test
+    void itsPodsGetTimeToNoticeThatItMayStartEmpty() {
+        check = minute -> failed(minute, "1").replace("there is no bucket", BackupPaths.WOULD_START_EMPTY);
+        job = JOB.replace("command:", "env: [{name: STARTS_EMPTY, value: 'yes'}], command:");
+
+        await(minute -> RUNNING, minute -> "progress: " + minute + " MiB copied\n");
+
+        assertThat(timer.now().toMinutes()).isEqualTo(60);
     }
 
     @Test
