@@ -46,7 +46,7 @@ class OldClustersTest {
     private static final Pattern ROW = Pattern.compile("(?m)^\\| ([^|]+) \\| ([^|]+) \\| [^|]+ \\|$");
 
     /** One of the fields in a row's first cell. */
-    private static final Pattern FIELD = Pattern.compile("`([\\w.-]+)`");
+    private static final Pattern FIELD = Pattern.compile("`([\\w.\\[\\]-]+)`");
 
     /** A line of a verdict about a field of the pod template. */
     private static final Pattern PATH = Pattern.compile("(?m)^([a-z][^\\s:]*): ");
