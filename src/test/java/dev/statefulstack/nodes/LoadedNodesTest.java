@@ -135,7 +135,8 @@ class LoadedNodesTest {
                 "killed leader",
                 () -> {
                     run.reviseOnce();
-                    scenario.within(Budget.FAILURE).restarting(run.leader() + "/" + serverContainer(scenario));
+                    scenario.within(run.budgetOfKilledLeader())
+                            .restarting(run.leader() + "/" + serverContainer(scenario));
                 },
                 () -> scenario.killContainer(run.leader(), serverContainer(scenario)));
     }

@@ -98,6 +98,11 @@ final class LoadedRun implements AutoCloseable {
         return leader;
     }
 
+    /** A default Valkey waits until its primary has loaded its files, and a replica has copied them. */
+    Budget budgetOfKilledLeader() {
+        return profile.system().equals("valkey") ? Budget.AWAITED_PRIMARY : Budget.FAILURE;
+    }
+
     private void awaitHealth() {
         leader = Await.success("the stack is healthy", Await.LONG, Scenario.PAUSE, () -> {
             // This is cheap, while status starts programs in every member.

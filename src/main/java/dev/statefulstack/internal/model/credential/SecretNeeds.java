@@ -13,6 +13,7 @@ import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -119,8 +120,9 @@ public final class SecretNeeds {
             return;
         }
         List<MapNode> containers = new ArrayList<>(workload.allContainers());
-        // Commands run in the first container that uses a value, and an init container has ended by then.
+        // An init container has ended when a command runs, so its use counts only if no running container has the same.
         containers.sort(Comparator.comparing(workload.initContainers()::contains));
+        Set<List<String>> seen = new HashSet<>();
         for (MapNode container : containers) {
             ContainerValues values = new ContainerValues(workload, container, stored);
             List<Credential> credentials = new ArrayList<>(Credential.in(workload, container, systems));
@@ -130,8 +132,11 @@ public final class SecretNeeds {
                     References secret = source.kind().equals(ValueSource.SECRET) ? required.get(source.name()) : null;
                     if (secret != null && !source.key().isEmpty()) {
                         secret.uses(source.key()).add(new Use(workload, credential));
-                        allUses.add(new SecretUse(
-                                workload, Nodes.text(container, "name"), secret.name, source.key(), credential));
+                        if (seen.add(List.of(secret.name, source.key(), credential.name()))
+                                || !workload.initContainers().contains(container)) {
+                            allUses.add(new SecretUse(
+                                    workload, Nodes.text(container, "name"), secret.name, source.key(), credential));
+                        }
                         originals
                                 .computeIfAbsent(secret.name, name -> new LinkedHashSet<>())
                                 .add(secret);
