@@ -64,6 +64,9 @@ final class LoadedRun implements AutoCloseable {
         scenario.describeWorkload(load::describe);
         scenario.stage("fill", () -> {
             load.fill();
+            if (profile.protocol().equals(Protocol.POSTGRESQL)) {
+                new PostgreSqlBulkLoad(this).finishFill();
+            }
             awaitHealth();
         });
     }

@@ -23,6 +23,18 @@ record PostgreSqlBulkLoad(LoadedRun run) {
     /** A WAL file's name has the timeline, and then its number in two parts. With files of 16 MB, the second part has one byte. */
     private static final Pattern WAL_FILE = Pattern.compile("\\b[0-9A-F]{8}([0-9A-F]{8})0{6}([0-9A-F]{2})(-|$)");
 
+    /**
+     * Writes the WAL that follows a fill, before the throttle begins: that of the first vacuum, and of pgbench's tables. A synchronous commit
+     * waits until a standby has all earlier WAL, so it would count as the downtime of the first rollout.
+     */
+    void finishFill() {
+        long first = switchWal();
+        run.scenario.type("statefulstack shell db -n production -- vacuumdb --all --quiet </dev/null");
+        run.scenario.say("the vacuum has written " + 16 * (switchWal() - first) + " MiB of WAL");
+        run.load.start();
+        run.load.stop();
+    }
+
     void assertAllWalIsArchived() {
         // The replicas must keep up, so that only the store is slow.
         run.throttle.lift();
