@@ -65,6 +65,7 @@ final class LoadedRun implements AutoCloseable {
         scenario.stage("fill", () -> {
             load.fill();
             if (profile.protocol().equals(Protocol.POSTGRESQL)) {
+                awaitHealth();
                 new PostgreSqlBulkLoad(this).finishFill();
             }
             awaitHealth();

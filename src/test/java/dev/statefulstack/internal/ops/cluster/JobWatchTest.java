@@ -24,9 +24,6 @@ class JobWatchTest {
     private static final String POD =
             "{apiVersion: v1, kind: Pod, metadata: {name: run, namespace: shop, labels: {app.kubernetes.io/instance: db}},"
                     + " spec: " + SPEC + ", status: {containerStatuses: [{name: first-backup, %s}]}}";
-    private static final String MEMBER =
-            "{apiVersion: v1, kind: Pod, metadata: {name: db-0, namespace: shop, uid: member},"
-                    + " status: {initContainerStatuses: [{name: backup-check, %s}]}}";
     private static final String RUNNING = "state: {running: {startedAt: '1'}}";
 
     private final Timer timer = new FakeCluster();
@@ -42,7 +39,7 @@ class JobWatchTest {
         Kube kube = (timeout, input, words) -> {
             long minute = timer.now().toMinutes();
             if (words.contains("--selector=app.kubernetes.io/instance=db")) {
-                return new Kube.Result(0, MEMBER.formatted(check.apply(minute)), "");
+                return new Kube.Result(0, member(check.apply(minute)), "");
             }
             String answer = words.contains("logs")
                     ? log.apply(minute)
@@ -60,6 +57,11 @@ class JobWatchTest {
                         Duration.ofMinutes(10),
                         Snapshot.ofText("job.yaml", JOB.formatted("False")).documents(),
                         WorkloadStatus::isComplete);
+    }
+
+    private static String member(String status) {
+        return "{apiVersion: v1, kind: Pod, metadata: {name: db-0, namespace: shop, uid: member},"
+                + " status: {initContainerStatuses: [{name: backup-check, " + status + "}]}}";
     }
 
     private static String failed(long attempt, String exitCode) {
