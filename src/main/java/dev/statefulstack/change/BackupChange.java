@@ -97,7 +97,8 @@ final class BackupChange {
                         EXISTING,
                         pair.spot(),
                         "the stack exists, so the backup is restored only if all its volumes are empty",
-                        "restore into a stack with a new name, or first uninstall this one with its volumes");
+                        "if the stack waits for this restore, run statefulstack apply, or delete its pods after kubectl apply."
+                                + " If it has data, restore into a stack with a new name, or first uninstall this one with its volumes");
             }
         }
     }

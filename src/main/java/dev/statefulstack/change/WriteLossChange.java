@@ -46,6 +46,7 @@ public final class WriteLossChange {
                 FAILOVER_ENDS,
                 set.pair().spot("spec", "template"),
                 what,
-                "to keep the automatic failover, which can lose writes, add .mayLoseWrites()");
+                "accept the safe default with apply --accept-risk " + FAILOVER_ENDS.id()
+                        + ". To keep the former failover, which can lose writes, add .mayLoseWrites()");
     }
 }
