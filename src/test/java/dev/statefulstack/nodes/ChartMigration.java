@@ -79,6 +79,9 @@ final class ChartMigration implements AutoCloseable, Protocol.Starter {
         });
         scenario.keepWriting(session.write(), session.read());
         scenario.afterEachStage(membersAgree);
+        // Kubernetes 1.37 replaces all pods at once that have been ready for less than the stack's minReadySeconds.
+        scenario.type("sleep $(sed -n 's/^  minReadySeconds: //p' " + system
+                + ".yaml | sort -n | tail -n 1 | grep . || echo 0)");
         scenario.stage("cutover", () -> {
             withHelm(Pages.block(PAGE, "apply -f " + system + ".yaml"));
             assertThat(podsOfTheChart()).isEmpty();
