@@ -39,7 +39,7 @@ record ReplicationChange(StatefulSetPair set, Verdicts verdicts) {
                         "replication becomes synchronous. One failure still causes a failover, but "
                                 + (members == 2
                                         ? "a standby that was down is not promoted"
-                                        : "writes stop while two members are down"),
+                                        : "writes can stop while two members are down"),
                         verdicts);
             }
             return;
