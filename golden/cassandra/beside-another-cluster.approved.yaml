@@ -633,7 +633,7 @@ metadata:
     app.kubernetes.io/version: "5.0.9"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra domain=cluster.local container=cassandra image=cassandra volume=data
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra domain=cluster.local container=cassandra image=cassandra volume=data probe=busybox:1.37.0-musl
 spec:
   replicas: 3
   selector:
@@ -936,12 +936,20 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
   annotations:
-    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 9042
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: cassandra
+          app.kubernetes.io/name: cassandra
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 7000

@@ -645,7 +645,7 @@ metadata:
   annotations:
     example.com/owner: shop@example.com
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/description: format=1 stack=orders system=cassandra namespace=shop name=orders domain=k8s.example.com container=cassandra image=database volume=data
+    statefulstack.dev/description: format=1 stack=orders system=cassandra namespace=shop name=orders domain=k8s.example.com container=cassandra image=database volume=data probe=busybox:1.37.0-musl
 spec:
   replicas: 4
   selector:
@@ -989,12 +989,20 @@ metadata:
     team: shop
   annotations:
     example.com/owner: shop@example.com
-    statefulstack.dev/description: format=1 stack=orders system=cassandra namespace=shop
+    statefulstack.dev/description: format=1 stack=orders system=cassandra namespace=shop clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 9042
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: orders
+          app.kubernetes.io/name: cassandra
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: shop
   - ports:
     - protocol: TCP
       port: 7000

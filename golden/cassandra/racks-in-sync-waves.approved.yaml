@@ -704,7 +704,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "1"
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-r1 domain=cluster.local container=cassandra image=cassandra volume=data
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-r1 domain=cluster.local container=cassandra image=cassandra volume=data probe=busybox:1.37.0-musl
 spec:
   replicas: 1
   selector:
@@ -1005,7 +1005,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "2"
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-r2 domain=cluster.local container=cassandra image=cassandra volume=data
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-r2 domain=cluster.local container=cassandra image=cassandra volume=data probe=busybox:1.37.0-musl
 spec:
   replicas: 1
   selector:
@@ -1306,7 +1306,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "3"
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc2-r1 domain=cluster.local container=cassandra image=cassandra volume=data
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc2-r1 domain=cluster.local container=cassandra image=cassandra volume=data probe=busybox:1.37.0-musl
 spec:
   replicas: 1
   selector:
@@ -1607,7 +1607,7 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "4"
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc2-r2 domain=cluster.local container=cassandra image=cassandra volume=data
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc2-r2 domain=cluster.local container=cassandra image=cassandra volume=data probe=busybox:1.37.0-musl
 spec:
   replicas: 1
   selector:
@@ -1924,12 +1924,20 @@ metadata:
     app.kubernetes.io/name: cassandra
     statefulstack.dev/dc: dc1
   annotations:
-    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 9042
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: cassandra
+          app.kubernetes.io/name: cassandra
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 7000
@@ -1979,12 +1987,20 @@ metadata:
     app.kubernetes.io/name: cassandra
     statefulstack.dev/dc: dc2
   annotations:
-    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 9042
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: cassandra
+          app.kubernetes.io/name: cassandra
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 7000

@@ -641,7 +641,7 @@ metadata:
     statefulstack.dev/rack: r1
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-r1 domain=cluster.local container=cassandra image=cassandra volume=data
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-r1 domain=cluster.local container=cassandra image=cassandra volume=data probe=busybox:1.37.0-musl
 spec:
   replicas: 1
   selector:
@@ -935,7 +935,7 @@ metadata:
     statefulstack.dev/rack: r2
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-r2 domain=cluster.local container=cassandra image=cassandra volume=data
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-r2 domain=cluster.local container=cassandra image=cassandra volume=data probe=busybox:1.37.0-musl
 spec:
   replicas: 1
   selector:
@@ -1229,7 +1229,7 @@ metadata:
     statefulstack.dev/rack: r3
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-r3 domain=cluster.local container=cassandra image=cassandra volume=data
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-r3 domain=cluster.local container=cassandra image=cassandra volume=data probe=busybox:1.37.0-musl
 spec:
   replicas: 1
   selector:
@@ -1540,12 +1540,20 @@ metadata:
     app.kubernetes.io/name: cassandra
     statefulstack.dev/dc: dc1
   annotations:
-    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 9042
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: cassandra
+          app.kubernetes.io/name: cassandra
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 7000

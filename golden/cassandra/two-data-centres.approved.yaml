@@ -705,7 +705,7 @@ metadata:
     statefulstack.dev/rack: r1
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-r1 domain=cluster.local container=cassandra image=cassandra volume=data
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-r1 domain=cluster.local container=cassandra image=cassandra volume=data probe=busybox:1.37.0-musl
 spec:
   replicas: 2
   selector:
@@ -1005,7 +1005,7 @@ metadata:
     statefulstack.dev/rack: r2
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-r2 domain=cluster.local container=cassandra image=cassandra volume=data
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-r2 domain=cluster.local container=cassandra image=cassandra volume=data probe=busybox:1.37.0-musl
 spec:
   replicas: 2
   selector:
@@ -1305,7 +1305,7 @@ metadata:
     statefulstack.dev/rack: r3
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-r3 domain=cluster.local container=cassandra image=cassandra volume=data
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-r3 domain=cluster.local container=cassandra image=cassandra volume=data probe=busybox:1.37.0-musl
 spec:
   replicas: 2
   selector:
@@ -1605,7 +1605,7 @@ metadata:
     statefulstack.dev/rack: r1
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc2-r1 domain=cluster.local container=cassandra image=cassandra volume=data
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc2-r1 domain=cluster.local container=cassandra image=cassandra volume=data probe=busybox:1.37.0-musl
 spec:
   replicas: 2
   selector:
@@ -1905,7 +1905,7 @@ metadata:
     statefulstack.dev/rack: r2
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc2-r2 domain=cluster.local container=cassandra image=cassandra volume=data
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc2-r2 domain=cluster.local container=cassandra image=cassandra volume=data probe=busybox:1.37.0-musl
 spec:
   replicas: 2
   selector:
@@ -2205,7 +2205,7 @@ metadata:
     statefulstack.dev/rack: r3
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc2-r3 domain=cluster.local container=cassandra image=cassandra volume=data
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc2-r3 domain=cluster.local container=cassandra image=cassandra volume=data probe=busybox:1.37.0-musl
 spec:
   replicas: 2
   selector:
@@ -2522,12 +2522,20 @@ metadata:
     app.kubernetes.io/name: cassandra
     statefulstack.dev/dc: dc1
   annotations:
-    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 9042
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: cassandra
+          app.kubernetes.io/name: cassandra
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 7000
@@ -2577,12 +2585,20 @@ metadata:
     app.kubernetes.io/name: cassandra
     statefulstack.dev/dc: dc2
   annotations:
-    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
+    statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 9042
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: cassandra
+          app.kubernetes.io/name: cassandra
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 7000

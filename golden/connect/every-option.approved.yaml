@@ -2606,7 +2606,7 @@ spec:
       enableServiceLinks: false
       initContainers:
       - name: copy-plugin-debezium-postgres
-        image: quay.io/debezium/connect:3.7.1.Final
+        image: quay.io/debezium/connect:3.8.0.Final
         command:
         - cp
         - -RLf
@@ -2950,7 +2950,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: connect-reconcile-bebe9730
+  name: connect-reconcile-c4ebcb6f
   namespace: shop
   labels:
     app.kubernetes.io/instance: connect
@@ -2998,7 +2998,7 @@ spec:
             - ALL
           readOnlyRootFilesystem: true
       - name: copy-jdbc-driver
-        image: quay.io/debezium/connect:3.7.1.Final
+        image: quay.io/debezium/connect:3.8.0.Final
         command:
         - sh
         - -c
@@ -3264,7 +3264,7 @@ spec:
                 - ALL
               readOnlyRootFilesystem: true
           - name: copy-jdbc-driver
-            image: quay.io/debezium/connect:3.7.1.Final
+            image: quay.io/debezium/connect:3.8.0.Final
             command:
             - sh
             - -c

@@ -2316,7 +2316,7 @@ metadata:
     app.kubernetes.io/name: kafka-connect
     app.kubernetes.io/version: "4.4.0"
   annotations:
-    statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop name=connect domain=cluster.local container=worker image=kafka
+    statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop name=connect domain=cluster.local container=worker image=kafka probe=busybox:1.37.0-musl
 spec:
   replicas: 2
   selector:

@@ -509,12 +509,20 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: ledger
   annotations:
-    statefulstack.dev/description: format=1 stack=ledger system=ledger namespace=finance
+    statefulstack.dev/description: format=1 stack=ledger system=ledger namespace=finance clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 8080
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: ledger
+          app.kubernetes.io/name: ledger
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: finance
   podSelector:
     matchLabels:
       app.kubernetes.io/instance: ledger

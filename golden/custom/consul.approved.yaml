@@ -248,7 +248,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: consul
   annotations:
-    statefulstack.dev/description: format=1 stack=consul system=consul namespace=production
+    statefulstack.dev/description: format=1 stack=consul system=consul namespace=production clients=namespace
 spec:
   ingress:
   - ports:
@@ -258,6 +258,14 @@ spec:
       port: 8600
     - protocol: UDP
       port: 8600
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: consul
+          app.kubernetes.io/name: consul
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 8300

@@ -229,12 +229,20 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
   annotations:
-    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 2379
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: etcd
+          app.kubernetes.io/name: etcd
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 2380

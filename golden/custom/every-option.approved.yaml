@@ -299,7 +299,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: ledger
   annotations:
-    statefulstack.dev/description: format=1 stack=ledger system=ledger namespace=finance
+    statefulstack.dev/description: format=1 stack=ledger system=ledger namespace=finance clients=namespace
 spec:
   ingress:
   - ports:
@@ -307,6 +307,14 @@ spec:
       port: 8080
     - protocol: TCP
       port: 9090
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: ledger
+          app.kubernetes.io/name: ledger
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: finance
   - ports:
     - protocol: TCP
       port: 7000

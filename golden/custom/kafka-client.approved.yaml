@@ -200,12 +200,20 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: orders
   annotations:
-    statefulstack.dev/description: format=1 stack=orders system=orders namespace=production
+    statefulstack.dev/description: format=1 stack=orders system=orders namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 8080
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: orders
+          app.kubernetes.io/name: orders
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   podSelector:
     matchLabels:
       app.kubernetes.io/instance: orders

@@ -238,12 +238,20 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: mongodb
   annotations:
-    statefulstack.dev/description: format=1 stack=mongodb system=mongodb namespace=production
+    statefulstack.dev/description: format=1 stack=mongodb system=mongodb namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 27017
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: mongodb
+          app.kubernetes.io/name: mongodb
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   podSelector:
     matchLabels:
       app.kubernetes.io/instance: mongodb

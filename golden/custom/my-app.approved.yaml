@@ -171,12 +171,20 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: my-app
   annotations:
-    statefulstack.dev/description: format=1 stack=my-app system=my-app namespace=production
+    statefulstack.dev/description: format=1 stack=my-app system=my-app namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 8080
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: my-app
+          app.kubernetes.io/name: my-app
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   podSelector:
     matchLabels:
       app.kubernetes.io/instance: my-app

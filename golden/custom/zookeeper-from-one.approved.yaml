@@ -235,12 +235,20 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
   annotations:
-    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 2181
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: zookeeper
+          app.kubernetes.io/name: zookeeper
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 2888

@@ -247,7 +247,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: quotes
   annotations:
-    statefulstack.dev/description: format=1 stack=quotes system=quotes namespace=shop
+    statefulstack.dev/description: format=1 stack=quotes system=quotes namespace=shop clients=namespace
 spec:
   ingress:
   - ports:
@@ -255,6 +255,14 @@ spec:
       port: 50051
     - protocol: TCP
       port: 8080
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: quotes
+          app.kubernetes.io/name: quotes
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: shop
   podSelector:
     matchLabels:
       app.kubernetes.io/instance: quotes

@@ -178,12 +178,20 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: grpc-service
   annotations:
-    statefulstack.dev/description: format=1 stack=grpc-service system=grpc-service namespace=production
+    statefulstack.dev/description: format=1 stack=grpc-service system=grpc-service namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 50051
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: grpc-service
+          app.kubernetes.io/name: grpc-service
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   podSelector:
     matchLabels:
       app.kubernetes.io/instance: grpc-service

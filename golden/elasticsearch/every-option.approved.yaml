@@ -1229,12 +1229,20 @@ metadata:
     team: shop
   annotations:
     example.com/owner: shop@example.com
-    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=shop
+    statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=shop clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 9200
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: search
+          app.kubernetes.io/name: elasticsearch
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: shop
   - ports:
     - protocol: TCP
       port: 9300

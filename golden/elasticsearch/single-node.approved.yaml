@@ -387,12 +387,20 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
-    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=dev
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=dev clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 9200
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: elasticsearch
+          app.kubernetes.io/name: elasticsearch
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: dev
   - ports:
     - protocol: TCP
       port: 9300

@@ -745,12 +745,20 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
-    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production
+    statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 9200
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: elasticsearch
+          app.kubernetes.io/name: elasticsearch
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 9300

@@ -1122,7 +1122,7 @@ metadata:
     app.kubernetes.io/name: etcd
     app.kubernetes.io/version: v3.6.17
   annotations:
-    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production name=etcd domain=cluster.local container=etcd image=etcd volume=data backup=s3://backups/eu1/production/etcd endpoint=https://s3.example.com
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production name=etcd domain=cluster.local container=etcd image=etcd volume=data backup=s3://backups/eu1/production/etcd endpoint=https://s3.example.com probe=busybox:1.37.0-musl
 spec:
   replicas: 3
   selector:
@@ -2271,15 +2271,31 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
   annotations:
-    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production clients=namespace metrics=8080
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 2379
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: etcd
+          app.kubernetes.io/name: etcd
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 8080
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: etcd
+          app.kubernetes.io/name: etcd
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 2380

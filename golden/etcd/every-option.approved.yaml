@@ -180,7 +180,7 @@ metadata:
     app.kubernetes.io/name: etcd
     app.kubernetes.io/version: v3.6.17
   annotations:
-    statefulstack.dev/description: format=1 stack=store system=etcd namespace=platform name=store domain=cluster.local container=store image=etcd volume=data
+    statefulstack.dev/description: format=1 stack=store system=etcd namespace=platform name=store domain=cluster.local container=store image=etcd volume=data probe=busybox:1.37.0-musl
 spec:
   replicas: 5
   selector:
@@ -401,15 +401,31 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
   annotations:
-    statefulstack.dev/description: format=1 stack=store system=etcd namespace=platform
+    statefulstack.dev/description: format=1 stack=store system=etcd namespace=platform clients=namespace metrics=8080
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 2379
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: store
+          app.kubernetes.io/name: etcd
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: platform
   - ports:
     - protocol: TCP
       port: 8080
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: store
+          app.kubernetes.io/name: etcd
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: platform
   - ports:
     - protocol: TCP
       port: 2380

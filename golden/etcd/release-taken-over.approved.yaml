@@ -185,7 +185,7 @@ metadata:
     app.kubernetes.io/name: etcd
     app.kubernetes.io/version: v3.6.4
   annotations:
-    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production name=etcd domain=cluster.local container=etcd image=etcd volume=data
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production name=etcd domain=cluster.local container=etcd image=etcd volume=data probe=busybox:1.37.0-musl
     statefulstack.dev/takes-over: etcd
 spec:
   replicas: 3
@@ -414,15 +414,31 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
   annotations:
-    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production
+    statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production clients=namespace metrics=8080
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 2379
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: etcd
+          app.kubernetes.io/name: etcd
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 8080
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: etcd
+          app.kubernetes.io/name: etcd
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 2380

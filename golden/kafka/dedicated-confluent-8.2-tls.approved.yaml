@@ -539,7 +539,7 @@ metadata:
     app.kubernetes.io/name: kafka
     app.kubernetes.io/version: "8.2.0"
   annotations:
-    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller domain=cluster.local container=kafka image=cp-kafka volume=data
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller domain=cluster.local container=kafka image=cp-kafka volume=data probe=busybox:1.37.0-musl
 spec:
   replicas: 3
   selector:
@@ -764,7 +764,7 @@ metadata:
     app.kubernetes.io/version: "8.2.0"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-broker domain=cluster.local container=kafka image=cp-kafka volume=data
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-broker domain=cluster.local container=kafka image=cp-kafka volume=data probe=busybox:1.37.0-musl
 spec:
   replicas: 5
   selector:
@@ -1221,12 +1221,20 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
-    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 9092
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: kafka
+          app.kubernetes.io/name: kafka
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 9091

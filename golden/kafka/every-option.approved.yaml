@@ -529,7 +529,7 @@ metadata:
     team: shop
   annotations:
     example.com/owner: shop@example.com
-    statefulstack.dev/description: format=1 stack=orders system=kafka namespace=shop name=orders domain=cluster.local container=kafka image=broker volume=data
+    statefulstack.dev/description: format=1 stack=orders system=kafka namespace=shop name=orders domain=cluster.local container=kafka image=broker volume=data probe=busybox:1.37.0-musl
 spec:
   replicas: 3
   selector:
@@ -827,12 +827,20 @@ metadata:
     team: shop
   annotations:
     example.com/owner: shop@example.com
-    statefulstack.dev/description: format=1 stack=orders system=kafka namespace=shop
+    statefulstack.dev/description: format=1 stack=orders system=kafka namespace=shop clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 19092
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: orders
+          app.kubernetes.io/name: kafka
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: shop
   - ports:
     - protocol: TCP
       port: 19091

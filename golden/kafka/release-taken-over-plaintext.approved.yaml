@@ -522,7 +522,7 @@ metadata:
     app.kubernetes.io/part-of: kafka
     app.kubernetes.io/version: "3.9.1"
   annotations:
-    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller domain=cluster.local container=kafka image=kafka volume=data
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller domain=cluster.local container=kafka image=kafka volume=data probe=busybox:1.37.0-musl
     statefulstack.dev/takes-over: kafka
 spec:
   replicas: 3
@@ -792,12 +792,20 @@ metadata:
     app.kubernetes.io/name: kafka
     app.kubernetes.io/part-of: kafka
   annotations:
-    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 9092
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: kafka
+          app.kubernetes.io/name: kafka
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 9094

@@ -807,7 +807,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
   annotations:
-    statefulstack.dev/description: format=1 stack=queue system=rabbitmq namespace=production
+    statefulstack.dev/description: format=1 stack=queue system=rabbitmq namespace=production clients=namespace
 spec:
   ingress:
   - ports:
@@ -815,6 +815,14 @@ spec:
       port: 5671
     - protocol: TCP
       port: 15671
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: queue
+          app.kubernetes.io/name: rabbitmq
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 15692

@@ -787,7 +787,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
   annotations:
-    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production clients=namespace
 spec:
   ingress:
   - ports:
@@ -795,6 +795,14 @@ spec:
       port: 5672
     - protocol: TCP
       port: 15672
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: rabbitmq
+          app.kubernetes.io/name: rabbitmq
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 15692

@@ -1447,12 +1447,20 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
-    statefulstack.dev/description: format=1 stack=valkey system=valkey namespace=production
+    statefulstack.dev/description: format=1 stack=valkey system=valkey namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 6379
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: valkey
+          app.kubernetes.io/name: valkey
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 24680
@@ -1549,12 +1557,20 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
-    statefulstack.dev/description: format=1 stack=valkey system=valkey namespace=production
+    statefulstack.dev/description: format=1 stack=valkey system=valkey namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 26379
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: valkey
+          app.kubernetes.io/name: valkey
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   podSelector:
     matchLabels:
       app.kubernetes.io/component: sentinel

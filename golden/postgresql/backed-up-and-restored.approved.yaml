@@ -90,7 +90,7 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-config-programs-1c68dd1a45
+  name: shop-config-programs-17167d01f8
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -274,7 +274,7 @@ data:
     from urllib.error import HTTPError
     from urllib.request import HTTPSHandler, ProxyHandler, Request, build_opener
 
-    import strict_mode
+    import scram, strict_mode
 
     STACK = json.loads(Path(__file__).with_name("stack.json").read_text())
     NAME, SCOPE = os.environ["POD_NAME"], os.environ["PATRONI_SCOPE"]
@@ -309,7 +309,7 @@ data:
         return passwords, {Path(file).name: Path(file).read_text() for file in STACK["certificate"]}
 
 
-    def configure(passwords, certificate, is_held):
+    def configure(passwords, certificate, is_held, bootstraps=False):
         # Copies, because PostgreSQL refuses a key that others can read.
         for name, text in certificate.items():
             write(RUN / name, text)
@@ -321,6 +321,8 @@ data:
             # initdb does not read the server's parameters, and would try the node's huge pages. Its option came with 16.
             pages = [{"set": "huge_pages=off"}] if "--set" in run("initdb", "--help").stdout else []
             config["bootstrap"] = {"dcs": shared, "initdb": [{"encoding": "UTF8"}, "data-checksums", *pages]}
+            # Patroni removes its own variables from the environment.
+            config["bootstrap"]["post_bootstrap"] = "env PATRONI_SCOPE=%s python3 %s set-passwords" % (SCOPE, __file__)
         # Patroni never runs initdb with this tag, and still copies a primary. It reads bootstrap.dcs only at its start.
         config["tags"] = {"nofailover": is_held}
         both = hashlib.sha256((passwords["postgres"] + "\n" + passwords["standby"]).encode()).hexdigest()
@@ -330,10 +332,12 @@ data:
             "authentication": {"username": "patroni", "password": both},
         }
         roles = {"superuser": "postgres", "replication": "standby", "rewind": "standby"}
+        # After initdb, Patroni would send each password that it knows to the server in plaintext.
+        known = {} if bootstraps else {role: {"password": password} for role, password in passwords.items()}
         config["postgresql"].update(
             data_dir=str(DATA),
             connect_address=address + ":5432",
-            authentication={use: {"username": role, "password": passwords[role]} for use, role in roles.items()},
+            authentication={use: {"username": role, **known.get(role, {})} for use, role in roles.items()},
         )
         write(CONFIG, json.dumps(config, ensure_ascii=False))
 
@@ -345,8 +349,7 @@ data:
 
     def sql(script, **values):
         """Values reach psql as variables, which it quotes. No log shows the statements, and none waits for a replica."""
-        quiet = ("log_statement=none log_min_error_statement=panic log_min_duration_statement=-1 pgaudit.log=none"
-                 " pg_stat_statements.track_utility=off synchronous_commit=local lock_timeout=5s search_path=pg_catalog")
+        quiet = "log_min_messages=panic pg_stat_statements.track_utility=off synchronous_commit=local lock_timeout=5s search_path=pg_catalog"
         script = "".join("\\getenv %s %s\n" % (name, name) for name in values) + script
         done = run("psql", "-Xq", "-v", "ON_ERROR_STOP=1", "-v", "VERBOSITY=terse", "postgres", text=script,
                    PGOPTIONS=NO_TIMEOUTS + " ".join("-c " + each for each in quiet.split()), **values)
@@ -354,10 +357,14 @@ data:
             raise RuntimeError(done.stderr.strip())
 
 
-    def provide(passwords):
+    def set_passwords(passwords: dict[str, str]) -> None:
         for role, password in passwords.items():
             sql("""SELECT format('CREATE ROLE %I LOGIN', :'role') WHERE :'role' NOT IN (SELECT rolname FROM pg_roles) \\gexec
-                ALTER ROLE :"role" PASSWORD :'password';""", role=role, password=password)
+                ALTER ROLE :"role" PASSWORD :'verifier';""", role=role, verifier=scram.verifier(password))
+
+
+    def provide(passwords):
+        set_passwords(passwords)
         # The functions are those that pg_rewind calls.
         sql("""ALTER ROLE standby REPLICATION;
             GRANT CONNECT ON DATABASE postgres TO standby;
@@ -466,7 +473,7 @@ data:
     class Watcher:
         def __init__(self, pid, secrets, is_shared, gate, is_held):
             self.pid, self.secrets, self.is_shared = pid, secrets, is_shared
-            self.gate, self.is_held = gate, is_held
+            self.gate, self.is_held, self.bootstraps = gate, is_held, False
             self.provided, self.next_look = None, 0
             self.patroni = build_opener(ProxyHandler({}))
 
@@ -485,17 +492,19 @@ data:
             try:
                 status = self.get("/primary")
                 is_primary = True
-            except HTTPError:
-                is_primary = False
+            except HTTPError as answer:
+                status, is_primary = json.load(answer), False
             except OSError:
                 return
             secrets, is_held = read_secrets(), self.gate.holds() or awaits_primary()
             if secrets != self.secrets:
                 say("a Secret has changed")
-            if (secrets, is_held) != (self.secrets, self.is_held):
-                configure(*secrets, is_held)
+            # It lasts from the opening of the gate until a member holds the leader lock.
+            bootstraps = (self.gate.is_active or self.bootstraps) and not is_held and status.get("cluster_unlocked", False)
+            if (secrets, is_held, bootstraps) != (self.secrets, self.is_held, self.bootstraps):
+                configure(*secrets, is_held, bootstraps)
                 os.kill(self.pid, signal.SIGHUP)
-                self.secrets, self.is_held = secrets, is_held
+                self.secrets, self.is_held, self.bootstraps = secrets, is_held, bootstraps
             if not is_primary:
                 self.provided, self.next_look = None, 0
                 return
@@ -594,7 +603,10 @@ data:
             attempt(watcher.watch)
 
 
-    main()
+    if sys.argv[1:2] == ["set-passwords"]:
+        set_passwords(read_secrets()[0])
+    else:
+        main()
   etc.patroni.peers.py: |
     """Runs SQL as the superuser, in this member or in another."""
 
@@ -637,6 +649,45 @@ data:
       export PGHOST="${PGHOST:?no member is the primary}" PGPASSWORD
     fi
     exec "$@"
+  etc.patroni.scram.py: |
+    """Computes what PostgreSQL stores for a password, so that the server never gets the password itself."""
+
+    import base64
+    import hashlib
+    import hmac
+    import os
+    import stringprep
+    import unicodedata
+
+    PROHIBITED = [getattr(stringprep, "in_table_" + name) for name in ("a1", "c21_c22", "c3", "c4", "c5", "c6", "c7", "c8", "c9")]
+
+
+    def prepared(password: str) -> str:
+        """Applies SASLprep, and keeps a password that it rejects. Source: RFC 4013; postgres/postgres src/common/saslprep.c."""
+        spaced = (" " if stringprep.in_table_c12(each) else each for each in password)
+        text = "".join(each for each in spaced if not stringprep.in_table_b1(each))
+        if not text or any(is_in(each) for each in text for is_in in PROHIBITED):
+            return password
+        right_to_left = [stringprep.in_table_d1(each) for each in text]
+        if any(right_to_left) and (any(map(stringprep.in_table_d2, text)) or not right_to_left[0] or not right_to_left[-1]):
+            return password
+        return unicodedata.normalize("NFKC", text)
+
+
+    def verifier(password: str, salt: bytes = b"", iterations: int = 4096) -> str:
+        """Has the format of RFC 5803, with a random salt by default."""
+        salt = salt or os.urandom(16)
+        salted = hashlib.pbkdf2_hmac("sha256", prepared(password).encode(), salt, iterations)
+        stored = hashlib.sha256(hmac.digest(salted, b"Client Key", "sha256")).digest()
+        parts = [base64.b64encode(part).decode() for part in (salt, stored, hmac.digest(salted, b"Server Key", "sha256"))]
+        return f"SCRAM-SHA-256${iterations}:{parts[0]}${parts[1]}:{parts[2]}"
+
+
+    def matches(stored: str, password: str) -> bool:
+        if not stored.startswith("SCRAM-SHA-256$"):
+            return False
+        iterations, salt = stored.split("$")[1].split(":")
+        return stored == verifier(password, base64.b64decode(salt), int(iterations))
   etc.patroni.strict_mode.py: |
     """Decides whether commits wait while no standby streams. member.py applies the answer on the primary.
 
@@ -2255,7 +2306,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: shop-patroni
       annotations:
-        statefulstack.dev/config-checksum: "9c3a573fb9c23d886a227773ff674e7f808442cd076119d21b511ff88b0a9af2"
+        statefulstack.dev/config-checksum: "62094047efbf5974ad896c28653dcedf2d1d3d66b303e0a3cd86504d3d34f61f"
     spec:
       terminationGracePeriodSeconds: 300
       serviceAccountName: shop
@@ -2376,6 +2427,10 @@ spec:
           readOnly: true
           mountPath: /etc/patroni/strict_mode.py
           subPath: etc.patroni.strict_mode.py
+        - name: config
+          readOnly: true
+          mountPath: /etc/patroni/scram.py
+          subPath: etc.patroni.scram.py
         - name: config
           readOnly: true
           mountPath: /etc/patroni/peers.py
@@ -2504,6 +2559,10 @@ spec:
           readOnly: true
           mountPath: /etc/patroni/strict_mode.py
           subPath: etc.patroni.strict_mode.py
+        - name: config
+          readOnly: true
+          mountPath: /etc/patroni/scram.py
+          subPath: etc.patroni.scram.py
         - name: config
           readOnly: true
           mountPath: /etc/patroni/peers.py
@@ -2651,6 +2710,10 @@ spec:
           subPath: etc.patroni.strict_mode.py
         - name: config
           readOnly: true
+          mountPath: /etc/patroni/scram.py
+          subPath: etc.patroni.scram.py
+        - name: config
+          readOnly: true
           mountPath: /etc/patroni/peers.py
           subPath: etc.patroni.peers.py
         - name: config
@@ -2727,7 +2790,7 @@ spec:
           - configMap:
               name: shop-config-9999670af0
           - configMap:
-              name: shop-config-programs-1c68dd1a45
+              name: shop-config-programs-17167d01f8
       - name: password-0
         secret:
           items:
@@ -2859,7 +2922,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-first-backup-a83d32cd
+  name: shop-first-backup-11815107
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -3470,12 +3533,20 @@ metadata:
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: shop-patroni
   annotations:
-    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production
+    statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 5432
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: shop
+          app.kubernetes.io/name: postgresql
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 8008

@@ -93,7 +93,7 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: shop-config-programs-04dfea2f89
+  name: shop-config-programs-cd39237eb2
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -279,7 +279,7 @@ data:
     from urllib.error import HTTPError
     from urllib.request import HTTPSHandler, ProxyHandler, Request, build_opener
 
-    import strict_mode
+    import scram, strict_mode
 
     STACK = json.loads(Path(__file__).with_name("stack.json").read_text())
     NAME, SCOPE = os.environ["POD_NAME"], os.environ["PATRONI_SCOPE"]
@@ -314,7 +314,7 @@ data:
         return passwords, {Path(file).name: Path(file).read_text() for file in STACK["certificate"]}
 
 
-    def configure(passwords, certificate, is_held):
+    def configure(passwords, certificate, is_held, bootstraps=False):
         # Copies, because PostgreSQL refuses a key that others can read.
         for name, text in certificate.items():
             write(RUN / name, text)
@@ -326,6 +326,8 @@ data:
             # initdb does not read the server's parameters, and would try the node's huge pages. Its option came with 16.
             pages = [{"set": "huge_pages=off"}] if "--set" in run("initdb", "--help").stdout else []
             config["bootstrap"] = {"dcs": shared, "initdb": [{"encoding": "UTF8"}, "data-checksums", *pages]}
+            # Patroni removes its own variables from the environment.
+            config["bootstrap"]["post_bootstrap"] = "env PATRONI_SCOPE=%s python3 %s set-passwords" % (SCOPE, __file__)
         # Patroni never runs initdb with this tag, and still copies a primary. It reads bootstrap.dcs only at its start.
         config["tags"] = {"nofailover": is_held}
         both = hashlib.sha256((passwords["postgres"] + "\n" + passwords["standby"]).encode()).hexdigest()
@@ -335,10 +337,12 @@ data:
             "authentication": {"username": "patroni", "password": both},
         }
         roles = {"superuser": "postgres", "replication": "standby", "rewind": "standby"}
+        # After initdb, Patroni would send each password that it knows to the server in plaintext.
+        known = {} if bootstraps else {role: {"password": password} for role, password in passwords.items()}
         config["postgresql"].update(
             data_dir=str(DATA),
             connect_address=address + ":5432",
-            authentication={use: {"username": role, "password": passwords[role]} for use, role in roles.items()},
+            authentication={use: {"username": role, **known.get(role, {})} for use, role in roles.items()},
         )
         write(CONFIG, json.dumps(members_tls.secured(config, RUN), ensure_ascii=False))
 
@@ -350,8 +354,7 @@ data:
 
     def sql(script, **values):
         """Values reach psql as variables, which it quotes. No log shows the statements, and none waits for a replica."""
-        quiet = ("log_statement=none log_min_error_statement=panic log_min_duration_statement=-1 pgaudit.log=none"
-                 " pg_stat_statements.track_utility=off synchronous_commit=local lock_timeout=5s search_path=pg_catalog")
+        quiet = "log_min_messages=panic pg_stat_statements.track_utility=off synchronous_commit=local lock_timeout=5s search_path=pg_catalog"
         script = "".join("\\getenv %s %s\n" % (name, name) for name in values) + script
         done = run("psql", "-Xq", "-v", "ON_ERROR_STOP=1", "-v", "VERBOSITY=terse", "postgres", text=script,
                    PGOPTIONS=NO_TIMEOUTS + " ".join("-c " + each for each in quiet.split()), **values)
@@ -359,10 +362,14 @@ data:
             raise RuntimeError(done.stderr.strip())
 
 
-    def provide(passwords):
+    def set_passwords(passwords: dict[str, str]) -> None:
         for role, password in passwords.items():
             sql("""SELECT format('CREATE ROLE %I LOGIN', :'role') WHERE :'role' NOT IN (SELECT rolname FROM pg_roles) \\gexec
-                ALTER ROLE :"role" PASSWORD :'password';""", role=role, password=password)
+                ALTER ROLE :"role" PASSWORD :'verifier';""", role=role, verifier=scram.verifier(password))
+
+
+    def provide(passwords):
+        set_passwords(passwords)
         # The functions are those that pg_rewind calls.
         sql("""ALTER ROLE standby REPLICATION;
             GRANT CONNECT ON DATABASE postgres TO standby;
@@ -471,7 +478,7 @@ data:
     class Watcher:
         def __init__(self, pid, secrets, is_shared, gate, is_held):
             self.pid, self.secrets, self.is_shared = pid, secrets, is_shared
-            self.gate, self.is_held = gate, is_held
+            self.gate, self.is_held, self.bootstraps = gate, is_held, False
             self.provided, self.next_look = None, 0
             self.patroni = build_opener(ProxyHandler({}), members_tls.handler())
 
@@ -490,17 +497,19 @@ data:
             try:
                 status = self.get("/primary")
                 is_primary = True
-            except HTTPError:
-                is_primary = False
+            except HTTPError as answer:
+                status, is_primary = json.load(answer), False
             except OSError:
                 return
             secrets, is_held = read_secrets(), self.gate.holds() or awaits_primary()
             if secrets != self.secrets:
                 say("a Secret has changed")
-            if (secrets, is_held) != (self.secrets, self.is_held):
-                configure(*secrets, is_held)
+            # It lasts from the opening of the gate until a member holds the leader lock.
+            bootstraps = (self.gate.is_active or self.bootstraps) and not is_held and status.get("cluster_unlocked", False)
+            if (secrets, is_held, bootstraps) != (self.secrets, self.is_held, self.bootstraps):
+                configure(*secrets, is_held, bootstraps)
                 os.kill(self.pid, signal.SIGHUP)
-                self.secrets, self.is_held = secrets, is_held
+                self.secrets, self.is_held, self.bootstraps = secrets, is_held, bootstraps
             if not is_primary:
                 self.provided, self.next_look = None, 0
                 return
@@ -599,7 +608,10 @@ data:
             attempt(watcher.watch)
 
 
-    main()
+    if sys.argv[1:2] == ["set-passwords"]:
+        set_passwords(read_secrets()[0])
+    else:
+        main()
   etc.patroni.members_tls.py: |
     """What member.py adds in a secure stack: members present their certificate to each other's PostgreSQL and Patroni."""
 
@@ -689,6 +701,45 @@ data:
       export PGHOST="${PGHOST:?no member is the primary}" PGPASSWORD PGSSLMODE=verify-ca PGSSLROOTCERT=/etc/patroni/tls/ca.crt PGCHANNELBINDING=require
     fi
     exec "$@"
+  etc.patroni.scram.py: |
+    """Computes what PostgreSQL stores for a password, so that the server never gets the password itself."""
+
+    import base64
+    import hashlib
+    import hmac
+    import os
+    import stringprep
+    import unicodedata
+
+    PROHIBITED = [getattr(stringprep, "in_table_" + name) for name in ("a1", "c21_c22", "c3", "c4", "c5", "c6", "c7", "c8", "c9")]
+
+
+    def prepared(password: str) -> str:
+        """Applies SASLprep, and keeps a password that it rejects. Source: RFC 4013; postgres/postgres src/common/saslprep.c."""
+        spaced = (" " if stringprep.in_table_c12(each) else each for each in password)
+        text = "".join(each for each in spaced if not stringprep.in_table_b1(each))
+        if not text or any(is_in(each) for each in text for is_in in PROHIBITED):
+            return password
+        right_to_left = [stringprep.in_table_d1(each) for each in text]
+        if any(right_to_left) and (any(map(stringprep.in_table_d2, text)) or not right_to_left[0] or not right_to_left[-1]):
+            return password
+        return unicodedata.normalize("NFKC", text)
+
+
+    def verifier(password: str, salt: bytes = b"", iterations: int = 4096) -> str:
+        """Has the format of RFC 5803, with a random salt by default."""
+        salt = salt or os.urandom(16)
+        salted = hashlib.pbkdf2_hmac("sha256", prepared(password).encode(), salt, iterations)
+        stored = hashlib.sha256(hmac.digest(salted, b"Client Key", "sha256")).digest()
+        parts = [base64.b64encode(part).decode() for part in (salt, stored, hmac.digest(salted, b"Server Key", "sha256"))]
+        return f"SCRAM-SHA-256${iterations}:{parts[0]}${parts[1]}:{parts[2]}"
+
+
+    def matches(stored: str, password: str) -> bool:
+        if not stored.startswith("SCRAM-SHA-256$"):
+            return False
+        iterations, salt = stored.split("$")[1].split(":")
+        return stored == verifier(password, base64.b64decode(salt), int(iterations))
   etc.patroni.strict_mode.py: |
     """Decides whether commits wait while no standby streams. member.py applies the answer on the primary.
 
@@ -899,9 +950,6 @@ data:
   reconcile.py: |
     """Makes the roles, databases, privileges and extensions match state.json. It changes only what differs, and drops nothing."""
 
-    import base64
-    import hashlib
-    import hmac
     import json
     import os
     import shlex
@@ -912,6 +960,8 @@ data:
     from pathlib import Path
     from typing import Any
 
+    import scram
+
     STATE = Path(__file__).with_name("state.json")
     # The comment on each role that this program created. It changes no other role.
     MARK = "managed by statefulstack"
@@ -919,8 +969,8 @@ data:
     CLOSED = "statefulstack:closed"
     # Database owners can set other defaults, or define functions with the names of built-in ones. No log shows a statement.
     SESSION = (
-        "search_path=pg_catalog role=none default_transaction_read_only=off lock_timeout=5s log_statement=none"
-        " log_min_error_statement=panic log_min_duration_statement=-1 pgaudit.log=none pg_stat_statements.track_utility=off"
+        "search_path=pg_catalog role=none default_transaction_read_only=off lock_timeout=5s"
+        " log_min_messages=panic pg_stat_statements.track_utility=off"
     )
     NO_TIMEOUTS = subprocess.check_output(["sh", "-c", """postgres --describe-config | awk '$1 ~ /^(statement|lock|transaction|idle_.*session)_timeout$/ { printf "-c %s=0 ", $1 }'"""], text=True)
     # The variables of the Job have the address. A dead node closes no connection.
@@ -967,22 +1017,6 @@ data:
 
     def read_secret(path: str) -> str:
         return Path(path).read_bytes().decode().rstrip("\r\n")
-
-
-    def scram(password: str, salt: bytes, iterations: int) -> str:
-        """Returns what PostgreSQL stores for a password: RFC 5803."""
-        salted = hashlib.pbkdf2_hmac("sha256", password.encode(), salt, iterations)
-        stored = hashlib.sha256(hmac.digest(salted, b"Client Key", "sha256")).digest()
-        parts = [base64.b64encode(part).decode() for part in (salt, stored, hmac.digest(salted, b"Server Key", "sha256"))]
-        return f"SCRAM-SHA-256${iterations}:{parts[0]}${parts[1]}:{parts[2]}"
-
-
-    def has_password(role: dict[str, Any], password: str) -> bool:
-        stored: str = role["rolpassword"] or ""
-        if not stored.startswith("SCRAM-SHA-256$"):
-            return False
-        iterations, salt = stored.split("$")[1].split(":")
-        return stored == scram(password, base64.b64decode(salt), int(iterations))
 
 
     def are_locale(names: set[str], locale: str) -> bool:
@@ -1218,10 +1252,8 @@ data:
             role, password = self.roles[user], read_secret(password_file)
             if not password or "\0" in password:
                 self.report("error", f"the password of {user} is empty or has a null byte", "put another into its Secret")
-            elif not role["rolcanlogin"] or not has_password(role, password):
-                # Only the server knows how it normalizes other characters.
-                value = scram(password, os.urandom(16), 4096) if password.isascii() else password
-                self.psql(f"ALTER ROLE {name(user)} LOGIN PASSWORD {literal(value)}")
+            elif not role["rolcanlogin"] or not scram.matches(role["rolpassword"] or "", password):
+                self.psql(f"ALTER ROLE {name(user)} LOGIN PASSWORD {literal(scram.verifier(password))}")
                 print("enabled the user", user, "with the password in its Secret")
 
         def act_as_owner(self, user: str, login: dict[str, Any]) -> None:
@@ -1367,6 +1399,45 @@ data:
 
 
     main()
+  scram.py: |
+    """Computes what PostgreSQL stores for a password, so that the server never gets the password itself."""
+
+    import base64
+    import hashlib
+    import hmac
+    import os
+    import stringprep
+    import unicodedata
+
+    PROHIBITED = [getattr(stringprep, "in_table_" + name) for name in ("a1", "c21_c22", "c3", "c4", "c5", "c6", "c7", "c8", "c9")]
+
+
+    def prepared(password: str) -> str:
+        """Applies SASLprep, and keeps a password that it rejects. Source: RFC 4013; postgres/postgres src/common/saslprep.c."""
+        spaced = (" " if stringprep.in_table_c12(each) else each for each in password)
+        text = "".join(each for each in spaced if not stringprep.in_table_b1(each))
+        if not text or any(is_in(each) for each in text for is_in in PROHIBITED):
+            return password
+        right_to_left = [stringprep.in_table_d1(each) for each in text]
+        if any(right_to_left) and (any(map(stringprep.in_table_d2, text)) or not right_to_left[0] or not right_to_left[-1]):
+            return password
+        return unicodedata.normalize("NFKC", text)
+
+
+    def verifier(password: str, salt: bytes = b"", iterations: int = 4096) -> str:
+        """Has the format of RFC 5803, with a random salt by default."""
+        salt = salt or os.urandom(16)
+        salted = hashlib.pbkdf2_hmac("sha256", prepared(password).encode(), salt, iterations)
+        stored = hashlib.sha256(hmac.digest(salted, b"Client Key", "sha256")).digest()
+        parts = [base64.b64encode(part).decode() for part in (salt, stored, hmac.digest(salted, b"Server Key", "sha256"))]
+        return f"SCRAM-SHA-256${iterations}:{parts[0]}${parts[1]}:{parts[2]}"
+
+
+    def matches(stored: str, password: str) -> bool:
+        if not stored.startswith("SCRAM-SHA-256$"):
+            return False
+        iterations, salt = stored.split("$")[1].split(":")
+        return stored == verifier(password, base64.b64decode(salt), int(iterations))
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -1609,7 +1680,7 @@ spec:
         app.kubernetes.io/name: postgresql
         statefulstack.dev/patroni: shop-patroni
       annotations:
-        statefulstack.dev/config-checksum: "346879ffd0719872efd9f37b935a672cfaa699d36b397b0789987d99d92d85b6"
+        statefulstack.dev/config-checksum: ce4c9baccc43d2e69591ee8f5426105ea394238a71cabe6a5a642c4cc4106607
     spec:
       terminationGracePeriodSeconds: 300
       serviceAccountName: shop
@@ -1681,6 +1752,10 @@ spec:
           readOnly: true
           mountPath: /etc/patroni/strict_mode.py
           subPath: etc.patroni.strict_mode.py
+        - name: config
+          readOnly: true
+          mountPath: /etc/patroni/scram.py
+          subPath: etc.patroni.scram.py
         - name: config
           readOnly: true
           mountPath: /etc/patroni/peers.py
@@ -1763,7 +1838,7 @@ spec:
           - configMap:
               name: shop-config-6877eb4a19
           - configMap:
-              name: shop-config-programs-04dfea2f89
+              name: shop-config-programs-cd39237eb2
       - name: secret-etc-patroni-tls
         secret:
           secretName: shop-tls
@@ -1846,7 +1921,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-reconcile-e79bdd71
+  name: shop-reconcile-c7e0765c
   namespace: production
   labels:
     app.kubernetes.io/instance: shop
@@ -1891,7 +1966,7 @@ spec:
         - name: PGSSLROOTCERT
           value: /etc/statefulstack/ca/ca.crt
         - name: DESIRED_STATE_CHECKSUM
-          value: "0aa51f92fd4b617d3a1a668cbd7191e9767bbba06d68e993b596428b7a0c07ac"
+          value: f69226c9580f81a8a5bea97703c4a9489e336fcfa0a8385961ee684969c9c28a
         resources:
           limits:
             memory: 128Mi

@@ -1388,7 +1388,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
   annotations:
-    statefulstack.dev/description: format=1 stack=broker system=rabbitmq namespace=platform
+    statefulstack.dev/description: format=1 stack=broker system=rabbitmq namespace=platform clients=namespace metrics=15692
 spec:
   ingress:
   - ports:
@@ -1396,9 +1396,25 @@ spec:
       port: 5671
     - protocol: TCP
       port: 15671
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: broker
+          app.kubernetes.io/name: rabbitmq
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: platform
   - ports:
     - protocol: TCP
       port: 15692
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: broker
+          app.kubernetes.io/name: rabbitmq
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: platform
   - ports:
     - protocol: TCP
       port: 4369

@@ -750,7 +750,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: rabbitmq
   annotations:
-    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production
+    statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production clients=namespace metrics=15692
 spec:
   ingress:
   - ports:
@@ -758,9 +758,25 @@ spec:
       port: 5672
     - protocol: TCP
       port: 15672
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: rabbitmq
+          app.kubernetes.io/name: rabbitmq
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 15692
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: rabbitmq
+          app.kubernetes.io/name: rabbitmq
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 4369

@@ -1677,12 +1677,20 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
   annotations:
-    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 6379
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: cache
+          app.kubernetes.io/name: redis
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 24680
@@ -1730,12 +1738,20 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
   annotations:
-    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production metrics=9121
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 9121
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: cache
+          app.kubernetes.io/name: redis
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   podSelector:
     matchLabels:
       app.kubernetes.io/component: metrics
@@ -1775,15 +1791,31 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
   annotations:
-    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production clients=namespace metrics=8404
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 6379
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: cache
+          app.kubernetes.io/name: redis
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 8404
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: cache
+          app.kubernetes.io/name: redis
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   podSelector:
     matchLabels:
       app.kubernetes.io/component: proxy
@@ -1823,12 +1855,20 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
   annotations:
-    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 26379
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: cache
+          app.kubernetes.io/name: redis
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   podSelector:
     matchLabels:
       app.kubernetes.io/component: sentinel

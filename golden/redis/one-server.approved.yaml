@@ -325,12 +325,20 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
   annotations:
-    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production
+    statefulstack.dev/description: format=1 stack=cache system=redis namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 6379
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: cache
+          app.kubernetes.io/name: redis
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   podSelector:
     matchLabels:
       app.kubernetes.io/component: server

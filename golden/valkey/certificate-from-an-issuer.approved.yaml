@@ -1331,12 +1331,20 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
-    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 6379
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: cache
+          app.kubernetes.io/name: valkey
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 24680
@@ -1384,12 +1392,20 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
-    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 26379
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: cache
+          app.kubernetes.io/name: valkey
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   podSelector:
     matchLabels:
       app.kubernetes.io/component: sentinel

@@ -1480,12 +1480,20 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
-    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 6379
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: cache
+          app.kubernetes.io/name: valkey
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 24680
@@ -1533,15 +1541,31 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
-    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production clients=namespace metrics=8404
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 6379
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: cache
+          app.kubernetes.io/name: valkey
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 8404
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: cache
+          app.kubernetes.io/name: valkey
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   podSelector:
     matchLabels:
       app.kubernetes.io/component: proxy
@@ -1581,12 +1605,20 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
-    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production
+    statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 26379
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: cache
+          app.kubernetes.io/name: valkey
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   podSelector:
     matchLabels:
       app.kubernetes.io/component: sentinel

@@ -1680,12 +1680,20 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
-    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform
+    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 6379
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: sessions
+          app.kubernetes.io/name: valkey
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: platform
   - ports:
     - protocol: TCP
       port: 24680
@@ -1733,12 +1741,20 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
-    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform
+    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform metrics=9121
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 9121
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: sessions
+          app.kubernetes.io/name: valkey
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: platform
   podSelector:
     matchLabels:
       app.kubernetes.io/component: metrics
@@ -1778,15 +1794,31 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
-    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform
+    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform clients=namespace metrics=8404
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 6379
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: sessions
+          app.kubernetes.io/name: valkey
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: platform
   - ports:
     - protocol: TCP
       port: 8404
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: sessions
+          app.kubernetes.io/name: valkey
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: platform
   podSelector:
     matchLabels:
       app.kubernetes.io/component: proxy
@@ -1826,12 +1858,20 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
-    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform
+    statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 26379
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: sessions
+          app.kubernetes.io/name: valkey
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: platform
   podSelector:
     matchLabels:
       app.kubernetes.io/component: sentinel

@@ -553,7 +553,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-d84bb79d34
+  name: cache-config-80538b9a2f
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -576,8 +576,8 @@ data:
     raises_buffer='true'
     replica_priority='100'
   etc.valkey.users: |
-    /etc/statefulstack/logins/mailer resetchannels ~mailer:* &mailer:* %R~orders:* +@all -@admin -@dangerous +info +role +keys -function -script +script|load +script|exists (resetchannels &mailer:* &orders:* +subscribe +psubscribe +ssubscribe)
-    /etc/statefulstack/logins/orders resetchannels ~orders:* &orders:* +@all -@admin -@dangerous +info +role +keys -function -script +script|load +script|exists
+    /etc/statefulstack/logins/mailer resetchannels ~mailer:* &mailer:* %R~orders:* +@all -@admin -@dangerous +info +role +keys -function -script +script|load +script|exists -keys -scan -randomkey -pubsub|channels -pubsub|shardchannels -client|tracking (resetchannels &mailer:* &orders:* +subscribe +psubscribe +ssubscribe)
+    /etc/statefulstack/logins/orders resetchannels ~orders:* &orders:* +@all -@admin -@dangerous +info +role +keys -function -script +script|load +script|exists -keys -scan -randomkey -pubsub|channels -pubsub|shardchannels -client|tracking
     /etc/statefulstack/monitoring resetchannels +ping +info +client|setname +slowlog|len +latency|latest +latency|histogram
   etc.valkey.valkey.conf: |
     port 0
@@ -1206,7 +1206,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: valkey
       annotations:
-        statefulstack.dev/config-checksum: "1e6423cf7d36a05dd4d21e7ed3d88483b04b2300a0dc3f5bcb92845ec085fa77"
+        statefulstack.dev/config-checksum: a203bfafa30fb519ec941417f4f3bd7f7088ff5374cbc39806dd1d0350a392c9
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1386,7 +1386,7 @@ spec:
         projected:
           sources:
           - configMap:
-              name: cache-config-d84bb79d34
+              name: cache-config-80538b9a2f
           - configMap:
               name: cache-config-programs-b95a0d4882
       - name: secret-etc-valkey-tls

@@ -308,7 +308,7 @@ metadata:
     app.kubernetes.io/version: "3.8.6"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/description: format=1 stack=coordination system=zookeeper namespace=platform name=coordination domain=cluster.local container=coordination image=zookeeper volume=data
+    statefulstack.dev/description: format=1 stack=coordination system=zookeeper namespace=platform name=coordination domain=cluster.local container=coordination image=zookeeper volume=data probe=busybox:1.37.0-musl
 spec:
   replicas: 5
   selector:
@@ -505,12 +505,20 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
   annotations:
-    statefulstack.dev/description: format=1 stack=coordination system=zookeeper namespace=platform
+    statefulstack.dev/description: format=1 stack=coordination system=zookeeper namespace=platform clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 2181
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: coordination
+          app.kubernetes.io/name: zookeeper
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: platform
   - ports:
     - protocol: TCP
       port: 2888

@@ -308,7 +308,7 @@ metadata:
     app.kubernetes.io/version: "3.9.7"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production name=zookeeper domain=cluster.local container=zookeeper image=zookeeper volume=data
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production name=zookeeper domain=cluster.local container=zookeeper image=zookeeper volume=data probe=busybox:1.37.0-musl
 spec:
   replicas: 3
   selector:
@@ -512,12 +512,20 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
   annotations:
-    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production
+    statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 2181
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: zookeeper
+          app.kubernetes.io/name: zookeeper
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 2888

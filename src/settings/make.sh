@@ -18,9 +18,9 @@ jars() {
 jars kafka org.apache.kafka kafka_2.13 3.6.2 3.7.2 3.8.1 3.9.2 4.0.2 4.1.2 4.2.2 4.3.2 4.4.0
 # MirrorMaker's jars bring those of the workers and the clients. Not every version is on Maven Central.
 jars connect org.apache.kafka connect-mirror 4.0.2 4.1.2 4.3.2
-jars debezium io.debezium debezium-connector-postgres 3.7.1.Final
-mv target/settings/debezium-3.7{.1,}
-cp -n target/settings/connect-4.3/lib/* target/settings/debezium-3.7/lib
+jars debezium io.debezium debezium-connector-postgres 3.8.0.Final
+mv target/settings/debezium-3.8{.0,}
+cp -n target/settings/connect-4.3/lib/* target/settings/debezium-3.8/lib
 jars cassandra org.apache.cassandra cassandra-all 4.1.10 5.0.9
 jars elasticsearch org.elasticsearch elasticsearch 8.19.21 9.0.8 9.1.9 9.2.4 9.5.3
 jars zookeeper org.apache.zookeeper zookeeper 3.9.7

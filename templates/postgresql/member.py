@@ -5,7 +5,7 @@ from pathlib import Path
 from urllib.error import HTTPError
 from urllib.request import HTTPSHandler, ProxyHandler, Request, build_opener
 
-import strict_mode
+import scram, strict_mode
 
 STACK = json.loads(Path(__file__).with_name("stack.json").read_text())
 NAME, SCOPE = os.environ["POD_NAME"], os.environ["PATRONI_SCOPE"]
@@ -40,7 +40,7 @@ def read_secrets():
     return passwords, {Path(file).name: Path(file).read_text() for file in STACK["certificate"]}
 
 
-def configure(passwords, certificate, is_held):
+def configure(passwords, certificate, is_held, bootstraps=False):
     # Copies, because PostgreSQL refuses a key that others can read.
     for name, text in certificate.items():
         write(RUN / name, text)
@@ -52,6 +52,8 @@ def configure(passwords, certificate, is_held):
         # initdb does not read the server's parameters, and would try the node's huge pages. Its option came with 16.
         pages = [{"set": "huge_pages=off"}] if "--set" in run("initdb", "--help").stdout else []
         config["bootstrap"] = {"dcs": shared, "initdb": [{"encoding": "UTF8"}, "data-checksums", *pages]}
+        # Patroni removes its own variables from the environment.
+        config["bootstrap"]["post_bootstrap"] = "env PATRONI_SCOPE=%s python3 %s set-passwords" % (SCOPE, __file__)
     # Patroni never runs initdb with this tag, and still copies a primary. It reads bootstrap.dcs only at its start.
     config["tags"] = {"nofailover": is_held}
     both = hashlib.sha256((passwords["postgres"] + "\n" + passwords["standby"]).encode()).hexdigest()
@@ -61,10 +63,12 @@ def configure(passwords, certificate, is_held):
         "authentication": {"username": "patroni", "password": both},
     }
     roles = {"superuser": "postgres", "replication": "standby", "rewind": "standby"}
+    # After initdb, Patroni would send each password that it knows to the server in plaintext.
+    known = {} if bootstraps else {role: {"password": password} for role, password in passwords.items()}
     config["postgresql"].update(
         data_dir=str(DATA),
         connect_address=address + ":5432",
-        authentication={use: {"username": role, "password": passwords[role]} for use, role in roles.items()},
+        authentication={use: {"username": role, **known.get(role, {})} for use, role in roles.items()},
     )
     write(CONFIG, json.dumps(@{config}, ensure_ascii=False))
 
@@ -76,8 +80,7 @@ def share(settings):
 
 def sql(script, **values):
     """Values reach psql as variables, which it quotes. No log shows the statements, and none waits for a replica."""
-    quiet = ("log_statement=none log_min_error_statement=panic log_min_duration_statement=-1 pgaudit.log=none"
-             " pg_stat_statements.track_utility=off synchronous_commit=local lock_timeout=5s search_path=pg_catalog")
+    quiet = "log_min_messages=panic pg_stat_statements.track_utility=off synchronous_commit=local lock_timeout=5s search_path=pg_catalog"
     script = "".join("\\getenv %s %s\n" % (name, name) for name in values) + script
     done = run("psql", "-Xq", "-v", "ON_ERROR_STOP=1", "-v", "VERBOSITY=terse", "postgres", text=script,
                PGOPTIONS=NO_TIMEOUTS + " ".join("-c " + each for each in quiet.split()), **values)
@@ -85,10 +88,14 @@ def sql(script, **values):
         raise RuntimeError(done.stderr.strip())
 
 
-def provide(passwords):
+def set_passwords(passwords: dict[str, str]) -> None:
     for role, password in passwords.items():
         sql("""SELECT format('CREATE ROLE %I LOGIN', :'role') WHERE :'role' NOT IN (SELECT rolname FROM pg_roles) \\gexec
-            ALTER ROLE :"role" PASSWORD :'password';""", role=role, password=password)
+            ALTER ROLE :"role" PASSWORD :'verifier';""", role=role, verifier=scram.verifier(password))
+
+
+def provide(passwords):
+    set_passwords(passwords)
     # The functions are those that pg_rewind calls.
     sql("""ALTER ROLE standby REPLICATION;
         GRANT CONNECT ON DATABASE postgres TO standby;
@@ -197,7 +204,7 @@ def awaits_primary():
 class Watcher:
     def __init__(self, pid, secrets, is_shared, gate, is_held):
         self.pid, self.secrets, self.is_shared = pid, secrets, is_shared
-        self.gate, self.is_held = gate, is_held
+        self.gate, self.is_held, self.bootstraps = gate, is_held, False
         self.provided, self.next_look = None, 0
         self.patroni = build_opener(ProxyHandler({})@{tls-handler})
 
@@ -216,17 +223,19 @@ class Watcher:
         try:
             status = self.get("/primary")
             is_primary = True
-        except HTTPError:
-            is_primary = False
+        except HTTPError as answer:
+            status, is_primary = json.load(answer), False
         except OSError:
             return
         secrets, is_held = read_secrets(), self.gate.holds() or awaits_primary()
         if secrets != self.secrets:
             say("a Secret has changed")
-        if (secrets, is_held) != (self.secrets, self.is_held):
-            configure(*secrets, is_held)
+        # It lasts from the opening of the gate until a member holds the leader lock.
+        bootstraps = (self.gate.is_active or self.bootstraps) and not is_held and status.get("cluster_unlocked", False)
+        if (secrets, is_held, bootstraps) != (self.secrets, self.is_held, self.bootstraps):
+            configure(*secrets, is_held, bootstraps)
             os.kill(self.pid, signal.SIGHUP)
-            self.secrets, self.is_held = secrets, is_held
+            self.secrets, self.is_held, self.bootstraps = secrets, is_held, bootstraps
         if not is_primary:
             self.provided, self.next_look = None, 0
             return
@@ -325,4 +334,7 @@ def main():
         attempt(watcher.watch)
 
 
-main()
+if sys.argv[1:2] == ["set-passwords"]:
+    set_passwords(read_secrets()[0])
+else:
+    main()

@@ -1,8 +1,5 @@
 """Makes the roles, databases, privileges and extensions match state.json. It changes only what differs, and drops nothing."""
 
-import base64
-import hashlib
-import hmac
 import json
 import os
 import shlex
@@ -13,6 +10,8 @@ import time
 from pathlib import Path
 from typing import Any
 
+import scram
+
 STATE = Path(__file__).with_name("state.json")
 # The comment on each role that this program created. It changes no other role.
 MARK = "managed by statefulstack"
@@ -20,8 +19,8 @@ MARK = "managed by statefulstack"
 CLOSED = "statefulstack:closed"
 # Database owners can set other defaults, or define functions with the names of built-in ones. No log shows a statement.
 SESSION = (
-    "search_path=pg_catalog role=none default_transaction_read_only=off lock_timeout=5s log_statement=none"
-    " log_min_error_statement=panic log_min_duration_statement=-1 pgaudit.log=none pg_stat_statements.track_utility=off"
+    "search_path=pg_catalog role=none default_transaction_read_only=off lock_timeout=5s"
+    " log_min_messages=panic pg_stat_statements.track_utility=off"
 )
 NO_TIMEOUTS = subprocess.check_output(["sh", "-c", """@{no-timeouts}"""], text=True)
 # The variables of the Job have the address. A dead node closes no connection.
@@ -68,22 +67,6 @@ def in_shell(statement: str) -> str:
 
 def read_secret(path: str) -> str:
     return Path(path).read_bytes().decode().rstrip("\r\n")
-
-
-def scram(password: str, salt: bytes, iterations: int) -> str:
-    """Returns what PostgreSQL stores for a password: RFC 5803."""
-    salted = hashlib.pbkdf2_hmac("sha256", password.encode(), salt, iterations)
-    stored = hashlib.sha256(hmac.digest(salted, b"Client Key", "sha256")).digest()
-    parts = [base64.b64encode(part).decode() for part in (salt, stored, hmac.digest(salted, b"Server Key", "sha256"))]
-    return f"SCRAM-SHA-256${iterations}:{parts[0]}${parts[1]}:{parts[2]}"
-
-
-def has_password(role: dict[str, Any], password: str) -> bool:
-    stored: str = role["rolpassword"] or ""
-    if not stored.startswith("SCRAM-SHA-256$"):
-        return False
-    iterations, salt = stored.split("$")[1].split(":")
-    return stored == scram(password, base64.b64decode(salt), int(iterations))
 
 
 def are_locale(names: set[str], locale: str) -> bool:
@@ -319,10 +302,8 @@ class Reconciler:
         role, password = self.roles[user], read_secret(password_file)
         if not password or "\0" in password:
             self.report("error", f"the password of {user} is empty or has a null byte", "put another into its Secret")
-        elif not role["rolcanlogin"] or not has_password(role, password):
-            # Only the server knows how it normalizes other characters.
-            value = scram(password, os.urandom(16), 4096) if password.isascii() else password
-            self.psql(f"ALTER ROLE {name(user)} LOGIN PASSWORD {literal(value)}")
+        elif not role["rolcanlogin"] or not scram.matches(role["rolpassword"] or "", password):
+            self.psql(f"ALTER ROLE {name(user)} LOGIN PASSWORD {literal(scram.verifier(password))}")
             print("enabled the user", user, "with the password in its Secret")
 
     def act_as_owner(self, user: str, login: dict[str, Any]) -> None:

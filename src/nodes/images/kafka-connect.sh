@@ -9,9 +9,9 @@ download() {
 }
 
 mkdir -p debezium/kafka/connect files/plugin/lib
-download io.debezium:debezium-connector-postgres:3.7.1.Final:tar.gz:plugin
+download io.debezium:debezium-connector-postgres:3.8.0.Final:tar.gz:plugin
 tar --no-same-owner -C debezium/kafka/connect -xf "$downloaded"/*.tar.gz
-image quay.io/debezium/connect:3.7.1.Final '"Env":["PATH='"${path:?}"'"]' base debezium
+image quay.io/debezium/connect:3.8.0.Final '"Env":["PATH='"${path:?}"'"]' base debezium
 
 download org.apache.kafka:connect-file:4.3.1
 cp "$downloaded"/*.jar files/plugin/lib

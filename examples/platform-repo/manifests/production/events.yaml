@@ -529,7 +529,7 @@ metadata:
     app.kubernetes.io/version: "4.4.0"
     team: platform
   annotations:
-    statefulstack.dev/description: format=1 stack=events system=kafka namespace=production name=events domain=cluster.local container=kafka image=kafka volume=data
+    statefulstack.dev/description: format=1 stack=events system=kafka namespace=production name=events domain=cluster.local container=kafka image=kafka volume=data probe=busybox:1.37.0-musl
     statefulstack.dev/environment: production
 spec:
   replicas: 3
@@ -793,13 +793,21 @@ metadata:
     app.kubernetes.io/name: kafka
     team: platform
   annotations:
-    statefulstack.dev/description: format=1 stack=events system=kafka namespace=production
+    statefulstack.dev/description: format=1 stack=events system=kafka namespace=production clients=namespace
     statefulstack.dev/environment: production
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 9092
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: events
+          app.kubernetes.io/name: kafka
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 9091

@@ -529,7 +529,7 @@ metadata:
     app.kubernetes.io/version: "4.4.0"
     team: platform
   annotations:
-    statefulstack.dev/description: format=1 stack=events system=kafka namespace=staging name=events domain=cluster.local container=kafka image=kafka volume=data
+    statefulstack.dev/description: format=1 stack=events system=kafka namespace=staging name=events domain=cluster.local container=kafka image=kafka volume=data probe=busybox:1.37.0-musl
     statefulstack.dev/environment: staging
 spec:
   replicas: 1
@@ -748,13 +748,21 @@ metadata:
     app.kubernetes.io/name: kafka
     team: platform
   annotations:
-    statefulstack.dev/description: format=1 stack=events system=kafka namespace=staging
+    statefulstack.dev/description: format=1 stack=events system=kafka namespace=staging clients=namespace
     statefulstack.dev/environment: staging
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 9092
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: events
+          app.kubernetes.io/name: kafka
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: staging
   - ports:
     - protocol: TCP
       port: 9091

@@ -645,7 +645,7 @@ metadata:
     team: shop
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/description: format=1 stack=orders system=cassandra namespace=staging name=orders domain=cluster.local container=cassandra image=cassandra volume=data
+    statefulstack.dev/description: format=1 stack=orders system=cassandra namespace=staging name=orders domain=cluster.local container=cassandra image=cassandra volume=data probe=busybox:1.37.0-musl
     statefulstack.dev/environment: staging
 spec:
   replicas: 1
@@ -912,13 +912,21 @@ metadata:
     app.kubernetes.io/name: cassandra
     team: shop
   annotations:
-    statefulstack.dev/description: format=1 stack=orders system=cassandra namespace=staging
+    statefulstack.dev/description: format=1 stack=orders system=cassandra namespace=staging clients=namespace
     statefulstack.dev/environment: staging
 spec:
   ingress:
   - ports:
     - protocol: TCP
       port: 9042
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: orders
+          app.kubernetes.io/name: cassandra
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: staging
   - ports:
     - protocol: TCP
       port: 7000

@@ -33,6 +33,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The plan for a change: what Kubernetes will do when new manifests are applied over old ones, and how to apply them safely. */
@@ -229,6 +230,21 @@ public final class Change {
         });
         return new Change(
                 adapted, applied, manifests, leftAlone, hint, applier, skippedFiles, redactor, shell.context(), stacks);
+    }
+
+    /** Returns the plan with verdicts that say more. */
+    Change withVerdicts(UnaryOperator<Verdict> completed) {
+        return new Change(
+                verdicts.stream().map(completed).toList(),
+                applied,
+                manifests,
+                leftAlone,
+                hint,
+                applier,
+                skippedFiles,
+                redactor,
+                shell.context(),
+                stacks);
     }
 
     /** Returns the plan without some verdicts that have no steps. */

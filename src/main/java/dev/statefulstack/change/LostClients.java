@@ -1,8 +1,11 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.manifest.Description;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.IngressPolicy;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.internal.text.values.IpAddresses;
 import dev.statefulstack.tree.MapNode;
@@ -13,6 +16,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reports the clients that a changed NetworkPolicy or load balancer no longer admits. */
@@ -22,10 +27,29 @@ final class LostClients {
             "their connections time out, unless something outside these manifests admits them",
             "statefulstack");
 
+    static final Rule CLOSES = Rule.warning(
+            "network-closes-by-default",
+            "pods in other namespaces could connect until now, and their connections will time out",
+            "statefulstack");
+
     /** Traffic that a policy allows. A null peer is anywhere, and a null port is all ports. */
     private record Access(@Nullable MapNode peer, @Nullable MapNode port) {}
 
+    private static final String EVERY_CLIENT = "every client on ";
+
     private LostClients() {}
+
+    /** @param namespaces those of the known clients that the policy blocks */
+    static String fix(Document policy, List<String> namespaces) {
+        String calls = Stream.concat(Stream.of(policy.namespace()), namespaces.stream())
+                .distinct()
+                .map(namespace -> ".clientsFrom(\"" + namespace + "\")")
+                .collect(Collectors.joining());
+        return "name the clients of " + policy.stack() + ": " + calls
+                + (namespaces.isEmpty() ? ".clientsFrom(namespace)" : "")
+                + ", and Prometheus with .monitoring(...). Or keep the former access with .clientsFromAnywhere(). If no other pod connects,"
+                + " use apply --accept-risk " + CLOSES.id();
+    }
 
     static void check(Versions versions, Verdicts verdicts) {
         // A stack names its address ranges in both objects.
@@ -33,6 +57,9 @@ final class LostClients {
         for (Pair pair : versions.pairs()) {
             Document before = pair.before();
             Document after = pair.after();
+            if (before == null && after != null && isFirstPolicy(after, versions)) {
+                reportClosing(pair, "any port", verdicts);
+            }
             if (before == null || after == null) {
                 continue;
             }
@@ -42,11 +69,61 @@ final class LostClients {
                         case "Service" -> ofLoadBalancer(before, after);
                         default -> List.<String>of();
                     });
+            List<String> open =
+                    lost.stream().filter(each -> each.startsWith(EVERY_CLIENT)).toList();
+            if (!open.isEmpty() && closesByDefault(before, after, open)) {
+                lost.removeAll(open);
+                reportClosing(
+                        pair,
+                        open.stream()
+                                .map(each -> each.substring(EVERY_CLIENT.length()))
+                                .distinct()
+                                .collect(Collectors.joining(", ")),
+                        verdicts);
+            }
             lost.removeIf(clients -> !reported.add(List.of(after.stackId(), clients)));
             if (!lost.isEmpty()) {
                 verdicts.add(Effect.IN_PLACE, LOST, pair.spot(), "no longer admits " + String.join("; ", lost));
             }
         }
+    }
+
+    /** A user who closes a client port in the same change has decided who connects. */
+    private static boolean closesByDefault(Document before, Document after, List<String> open) {
+        Description.NetworkFacts facts = after.description().network();
+        return facts.hasDefaultClients()
+                || (before.isGenerated()
+                        && facts.metricsPorts().stream()
+                                .map(port -> EVERY_CLIENT + "port " + port)
+                                .toList()
+                                .containsAll(open));
+    }
+
+    /** Whether a default policy selects running pods that had none. */
+    private static boolean isFirstPolicy(Document policy, Versions versions) {
+        if (!policy.description().network().hasDefaultClients()) {
+            return false;
+        }
+        List<Document> former = versions.before().in(policy.namespace());
+        List<Map<String, String>> pods = versions
+                .before()
+                .selected(policy.namespace(), Nodes.strings(policy.root(), "spec", "podSelector", "matchLabels"))
+                .stream()
+                .map(Workload::podLabels)
+                .toList();
+        return !pods.isEmpty()
+                && former.stream()
+                        .noneMatch(each ->
+                                each.kind().equals("NetworkPolicy") && new IngressPolicy(each.root()).selects(pods));
+    }
+
+    private static void reportClosing(Pair policy, String ports, Verdicts verdicts) {
+        verdicts.add(
+                Effect.AT_RISK,
+                CLOSES,
+                policy.spot(),
+                "other namespaces can no longer connect on " + ports,
+                fix(policy.document(), List.of()));
     }
 
     private static List<String> ofLoadBalancer(Document before, Document after) {
@@ -86,7 +163,7 @@ final class LostClients {
                         || now.stream().anyMatch(each -> hasPort(each.port(), old.port()))
                         || now.stream().noneMatch(each -> hasPeer(each.peer(), old.peer(), after.namespace())))
                 .map(old -> old.peer() == null
-                        ? "every client on " + (old.port() == null ? "all ports" : PolicyChange.port(old.port()))
+                        ? EVERY_CLIENT + (old.port() == null ? "all ports" : PolicyChange.port(old.port()))
                         : old.peer().get("ipBlock") == null
                                 ? PolicyChange.peer(old.peer())
                                 : all(PolicyChange.peer(old.peer())))

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 record Capture(String database, List<String> tables) implements Purpose {
     static final String KIND = "capture";
     static final ConnectOptions.Plugin DEBEZIUM = new ConnectOptions.Plugin(
-            "debezium-postgres", "quay.io/debezium/connect:3.7.1.Final", "/kafka/connect/debezium-connector-postgres");
+            "debezium-postgres", "quay.io/debezium/connect:3.8.0.Final", "/kafka/connect/debezium-connector-postgres");
 
     /** Matches the settings that the Jobs depend on, or that would hide a gap. */
     static final String FIXED =

@@ -19,7 +19,7 @@ record ConnectSecurityMode(boolean acceptsHttp, boolean acceptsHttps, boolean ad
                 state != SecureState.SECURE,
                 state != SecureState.NONE,
                 state == SecureState.SWITCH || state == SecureState.SECURE,
-                settings.clientsSetting() != null);
+                settings.clientsSetting() != null || settings.anywhereSetting() != null);
     }
 
     /** Each port is named after its scheme. Whoever reaches one can read the workers' Secrets, so none is open by default. */

@@ -18,6 +18,7 @@ import dev.statefulstack.stack.Purpose;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Validates the workers and the servers that they use. */
 final class ConnectValidator extends ChecksBase {
@@ -44,8 +45,9 @@ final class ConnectValidator extends ChecksBase {
         new Connections(settings).check(report);
         JvmOptions.check(settings, report, "call .memory(size); the heap is half of it");
         reportNoEffect(settings.explicitStorage(), "workers keep their state in Kafka", "remove it");
-        refuseInSecureStack(
-                settings.clientsSetting(), "admits clients to the REST API, which accepts only workers and Jobs");
+        Stream.of(settings.clientsSetting(), settings.anywhereSetting())
+                .forEach(call -> refuseInSecureStack(
+                        call, "admits clients to the REST API, which accepts only workers and Jobs"));
         checkImage();
         settings.options().given(ConnectOptions.PLUGIN).forEach(this::checkPlugin);
         settings.options().given(ConnectOptions.SECRET_FILES).forEach(call -> secretName(call, call.get()));

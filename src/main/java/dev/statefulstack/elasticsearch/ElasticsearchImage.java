@@ -31,7 +31,15 @@ public final class ElasticsearchImage {
             .upgradePath("8.18", "9.0")
             .upgradePath("8.19", "9.1")
             // Only a third party reports the fixed JVM.
-            .advisory(Advisory.JVM_BASE64.fixedIn("9.5.7"));
+            .advisory(Advisory.JVM_BASE64.fixedIn("9.5.7"))
+            // CVEProject/cvelistV5 152eef09. The second one skips 9.0 to 9.2, so it has two rows.
+            .advisory(Advisory.of("CVE-2026-72636", "a search stops the node").fixedIn("8.19.20", "9.4.5"))
+            .advisory(Advisory.of("CVE-2026-72639", "a search stops the node")
+                    .since("8.19")
+                    .fixedIn("8.19.20"))
+            .advisory(Advisory.of("CVE-2026-72639", "a search stops the node")
+                    .since("9.3")
+                    .fixedIn("9.4.5", "9.5.1"));
 
     /** The oldest version whose settings and security defaults this package supports. */
     static final Version FIRST = RELEASES.first();

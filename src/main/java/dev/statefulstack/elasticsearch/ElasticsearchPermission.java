@@ -8,6 +8,9 @@ import dev.statefulstack.tree.Node;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The lists of a role's JSON. They are parsed and written again, so that the text cannot change the rest of the login's role. */
 final class ElasticsearchPermission extends PermissionBase {
@@ -15,6 +18,12 @@ final class ElasticsearchPermission extends PermissionBase {
             List.of("cluster", "indices", "applications", "run_as", "remote_indices", "remote_cluster");
     private static final List<String> OF_INDICES =
             List.of("names", "privileges", "field_security", "query", "allow_restricted_indices");
+
+    /** The actions that change users, or what they may do. */
+    private static final List<String> ADMINISTRATIVE = Stream.of(
+                    "user/put", "user/change_password", "role/put", "role/bulk_put", "role_mapping/put")
+            .map(action -> "cluster:admin/xpack/security/" + action)
+            .toList();
 
     private final Map<String, List<String>> lists = new TreeMap<>();
 
@@ -33,7 +42,7 @@ final class ElasticsearchPermission extends PermissionBase {
         }
         for (Node privilege : Nodes.items(role, "cluster")) {
             checkPrivilege(privilege);
-            if (Nodes.text(privilege).matches("all|manage_security")) {
+            if (managesSecurity(Nodes.text(privilege))) {
                 escalates("the cluster privilege " + Nodes.text(privilege));
             }
         }
@@ -41,6 +50,30 @@ final class ElasticsearchPermission extends PermissionBase {
         if (role.get("run_as") != null) {
             escalates("run_as");
         }
+    }
+
+    /** The server takes an action's name as a prefix, with the wildcards * and ?. Source: elastic/elasticsearch ClusterPrivilegeResolver. */
+    private static boolean managesSecurity(String privilege) {
+        if (!privilege.startsWith("cluster:")) {
+            return privilege.matches("all|manage_security");
+        }
+        return ADMINISTRATIVE.stream().anyMatch(action -> begins(action, privilege));
+    }
+
+    /** Matching each part as early as possible takes no backtracking. */
+    private static boolean begins(String action, String pattern) {
+        int at = 0;
+        String[] parts = pattern.split("\\*", -1);
+        for (int i = 0; i < parts.length; i++) {
+            Matcher part = Pattern.compile(Pattern.quote(parts[i]).replace("?", "\\E.\\Q"))
+                    .matcher(action)
+                    .region(at, action.length());
+            if (!(i == 0 ? part.lookingAt() : part.find())) {
+                return false;
+            }
+            at = part.end();
+        }
+        return true;
     }
 
     /** Returns the items of each list, as JSON in one line. */

@@ -1,6 +1,7 @@
 package dev.statefulstack.etcd;
 
 import dev.statefulstack.check.Report;
+import dev.statefulstack.check.Rule;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.KeyValue;
@@ -9,6 +10,11 @@ import dev.statefulstack.stack.Settings;
 
 /** Reports the options of an etcd stack that contradict {@code secure()}, or that need it. */
 final class EtcdSecurityValidator extends ChecksBase {
+    private static final Rule LOGGED = Rule.error(
+            "etcd-secret-logged",
+            "etcd logs every environment variable that begins with ETCD_, with its value",
+            "etcd-io/etcd pkg/flags/flag.go verifyEnv, setFlagFromEnv");
+
     EtcdSecurityValidator(Settings settings, Report report) {
         super(settings, report);
     }
@@ -22,6 +28,13 @@ final class EtcdSecurityValidator extends ChecksBase {
         }
         for (Setting<Env> setting : settings.envSettings()) {
             checkSetting(setting, setting.get().name());
+            if (setting.get().name().startsWith("ETCD_") && setting.get().source() instanceof Env.SecretKey) {
+                add(
+                        LOGGED,
+                        setting,
+                        "the value of the Secret would be in the log",
+                        "for the password of root, call .secure() and .adminPassword(secret, key). Otherwise, use another name");
+            }
         }
         for (Setting<KeyValue> setting : settings.options().given(EtcdConfig.OPTION)) {
             checkSetting(setting, Etcd.variable("--" + setting.get().key()));

@@ -246,7 +246,7 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
     @Override
     protected List<Rule> rules() {
         List<Rule> rules = new ArrayList<>(super.rules());
-        rules.addAll(Rule.in(EtcdConfigValidator.class, SettingRules.class));
+        rules.addAll(Rule.in(EtcdConfigValidator.class, EtcdSecurityValidator.class, SettingRules.class));
         return rules;
     }
 

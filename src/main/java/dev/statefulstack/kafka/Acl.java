@@ -58,7 +58,7 @@ public record Acl(boolean isPrefix, String operation, String type, String name) 
                                         "DESCRIBE",
                                         "DESCRIBE_CONFIGS")),
                         on(false, TRANSACTIONAL_ID, "*", "DESCRIBE"));
-            case ALL_KEYS, PERMISSION -> Stream.empty();
+            case ALL_KEYS, LIST_KEYS, PERMISSION -> Stream.empty();
         };
     }
 

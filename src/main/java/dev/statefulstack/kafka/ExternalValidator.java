@@ -12,7 +12,6 @@ import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.LoadBalancerRules;
-import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
 import java.util.List;
@@ -48,10 +47,13 @@ final class ExternalValidator extends ChecksBase {
             "apimachinery pkg/util/validation/validation.go");
     private static final Rule CLASS =
             Rule.fatal("kafka-external-class-illegal", "the API server rejects the Service", "statefulstack");
-    private static final Rule PLAINTEXT = Rule.warning(
+    private static final Rule NO_AUTHENTICATION = Rule.error(
             "kafka-external-plaintext",
-            "without authentication, anyone who can reach the address can read and write every topic; without TLS, anyone"
-                    + " on the network path can read the traffic",
+            "anyone who can reach the address can read and write every topic",
+            "Apache Kafka documentation: Security");
+    private static final Rule UNENCRYPTED = Rule.warning(
+            "kafka-external-unencrypted",
+            "anyone on the network path can read the traffic",
             "Apache Kafka documentation: Security");
 
     private static final Rule GATEWAY = Rule.fatal(
@@ -114,21 +116,20 @@ final class ExternalValidator extends ChecksBase {
         }
     }
 
+    /** The phases of {@code secure} keep the former listener. */
     private void security() {
-        Options options = settings.options();
-        boolean encrypts = settings.security().tlsSecret() != null;
-        boolean asks = options.find(KafkaOptions.CLIENT_CERTIFICATES) != null || Passwords.ofClients(settings) != null;
-        if (encrypts && asks) {
-            return;
+        Settings weakest = settings.security().state().isPhase() ? settings.withoutSecure() : settings;
+        boolean encrypts = weakest.security().tlsSecret() != null;
+        if (!KafkaState.authenticates(weakest)) {
+            add(
+                    NO_AUTHENTICATION,
+                    "the listener EXTERNAL "
+                            + (encrypts ? "does not authenticate clients" : "neither encrypts nor authenticates"),
+                    "call .secure(), or use .clientTls(secret) with .clientCertificates() or .scram(secret, users...); or restrict access with"
+                            + " a firewall, and call .allow(\"kafka-external-plaintext\", reason)");
+        } else if (!encrypts) {
+            add(UNENCRYPTED, "the listener EXTERNAL does not encrypt", "call .secure() or .clientTls(secret)");
         }
-        add(
-                PLAINTEXT,
-                "the listener EXTERNAL "
-                        + (encrypts || asks
-                                ? encrypts ? "does not authenticate clients" : "does not encrypt"
-                                : "neither encrypts nor authenticates"),
-                "call .secure(), or use .clientTls(secret) with .clientCertificates() or .scram(secret, users...); or restrict access with"
-                        + " a firewall, and call .allow(\"kafka-external-plaintext\", reason)");
     }
 
     private void gateway(ServiceModel.Gateway gateway) {

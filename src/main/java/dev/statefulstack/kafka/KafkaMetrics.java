@@ -95,8 +95,8 @@ public final class KafkaMetrics {
     }
 
     /**
-     * Restricts the metrics port to pods in this namespace, through the NetworkPolicy. Calls add up. Default: all
-     * namespaces. The metrics contain topic names.
+     * Restricts the metrics port to pods in this namespace, through the NetworkPolicy. Calls add up. Default: the
+     * stack's clients, and with a ServiceMonitor, the namespace {@code monitoring}. The metrics contain topic names.
      *
      * @param namespace the namespace of Prometheus, such as {@code monitoring}
      */

@@ -767,7 +767,7 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
 
     @Override
     protected boolean hasGrant(GrantKind kind) {
-        return kind != GrantKind.ALL_KEYS;
+        return kind != GrantKind.ALL_KEYS && kind != GrantKind.LIST_KEYS;
     }
 
     @Override
@@ -833,6 +833,11 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
     @Override
     protected boolean authenticates(Settings settings) {
         return KafkaState.authenticates(settings);
+    }
+
+    @Override
+    protected boolean enforcesGrants(Settings settings) {
+        return KafkaState.authenticates(settings) && KafkaState.hasAuthorizer(settings);
     }
 
     @Override

@@ -85,6 +85,14 @@ public final class Grant {
     }
 
     /**
+     * Allows listing the names of all keys and channels of Valkey or Redis, including those of other logins: {@code KEYS}, {@code SCAN},
+     * {@code RANDOMKEY}, {@code PUBSUB CHANNELS} and {@code CLIENT TRACKING}. A server's only login needs no grant for that.
+     */
+    public static Grant listKeys() {
+        return new Grant(GrantKind.LIST_KEYS, "");
+    }
+
+    /**
      * Adds a permission in the server's own form. Removing the grant revokes it.
      *
      * <ul>
@@ -115,7 +123,11 @@ public final class Grant {
 
     /** Returns whether it allows writing. A {@link #permission} counts as writing, because it may. */
     public boolean writes() {
-        return kind != GrantKind.READ && kind != GrantKind.READ_PREFIX && kind != GrantKind.OBSERVER && !isOfGroup();
+        return kind != GrantKind.READ
+                && kind != GrantKind.READ_PREFIX
+                && kind != GrantKind.OBSERVER
+                && kind != GrantKind.LIST_KEYS
+                && !isOfGroup();
     }
 
     /** Returns the name of the data; empty if the grant names none. */

@@ -44,7 +44,9 @@ public final class OptionValues {
                 : new PrometheusSettings(
                         prometheus.hasOperator,
                         Collections.unmodifiableMap(prometheus.labels),
-                        prometheus.namespaces.isEmpty() ? List.of("monitoring") : List.copyOf(prometheus.namespaces),
+                        prometheus.namespaces.isEmpty()
+                                ? List.of(PrometheusSettings.DEFAULT_NAMESPACE)
+                                : List.copyOf(prometheus.namespaces),
                         Collections.unmodifiableMap(prometheus.alertLabels),
                         List.copyOf(prometheus.disabledAlerts),
                         prometheus.hasDashboard);

@@ -25,6 +25,9 @@ final class MemberScripts {
                 .file(
                         Patroni.FOLDER + "strict_mode.py",
                         Template.load("postgresql/strict_mode.py").fill())
+                .file(
+                        Patroni.FOLDER + "scram.py",
+                        Template.load("postgresql/scram.py").fill())
                 .file(Patroni.FOLDER + "peers.py", peers(mode.membersUseTls()))
                 .file(
                         BEFORE_STOP,

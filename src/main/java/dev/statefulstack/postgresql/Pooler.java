@@ -136,6 +136,9 @@ record Pooler(Settings settings) {
     Map<String, String> tuning() {
         Map<String, String> all = new TreeMap<>();
         all.put("pool_mode", "transaction");
+        // Runs DISCARD ALL after each transaction. A lighter reset would leave the statements of PREPARE to the next
+        // client.
+        all.put("server_reset_query_always", "1");
         all.put(POOL_SIZE, "10");
         all.put("max_client_conn", "2000");
         // After a failover, the defaults would reject clients for 15 s, and wait minutes for a dead node.

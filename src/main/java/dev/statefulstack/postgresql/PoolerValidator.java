@@ -197,12 +197,15 @@ final class PoolerValidator extends ChecksBase {
             value(line, "[0-9]{1,9}(\\.[0-9]{1,6})?", "a number of seconds without a unit");
         } else if (known.contains(key)) {
             value(line, "[0-9]{1,9}", "a whole number without a unit");
+        } else if (key.equals("server_reset_query_always")) {
+            value(line, "[01]", "0 or 1");
         } else if (key.equals("pool_mode")) {
             value(line, "(?i)transaction|session|statement", "transaction, session or statement");
         } else if (key.matches("ignore_startup_parameters|track_extra_parameters")) {
             value(line, "[\\w., ]*", "parameter names, separated by commas");
         } else {
-            known.addAll(List.of("pool_mode", "ignore_startup_parameters", "track_extra_parameters"));
+            known.addAll(List.of(
+                    "pool_mode", "server_reset_query_always", "ignore_startup_parameters", "track_extra_parameters"));
             String meant = Nearest.to(key, known);
             add(
                     ILLEGAL,

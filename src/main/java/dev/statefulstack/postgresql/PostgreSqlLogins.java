@@ -104,6 +104,7 @@ final class PostgreSqlLogins {
         }
         Map<String, String> files = new TreeMap<>();
         files.put(PROGRAM, Template.load("postgresql/" + PROGRAM).fill(Timeouts.PLACEHOLDER, Timeouts.PRINT_OPTIONS));
+        files.put("scram.py", Template.load("postgresql/scram.py").fill());
         files.put(STATE, state());
         DesiredState logins = new DesiredState(
                 client(model.groups().getFirst()), files, List.of("python3", "-u", DesiredState.path(PROGRAM)));

@@ -20,7 +20,7 @@ public abstract class ApplicationBase<S extends ApplicationBase<S>> extends Proc
     private static final long DEFAULT_USER = 1000;
 
     protected ApplicationBase(Options options) {
-        super(options.orElse(ProcessOptions.USER, DEFAULT_USER));
+        super(NetworkAccess.openByDefault(options).orElse(ProcessOptions.USER, DEFAULT_USER));
     }
 
     /**

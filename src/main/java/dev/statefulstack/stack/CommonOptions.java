@@ -68,9 +68,20 @@ final class CommonOptions {
     static final Option<Boolean> BUDGET = Option.of("disruptionBudget");
     static final Option<Boolean> NETWORK_POLICY = Option.of("networkPolicy");
     static final Option<Client> CLIENTS = Option.of("clientsFrom");
+
+    /** False is recorded too, because it overrides the environment's value. */
+    static final Option<Boolean> CLIENTS_FROM_ANYWHERE = Option.of("clientsFromAnywhere");
+
+    /** The pods of the applications and workers that use a server. */
+    static final Option<Client> CLIENTS_OF_USES = Option.of("usedBy");
+
     static final Option<BitnamiRelease> RELEASE = Option.of("takesOver");
     static final Option<Issuer> ISSUER = Option.of("certificateFrom");
     static final Option<SecureState> SECURE = Option.of("secure");
+
+    /** Marks the stack as its clients see it during the first phase of {@code secure}. */
+    static final Option<Boolean> IN_FIRST_PHASE = Option.of("inFirstPhase");
+
     static final Option<ServerBase.Preparation> PREPARATION = Option.of("preparation");
     static final Option<Boolean> INSECURE = Option.of("insecure");
     static final Option<Env.SecretKey> TLS = Option.of("tls");

@@ -5,16 +5,22 @@ import dev.statefulstack.internal.model.manifest.Description;
 import dev.statefulstack.internal.model.resources.Images;
 import dev.statefulstack.internal.model.stack.BackupPaths;
 import dev.statefulstack.internal.model.stack.BackupSettings;
+import dev.statefulstack.internal.model.stack.Clients;
 import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.stack.Monitor;
 import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.stack.Storage;
 import dev.statefulstack.internal.model.stack.Task;
 import dev.statefulstack.internal.text.values.ImageReference;
+import dev.statefulstack.plan.Port;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -30,11 +36,19 @@ final class Descriptions {
 
     private final StackModel model;
     private final @Nullable BackupLocation backup;
+    private final String probeImage;
     private final IdentityHashMap<HasMetadata, Parts> workloads = new IdentityHashMap<>();
 
     /** Takes unedited objects, in which the server's container and the data volume come first. */
-    Descriptions(Settings settings, StackModel model, List<HasMetadata> resources) {
+    Descriptions(StackBase<?> stack, Settings settings, StackModel model, List<HasMetadata> resources) {
         this.model = model;
+        boolean reliesOnPolicy = SecurityValidator.lacksAuthentication(stack, settings)
+                && settings.insecureSetting() == null
+                && settings.hasNetworkPolicies()
+                && settings.anywhereSetting() == null
+                // An environment's option leaves the API of workers closed.
+                && (stack instanceof WorkerBase || !model.protection().clients().areAnywhere());
+        probeImage = reliesOnPolicy ? new ImageList(settings).pulled(Storage.Copy.BUSYBOX) : "";
         BackupSettings backups = settings.backup();
         // An environment's store also reaches the systems that take no backups.
         backup = backups == null || model.parts().tasks().stream().noneMatch(Task::isBackup)
@@ -82,11 +96,41 @@ final class Descriptions {
                         metadata.getNamespace(), model.target().namespace()),
                 isInDns ? Objects.requireNonNullElse(metadata.getName(), "") : "",
                 parts == null ? Description.PodFacts.NONE : facts(parts),
-                parts != null && parts.usesBackups() ? backup : null);
+                parts != null && parts.usesBackups() ? backup : null,
+                resource instanceof NetworkPolicy
+                        ? policyFacts(Objects.requireNonNullElse(metadata.getName(), ""))
+                        : new Description.NetworkFacts(
+                                resource instanceof StatefulSet ? probeImage : "", false, List.of()));
         Map<String, String> annotations =
                 new LinkedHashMap<>(Objects.requireNonNullElse(metadata.getAnnotations(), Collections.emptyMap()));
         annotations.put(Labels.DESCRIPTION, description.text());
         metadata.setAnnotations(annotations);
+    }
+
+    private Description.NetworkFacts policyFacts(String policy) {
+        Clients clients = model.protection().clients();
+        List<Port> ports = model.parts().safeguards().stream()
+                .filter(guard -> guard.name().equals(policy))
+                .flatMap(guard -> guard.ports().stream())
+                .toList();
+        boolean closesMetrics = !clients.opensMetrics()
+                && (!clients.isSecure() || !model.parts().monitors().isEmpty());
+        List<Port> metrics = new ArrayList<>(model.scrapedPorts(ports));
+        for (Monitor monitor : model.parts().monitors()) {
+            closesMetrics &= monitor.scrapers().isEmpty();
+            monitor.exporters().stream()
+                    .filter(each -> each.service(model.labels().stack()).name().equals(policy))
+                    .forEach(each -> metrics.add(each.port()));
+        }
+        return new Description.NetworkFacts(
+                "",
+                clients.scope() == Clients.Scope.NAMESPACE
+                        && !Port.withRole(ports, Port.Role.CLIENT).isEmpty(),
+                closesMetrics
+                        ? metrics.stream()
+                                .map(port -> Integer.toString(port.number()))
+                                .toList()
+                        : List.of());
     }
 
     private Description.PodFacts facts(Parts parts) {

@@ -250,6 +250,11 @@ public final class Environment {
                 CommonOptions.SECURE, phase == null ? null : SecureState.of(phase), CallSite.ofUser(), phase));
     }
 
+    /** Lets all pods of the Kubernetes cluster connect to every stack, unless the stack itself calls {@code clientsFrom} or {@code secure}. */
+    public Environment clientsFromAnywhere() {
+        return with(shared.set(CommonOptions.CLIENTS_FROM_ANYWHERE, true, CallSite.ofUser()));
+    }
+
     /**
      * Lets every stack that {@linkplain SupportsWriteLoss has the choice} lose acknowledged writes in a failure, in return for speed or a
      * quicker failover. The other stacks are unchanged.

@@ -77,6 +77,7 @@ public final class Environments {
         }
         List<Finding> found = new ArrayList<>(References.check(environments, areAll));
         found.addAll(SharedObjects.check(environments));
+        found.addAll(SecretCollisions.check(environments));
         found.addAll(MissingNamespaces.check(environments));
         found.addAll(BackupCoverage.check(stacks));
         found.addAll(ConfigReaders.check(stacks.values()));

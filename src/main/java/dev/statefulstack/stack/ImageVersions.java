@@ -63,14 +63,16 @@ public record ImageVersions(String system, Rules rules, Releases known) {
         Releases.Series series = known.of(version);
         ImageReference given = settings.imageReference();
         // Other distributions of the system have their own support dates.
-        if (series != null
-                && series.isOver()
+        Releases.Series oldest = known.series().getFirst();
+        if ((series == null ? !version.isAtLeast(oldest.newest()) : series.isOver())
                 && given != null
                 && given.lastSegment().equals(known.name())) {
             report.add(settings.finding(
                     END_OF_LIFE,
                     image,
-                    system + " " + series + " reached its end of life on " + series.until(),
+                    series == null
+                            ? system + " " + version + " has reached its end of life: it is older than " + oldest
+                            : system + " " + series + " reached its end of life on " + series.until(),
                     "upgrade to " + known.newest()
                             + "; statefulstack plan OLD NEW prints the steps. If you have extended support, call"
                             + " .allow(\"" + END_OF_LIFE.id() + "\", reason)"));

@@ -51,6 +51,7 @@ public final class KnownRules {
                 Allow.class,
                 References.class,
                 SharedObjects.class,
+                SecretCollisions.class,
                 MissingNamespaces.class));
         rules.addAll(Rule.in(
                 AmountRules.class,

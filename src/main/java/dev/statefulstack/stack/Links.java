@@ -5,10 +5,12 @@ import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.manifest.ConfigNames;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.IngressPolicy;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.ServiceDocument;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.model.stack.Client;
+import dev.statefulstack.internal.model.stack.Clients;
 import dev.statefulstack.internal.model.stack.SecureState;
 import dev.statefulstack.internal.model.stack.Storage;
 import dev.statefulstack.plan.ClientView;
@@ -54,6 +56,9 @@ public final class Links {
     /** The ConfigMaps that its pods read and its manifests lack. */
     private final Set<String> foreignConfigMaps = new TreeSet<>();
 
+    /** The Secrets whose names come from the stack's name. */
+    private final Set<String> derivedSecrets;
+
     Links(AnyStack stack, List<Document> documents, String line) {
         this.stack = stack;
         this.line = line;
@@ -81,6 +86,11 @@ public final class Links {
         named = new ServiceReferences(roots);
         named.full().removeAll(services);
         addConfigMaps(documents);
+        derivedSecrets = SecretCollisions.derivedBy(stack, documents);
+    }
+
+    Set<String> derivedSecrets() {
+        return derivedSecrets;
     }
 
     private void addConfigMaps(List<Document> documents) {
@@ -168,11 +178,12 @@ public final class Links {
         if (!(stack instanceof StackBase<?> ours) || !ours.options().get(CommonOptions.NETWORK_POLICY)) {
             return true;
         }
-        List<Client> admitted = ours.options().values(CommonOptions.CLIENTS);
-        return (admitted.isEmpty() && ours.options().find(CommonOptions.SECURE) != SecureState.SECURE)
-                || admitted.stream().anyMatch(client -> isOne(client, caller))
+        Clients admitted = NetworkAccess.of(ours.options());
+        return admitted.areAnywhere()
+                || admitted.pods().stream().anyMatch(client -> isOne(client, caller))
                 || (!caller.pods().isEmpty() && isOne(StackBase.client(stack), caller))
-                || custom.stream().anyMatch(policy -> policy.admits(caller, pods));
+                || custom.stream()
+                        .anyMatch(policy -> policy.admits(caller.namespace(), caller.pods(), caller.ports(), pods));
     }
 
     /** A caller with unknown pods matches any labels. */

@@ -148,6 +148,10 @@ public final class Manifests {
             for (MapNode container : workload.allContainers()) {
                 images.add(Nodes.text(container, "image"));
             }
+            String probe = workload.document().description().network().probeImage();
+            if (!probe.isEmpty()) {
+                images.add(probe);
+            }
         }
         return images;
     }

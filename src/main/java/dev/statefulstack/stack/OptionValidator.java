@@ -520,10 +520,12 @@ final class OptionValidator extends ChecksBase {
                         LABEL_GRAMMAR);
             }
         }
-        if (!settings.hasNetworkPolicies()) {
+        if (!settings.hasNetworkPolicies() || settings.anywhereSetting() != null) {
             reportNoEffect(
                     options.setting(CommonOptions.CLIENTS),
-                    "it needs the NetworkPolicy, which .withoutNetworkPolicy() omits",
+                    settings.hasNetworkPolicies()
+                            ? ".clientsFromAnywhere() admits all pods"
+                            : "it needs the NetworkPolicy, which .withoutNetworkPolicy() omits",
                     "remove one of the two calls");
         }
     }

@@ -74,7 +74,7 @@ record Pipeline(
         List<HasMetadata> resources = ResourceFactory.build(model);
         Autoscaled.applyTo(resources, settings);
         new StorageClassValidator(settings, report).run(resources);
-        Descriptions descriptions = new Descriptions(settings, model, resources);
+        Descriptions descriptions = new Descriptions(stack, settings, model, resources);
         Edits edits = new Edits(settings, report);
         FluxSubstitution flux = new FluxSubstitution(settings, resources, edits, report);
         edits.apply(resources);
@@ -97,6 +97,7 @@ record Pipeline(
         Inventory all = new Inventory(documents, settings.kubernetesVersion());
         GeneralChecks.run(all);
         ImageListValidator.checkAllPinned(settings, documents, report);
+        SecurityValidator.checkEdited(stack, settings, model, documents, report);
         PodValidator.check(stack, settings, all.workloads(), report);
         if (allFindings
                 || stack.runsCustomImage()

@@ -2,17 +2,17 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.stack.Login;
-import dev.statefulstack.internal.model.stack.Safeguards;
 import dev.statefulstack.internal.model.stack.SecureState;
 import dev.statefulstack.internal.model.stack.Security;
 import dev.statefulstack.internal.model.stack.ServiceModel;
 import dev.statefulstack.internal.model.stack.StackModel;
 import dev.statefulstack.internal.text.values.Names;
+import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.Port;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 
 /** Validates {@code secure()}, {@code insecure()} and the logins. */
 final class SecurityValidator extends ChecksBase {
@@ -32,8 +32,10 @@ final class SecurityValidator extends ChecksBase {
             "secure-incomplete",
             "during a phase, the servers and the NetworkPolicy still admit the clients that they admitted before",
             "statefulstack");
-    private static final Rule NO_AUTHENTICATION =
-            Rule.info("login-without-authentication", "a server without authentication has no users", "statefulstack");
+    private static final Rule NO_AUTHENTICATION = Rule.error(
+            "login-without-authentication",
+            "every client that reaches the server can read, change and delete all data, whatever it was granted",
+            "statefulstack");
 
     private static final Rule OPEN = Rule.info(
             "server-without-authentication",
@@ -41,8 +43,13 @@ final class SecurityValidator extends ChecksBase {
             "statefulstack");
     private static final Rule PORTS_STAY_OPEN = Rule.info(
             "port-open-despite-clients",
-            ".clientsFrom restricts only the client ports inside the Kubernetes cluster",
+            "a NetworkPolicy cannot tell the external clients from pods",
             "Kubernetes documentation: Network Policies");
+
+    private static final Rule PUBLISHED = Rule.error(
+            "external-without-authentication",
+            "anyone who reaches the address can read, change and delete all data",
+            "statefulstack");
 
     private final Options options;
 
@@ -93,33 +100,50 @@ final class SecurityValidator extends ChecksBase {
     }
 
     private void openPorts(StackModel model) {
-        if (model.protection().clients().isEmpty() || !model.protection().networkPolicies()) {
+        if (model.protection().clients().areAnywhere() || !model.protection().networkPolicies()) {
             return;
         }
-        Set<Integer> metrics = new TreeSet<>();
-        for (Safeguards guard :
-                model.parts().monitors().isEmpty() ? model.parts().safeguards() : List.<Safeguards>of()) {
-            model.scrapedPorts(guard.ports()).forEach(port -> metrics.add(port.number()));
+        model.parts().services().stream()
+                .filter(service -> service.kind() == ServiceModel.Kind.EXTERNAL)
+                .flatMap(service -> service.ports().stream())
+                .map(Port::number)
+                .distinct()
+                .forEach(port -> add(
+                        PORTS_STAY_OPEN,
+                        options.setting(CommonOptions.CLIENTS),
+                        "all pods can still reach the external port " + port + ", which serves the same data",
+                        "require authentication on it, for example with .secure()"));
+    }
+
+    /** Returns whether clients need no authentication on some port, as they do during the phases of {@code secure}. */
+    static boolean lacksAuthentication(StackBase<?> stack, Settings settings) {
+        return settings.security().state() != SecureState.SECURE
+                && (stack instanceof ServerBase<?> server
+                        ? !server.authenticates(settings.withoutSecure())
+                        : stack instanceof WorkerBase);
+    }
+
+    /** Reports the Services that an edit has published, if the server has no authentication. */
+    static void checkEdited(
+            StackBase<?> stack, Settings settings, StackModel model, List<Document> documents, Report report) {
+        if (!lacksAuthentication(stack, settings)) {
+            return;
         }
-        Set<Integer> external = new TreeSet<>();
-        for (ServiceModel service : model.parts().services()) {
-            for (Port port : service.kind() == ServiceModel.Kind.EXTERNAL ? service.ports() : List.<Port>of()) {
-                external.add(port.number());
+        List<String> external = model.parts().services().stream()
+                .filter(service -> service.kind() == ServiceModel.Kind.EXTERNAL)
+                .map(ServiceModel::name)
+                .toList();
+        for (Document each : documents) {
+            if (each.kind().equals("Service")
+                    && !external.contains(each.name())
+                    && (Nodes.text(each.root(), "spec", "type").matches("LoadBalancer|NodePort")
+                            || !Nodes.items(each.root(), "spec", "externalIPs").isEmpty())) {
+                each.report(
+                        PUBLISHED,
+                        "spec",
+                        "the Service publishes a server without authentication",
+                        "call .secure() on the stack or its environment, or remove the edit");
             }
-        }
-        for (int port : metrics) {
-            add(
-                    PORTS_STAY_OPEN,
-                    options.setting(CommonOptions.CLIENTS),
-                    "all pods can still reach the metrics port " + port,
-                    "call .monitoring(...), which admits only Prometheus, or .secure()");
-        }
-        for (int port : external) {
-            add(
-                    PORTS_STAY_OPEN,
-                    options.setting(CommonOptions.CLIENTS),
-                    "all pods can still reach the external port " + port + ", which serves the same data",
-                    "require authentication on it, for example with .secure()");
         }
     }
 
@@ -144,6 +168,7 @@ final class SecurityValidator extends ChecksBase {
 
     private boolean isUnreachable() {
         return options.setting(CommonOptions.CLIENTS) == null
+                && !NetworkAccess.of(options).areAnywhere()
                 && !Port.withRole(options.values(ProcessOptions.PORT), Port.Role.CLIENT)
                         .isEmpty();
     }
@@ -169,14 +194,34 @@ final class SecurityValidator extends ChecksBase {
                                     ? "call .login(name) on the application with"
                                     : "use")
                             + " another name, such as \"" + name + "-app\"");
-        } else if (!server.authenticates(settings)
-                && !settings.security().state().isPhase()
-                && !setting.isCallOf(CommonOptions.LOGIN_OF_APPLICATION)) {
+        } else if (!settings.security().state().isPhase()
+                && options.find(CommonOptions.IN_FIRST_PHASE) == null
+                && settings.insecureSetting() == null
+                && !settings.isDevelopment()) {
+            checkEnforced(server, setting);
+        }
+    }
+
+    /** The arguments have only the user's own grants. A plain {@code uses} asks for no limit, and a worker derives its grants. */
+    private void checkEnforced(ServerBase<?> server, Setting<Login> setting) {
+        String fix = "call .secure() on the stack " + settings.name()
+                + " or its environment, or .insecure() on the stack if all its clients may do everything";
+        Object grant = setting.arguments().stream()
+                .filter(Grant.class::isInstance)
+                .findFirst()
+                .orElse(null);
+        if (grant != null && !server.enforcesGrants(settings)) {
             add(
                     NO_AUTHENTICATION,
                     setting,
-                    "the login '" + name + "' is not created, because the stack has no authentication",
-                    "call .secure() on the stack or its environment");
+                    "nothing enforces " + grant + " of " + setting.get().name(),
+                    fix);
+        } else if (!server.authenticates(settings) && !setting.isCallOf(CommonOptions.LOGIN_OF_APPLICATION)) {
+            add(
+                    NO_AUTHENTICATION,
+                    setting,
+                    "the login '" + setting.get().name() + "' is not created, because the stack has no authentication",
+                    fix);
         }
     }
 }

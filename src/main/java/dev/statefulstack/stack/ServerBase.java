@@ -78,6 +78,11 @@ public abstract class ServerBase<S extends ServerBase<S>> extends BuiltInBase<S>
         return settings.security().hasSecureCredentials();
     }
 
+    /** Returns whether the servers limit each login to its data and its grants. */
+    protected boolean enforcesGrants(Settings settings) {
+        return authenticates(settings);
+    }
+
     /** Returns the content that a Job maintains in the servers, given the model of their pods; null if there is none. */
     protected @Nullable DesiredState desiredState(Settings settings, StackModel model) {
         return null;
@@ -296,7 +301,7 @@ public abstract class ServerBase<S extends ServerBase<S>> extends BuiltInBase<S>
         return unset(CommonOptions.LOGIN, name, "withoutLogin");
     }
 
-    /** Declares that the servers need no authentication, which silences the info about it. The manifests do not change. */
+    /** Declares that the servers need no authentication. It opens no NetworkPolicy. */
     public S insecure() {
         return record(CommonOptions.INSECURE, true);
     }

@@ -183,6 +183,12 @@ public final class Settings {
         return options.setting(CommonOptions.CLIENTS);
     }
 
+    /** Returns the stack's own call of {@code clientsFromAnywhere}; null if there is none. */
+    public @Nullable Setting<?> anywhereSetting() {
+        Setting<Boolean> call = options.setting(CommonOptions.CLIENTS_FROM_ANYWHERE);
+        return call != null && call.get() && !call.isShared() ? call : null;
+    }
+
     public @Nullable Setting<?> insecureSetting() {
         return options.setting(CommonOptions.INSECURE);
     }
@@ -327,8 +333,7 @@ public final class Settings {
         StackModel.Protection protection = new StackModel.Protection(
                 options.get(CommonOptions.BUDGET),
                 options.get(CommonOptions.NETWORK_POLICY),
-                options.values(CommonOptions.CLIENTS),
-                security().state() == SecureState.SECURE);
+                NetworkAccess.of(options));
         return new StackModel(target(), labels, placement, protection, parts);
     }
 

@@ -496,8 +496,8 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
     }
 
     /**
-     * Allows client connections from all pods in this namespace. Calls add up, and the NetworkPolicy blocks all other pods except the
-     * stack's own. Default: all pods can connect. External clients are not affected.
+     * Allows client connections from all pods in this namespace. Calls add up, and replace the default: the stack's own namespace, or
+     * all pods for an application. The applications that use the stack, and its external clients, can always connect.
      */
     public S clientsFrom(String namespace) {
         return put(CommonOptions.CLIENTS, namespace == null ? null : Client.of(namespace), namespace);
@@ -523,9 +523,18 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
         return put(CommonOptions.CLIENTS, stack == null ? null : client(stack), stack);
     }
 
+    /** Allows client connections from all pods of the Kubernetes cluster. */
+    public S clientsFromAnywhere() {
+        return record(CommonOptions.CLIENTS_FROM_ANYWHERE, true);
+    }
+
+    /** Undoes {@link #clientsFromAnywhere}, also that of the stack's environment. */
+    public S withoutClientsFromAnywhere() {
+        return record(CommonOptions.CLIENTS_FROM_ANYWHERE.called("withoutClientsFromAnywhere"), false);
+    }
+
     /**
-     * Removes all clients in this namespace that {@link #clientsFrom} added. If none is left, all pods can connect again, unless
-     * the stack is secure.
+     * Removes all clients in this namespace that {@link #clientsFrom} added. If none is left, the default applies again.
      */
     public S withoutClientsFrom(String namespace) {
         return unsetMatching(
@@ -716,7 +725,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
     /** Returns the stack as its clients use it: until {@link Phase#SWITCH}, they connect as they did without {@code secure}. */
     final StackBase<S> seenByClients() {
         return options.find(CommonOptions.SECURE) == SecureState.PREPARE
-                ? copy(options.without(CommonOptions.SECURE))
+                ? copy(options.without(CommonOptions.SECURE).orElse(CommonOptions.IN_FIRST_PHASE, true))
                 : this;
     }
 

@@ -6,7 +6,6 @@ import dev.statefulstack.internal.model.stack.Client;
 import dev.statefulstack.internal.model.stack.Connection;
 import dev.statefulstack.internal.model.stack.Group;
 import dev.statefulstack.internal.model.stack.Login;
-import dev.statefulstack.internal.model.stack.SecureState;
 import dev.statefulstack.internal.model.stack.SyncWave;
 import dev.statefulstack.plan.ClientView;
 import dev.statefulstack.plan.Grant;
@@ -208,20 +207,17 @@ final class Wiring {
             return;
         }
         Options options = server.options;
-        List<Setting<Client>> clients = new ArrayList<>();
-        // The first client would close an open NetworkPolicy to all others.
-        if (options.find(CommonOptions.SECURE) == SecureState.SECURE
-                || options.setting(CommonOptions.CLIENTS) != null) {
-            server.clients.removeAll(new LinkedHashSet<>(options.values(CommonOptions.CLIENTS)));
-            List<Client> sorted = new ArrayList<>(server.clients);
-            sorted.sort(Comparator.comparing(Client::toString));
-            for (Client client : sorted) {
-                clients.add(new Setting<>(
-                        CommonOptions.CLIENTS, client, List.of(client.namespace()), options.creationSite(), false));
-            }
-        }
+        List<Setting<Client>> clients = server.clients.stream()
+                .sorted(Comparator.comparing(Client::toString))
+                .map(client -> new Setting<>(
+                        CommonOptions.CLIENTS_OF_USES,
+                        client,
+                        List.of(client.namespace()),
+                        options.creationSite(),
+                        false))
+                .toList();
         server.wired = server.declared.copy(options.addAll(CommonOptions.LOGIN, server.logins)
-                .addAll(CommonOptions.CLIENTS, clients)
+                .addAll(CommonOptions.CLIENTS_OF_USES, clients)
                 .orElse(ApplicationOptions.USED_BY, List.copyOf(server.users.values())));
         try {
             server.view = server.wired.clientView();

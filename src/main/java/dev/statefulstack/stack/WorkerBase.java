@@ -26,6 +26,11 @@ public abstract class WorkerBase<S extends WorkerBase<S>> extends BuiltInBase<S>
         return options(name, cpu, memory).orElse(CommonOptions.IMAGE, image);
     }
 
+    /** Declares that the workers' API needs no authentication. It opens no NetworkPolicy. */
+    public S insecure() {
+        return record(CommonOptions.INSECURE, true);
+    }
+
     /** Returns the work that a Job gives to the workers. */
     protected abstract DesiredState desiredState(Settings settings);
 

@@ -140,7 +140,7 @@ public final class Valkey {
                                         "Or, as {copy} has the data: delete {pod} and its PVC, and it does a full resync"))
                 .projectDefaults("", ".memory(\"4Gi\")")
                 .scaleDown(Valkey::shrink)
-                .comparing(Valkey::compare, ValkeyCapacities.RULES)
+                .comparing(Valkey::compare, Rule.in(ValkeyCapacities.class, ValkeyAccessChange.class))
                 .relocation(Valkey::relocation)
                 .shutdown(Valkey::shutdown)
                 .upgrading(Valkey::upgrade)
@@ -154,6 +154,7 @@ public final class Valkey {
     private static void compare(Versions versions, Verdicts verdicts) {
         ValkeyCapacities.compare(versions, verdicts);
         ValkeyDurability.compare(versions, verdicts);
+        ValkeyAccessChange.compare(versions, verdicts);
     }
 
     /** The directory of the server's certificate; empty without TLS. */

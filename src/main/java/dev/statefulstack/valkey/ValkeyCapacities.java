@@ -28,8 +28,6 @@ final class ValkeyCapacities {
             "at maxclients, a server refuses new clients, replicas and Sentinels",
             "valkey.conf: maxclients");
 
-    static final List<Rule> RULES = List.of(MEMORY, CLIENTS);
-
     private ValkeyCapacities() {}
 
     static void compare(Versions versions, Verdicts verdicts) {

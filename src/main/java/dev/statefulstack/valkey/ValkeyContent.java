@@ -50,6 +50,13 @@ final class ValkeyContent {
         String own = ValkeyUsers.prefix(login) + "*";
         List.of(("resetchannels ~" + own + " &" + own + " " + ValkeyUsers.OF_LOGIN).split(" ", -1))
                 .forEach(rules::remove);
+        rules.removeAll(List.of(ValkeyUsers.WITHOUT_LISTING.split(" ", -1)));
+        List<String> listing = List.of(ValkeyUsers.WITH_LISTING.split(" ", -1));
+        if (rules.containsAll(listing)) {
+            listing.forEach(rules::remove);
+            content.grants(login, "list all key names");
+        }
+        rules.replaceAll(rule -> rule.replace(" " + ValkeyUsers.OF_SELECTOR, ""));
         if (rules.containsAll(ValkeyUsers.channelsOfClients())) {
             rules.removeAll(ValkeyUsers.channelsOfClients());
             content.grants(login, "use all channels");

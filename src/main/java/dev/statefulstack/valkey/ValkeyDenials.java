@@ -29,6 +29,9 @@ final class ValkeyDenials {
     private static Denial denial(String user, String kind, String object) {
         if (kind.equals("command")) {
             String request = "run " + object.replace('|', ' ').toUpperCase(Locale.ROOT);
+            if (ValkeyUsers.LISTING.contains(object)) {
+                return Denial.needing(user, request, Grant.listKeys());
+            }
             return object.matches(ValkeyPermission.ADMINISTRATIVE)
                     ? new Denial(
                             user,

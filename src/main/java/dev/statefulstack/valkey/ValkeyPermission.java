@@ -18,7 +18,7 @@ final class ValkeyPermission extends PermissionBase {
 
     /** These show that password, change users, or copy or replace all data. */
     static final String ADMINISTRATIVE =
-            "@(all|admin|dangerous|slow)|acl(\\|(setuser|load))?|config(\\|[gs]et)?|module(\\|load.*)?|debug|replicaof|slaveof|p?sync";
+            "@(admin|dangerous)|acl(\\|(setuser|load))?|config(\\|[gs]et)?|module(\\|load.*)?|debug|replicaof|slaveof|p?sync";
 
     private final List<String> rules = new ArrayList<>();
     private final List<List<String>> selectors = new ArrayList<>();
@@ -51,10 +51,15 @@ final class ValkeyPermission extends PermissionBase {
         // Outside a selector, ValkeyUsers takes the Sentinels' channel out of allchannels.
         rules.stream().filter(ValkeyPermission::maySpeakToSentinels).forEach(this::escalates);
         selectors.stream()
-                .filter(selector -> selector.stream().anyMatch(rule -> rule.matches("\\+(publish|@pubsub|@fast)")))
+                .filter(selector -> selector.stream().anyMatch(rule -> rule.matches("\\+(publish|@pubsub|@fast|@all)")))
                 .flatMap(List::stream)
                 .filter(rule -> rule.equals(ALL_CHANNELS) || maySpeakToSentinels(rule))
                 .forEach(this::escalates);
+    }
+
+    /** Returns whether the rule adds many commands, of which the user means only the harmless ones. */
+    static boolean isGroup(String rule) {
+        return rule.matches("\\+(@(?!admin|dangerous).*|client|script|pubsub)");
     }
 
     /** Returns the rules outside selectors. */

@@ -259,7 +259,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack>
 
     @Override
     protected boolean hasGrant(GrantKind kind) {
-        return kind == GrantKind.ALL_KEYS;
+        return kind == GrantKind.ALL_KEYS || kind == GrantKind.LIST_KEYS;
     }
 
     /** Includes Sentinels and proxies even if there are none, so that the certificate stays valid when they are added. */

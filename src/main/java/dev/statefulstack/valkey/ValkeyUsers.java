@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The ACL users of the servers or of the Sentinels. Neither replicates users, so each pod builds them from the Secrets when it starts.
@@ -19,9 +20,19 @@ import java.util.stream.IntStream;
  * @param mounts these Secrets
  */
 record ValkeyUsers(String logins, String rules, List<Files> mounts) {
-    /** Functions and the script cache belong to all users. KEYS shows no more than SCAN, and Spring's cache eviction needs it. */
+    /** Functions and the script cache belong to all users. KEYS shows no more than SCAN. */
     static final String OF_LOGIN =
             "+@all -@admin -@dangerous +info +role +keys -function -script +script|load +script|exists";
+
+    /** These ignore a user's patterns, and show the names of all keys or channels. Tracking does so in its broadcasting mode. */
+    static final List<String> LISTING =
+            List.of("keys", "scan", "randomkey", "pubsub|channels", "pubsub|shardchannels", "client|tracking");
+
+    static final String WITHOUT_LISTING = "-" + String.join(" -", LISTING);
+    static final String WITH_LISTING = "+" + String.join(" +", LISTING);
+
+    /** Follows the categories of a selector. The harmless commands among these have no key, so the login's other rules allow them. */
+    static final String OF_SELECTOR = "-@admin -@dangerous -function -script " + WITHOUT_LISTING;
 
     /** What drivers need to find the primary and to follow a failover. A server does not start with an unknown command here. */
     static final String OF_DISCOVERY = "allchannels +@connection -@dangerous +info +role"
@@ -72,7 +83,7 @@ record ValkeyUsers(String logins, String rules, List<Files> mounts) {
         StringBuilder rules = new StringBuilder();
         List<Files> mounts = mounts(security);
         for (Login login : security.logins()) {
-            rules.append(line(login, access(login)));
+            rules.append(line(login, access(login, security.logins().size() > 1)));
         }
         if (ValkeySecurityMode.of(security).hasMonitoringUser()) {
             rules.append(SecurePaths.MONITORING + " " + OF_MONITORING + "\n");
@@ -100,7 +111,8 @@ record ValkeyUsers(String logins, String rules, List<Files> mounts) {
         return SecurePaths.LOGINS + "/" + login.name() + " " + rules + "\n";
     }
 
-    private static String access(Login login) {
+    /** A later rule overrides an earlier one, so the exclusions come after a permission's categories, and before its commands. */
+    private static String access(Login login, boolean hasNeighbours) {
         String own = prefix(login.name()) + "*";
         List<String> rules = new ArrayList<>(List.of("~" + own, "&" + own));
         List<String> subscribed = new ArrayList<>(List.of("&" + own));
@@ -109,12 +121,24 @@ record ValkeyUsers(String logins, String rules, List<Files> mounts) {
             rules.addAll(grant.writes() ? List.of("~" + pattern, "&" + pattern) : List.of("%R~" + pattern));
             subscribed.add("&" + pattern);
         }
-        rules.add(OF_LOGIN);
+        List<ValkeyPermission> permissions =
+                login.permissions().stream().map(ValkeyPermission::new).toList();
+        List<String> exclusions = new ArrayList<>(List.of(OF_LOGIN));
+        if (hasNeighbours) {
+            exclusions.add(WITHOUT_LISTING);
+            if (login.grants().contains(Grant.listKeys()) || login.grants().contains(Grant.allKeys())) {
+                exclusions.add(WITH_LISTING);
+            }
+        }
+        rules.addAll(around(
+                exclusions,
+                permissions.stream().flatMap(each -> each.rules().stream()).toList()));
         List<List<String>> selectors = new ArrayList<>();
-        for (String text : login.permissions()) {
-            ValkeyPermission permission = new ValkeyPermission(text);
-            rules.addAll(permission.rules());
-            selectors.addAll(permission.selectors());
+        for (ValkeyPermission permission : permissions) {
+            for (List<String> selector : permission.selectors()) {
+                boolean hasGroup = selector.stream().anyMatch(ValkeyPermission::isGroup);
+                selectors.add(hasGroup ? around(List.of(OF_SELECTOR), selector) : selector);
+            }
         }
         if (login.grants().contains(Grant.allKeys())) {
             rules.addAll(List.of(ValkeyPermission.ALL_KEYS, ValkeyPermission.ALL_CHANNELS));
@@ -131,6 +155,15 @@ record ValkeyUsers(String logins, String rules, List<Files> mounts) {
         }
         return joined(rules)
                 + selectors.stream().map(each -> " (" + joined(each) + ")").collect(Collectors.joining());
+    }
+
+    private static List<String> around(List<String> exclusions, List<String> rules) {
+        return Stream.of(
+                        rules.stream().filter(ValkeyPermission::isGroup),
+                        exclusions.stream(),
+                        rules.stream().filter(rule -> !ValkeyPermission.isGroup(rule)))
+                .flatMap(part -> part)
+                .toList();
     }
 
     /** Returns patterns for the channels that do not begin like the Sentinels'. ACLs cannot exclude a channel. */

@@ -249,7 +249,10 @@ class ConnectionsTest {
             assertThat(change.text()).contains("the " + data + " stays", command);
             assertThat(change.procedure()).doesNotContain(command);
         }
-        assertThat(change(before, Environment.only(server, ORDERS.uses(server, Grant.read("order-mails"))))
+        assertThat(change(
+                                before.secure(),
+                                Environment.only(server, ORDERS.uses(server, Grant.read("order-mails")))
+                                        .secure())
                         .text())
                 .contains("the " + data + " stays", "keep it")
                 .doesNotContain(command);

@@ -38,7 +38,7 @@ class CassandraSecurityTest {
 
     @Test
     void anOpenStackCreatesTheKeyspaceWithoutAnySecret() {
-        assertThat(OPEN.login("order-mails").yaml())
+        assertThat(OPEN.insecure().login("order-mails").yaml())
                 .contains("\"secure\": false", "\"keyspace\": \"order_mails\"")
                 .doesNotContain("secretName");
         assertThat(OPEN.login("orders")

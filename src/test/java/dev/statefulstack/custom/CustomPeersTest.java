@@ -52,7 +52,7 @@ class CustomPeersTest {
     }
 
     @Test
-    void measurementsAreCollectedMemberByMemberAndFromAnywhere() {
+    void measurementsAreCollectedMemberByMemberAndByClients() {
         CustomStack measured = THREE.port("http-metrics", 9100, Port.Role.METRICS);
         Service headless = find(measured, Service.class, "my-app-headless");
         assertThat(ports(headless)).containsExactly("app 8080", "peer 7000", "http-metrics 9100");
@@ -61,7 +61,13 @@ class CustomPeersTest {
         NetworkPolicyIngressRule scrapes =
                 only(measured, NetworkPolicy.class).getSpec().getIngress().get(1);
         assertThat(scrapes.getPorts().getFirst().getPort().getIntVal()).isEqualTo(9100);
-        assertThat(scrapes.getFrom()).isEmpty();
+        assertThat(scrapes.getFrom())
+                .isNotEmpty()
+                .isEqualTo(only(measured, NetworkPolicy.class)
+                        .getSpec()
+                        .getIngress()
+                        .getFirst()
+                        .getFrom());
         assertThat(measured.user(1000).findings()).isEmpty();
     }
 

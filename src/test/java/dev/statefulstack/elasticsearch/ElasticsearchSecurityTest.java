@@ -64,7 +64,6 @@ class ElasticsearchSecurityTest {
                         "'shop-api'"),
                 error(SECURE.login("mailer", Grant.read("Orders")), "es-grant-illegal", "Grant.read(\"Orders\")"),
                 error(UNDECIDED.tls("search-tls").login("orders"), "es-login-without-password", ".adminPassword("),
-                info(UNDECIDED.insecure().login("orders"), "login-without-authentication", "'orders' is not created"),
                 info(TLS.monitoring(Prometheus.operator()), "exporter-as-administrator", ".monitoringPassword("),
                 info(TLS.certificateFrom(Issuer.named("company-ca")), "members-trust-clients-ca", "9300", ".secure()"));
     }

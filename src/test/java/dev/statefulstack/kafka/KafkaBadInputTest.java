@@ -273,7 +273,7 @@ class KafkaBadInputTest {
                 error(GOOD.internalPort(9092), "port-duplicate", ".internalPort(9092)", ".clientPort(9092)"),
                 // external access
                 error(GOOD.external(null), "null-argument", ".external(null)"),
-                warning(
+                error(
                         GOOD.external(ExternalAccess.loadBalancers("kafka-{id}.example.com")),
                         "kafka-external-plaintext",
                         "EXTERNAL neither encrypts"),

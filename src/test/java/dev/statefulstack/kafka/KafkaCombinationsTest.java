@@ -38,7 +38,8 @@ class KafkaCombinationsTest {
     @MethodSource("sampleOfLegal")
     void validCombinationsWorkWithMetricsAndExternalAccess(String name, KafkaStack stack) {
         KafkaStack more = stack.metrics(KafkaMetrics.agent("example.com/jmx:1.0.1", "/agent.jar"))
-                .external(ExternalAccess.loadBalancers("kafka-{id}.example.com"));
+                .external(ExternalAccess.loadBalancers("kafka-{id}.example.com"))
+                .allow("kafka-external-plaintext", "behind a firewall");
         assertThat(more.findings())
                 .filteredOn(finding -> finding.severity() == Severity.ERROR || !EXPECTED.contains(finding.id()))
                 .isEmpty();

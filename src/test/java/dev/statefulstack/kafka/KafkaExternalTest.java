@@ -26,8 +26,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** How clients outside find each broker, as literals. */
 class KafkaExternalTest {
-    private static final KafkaStack THREE =
-            StatefulStack.kafka("kafka").namespace("production").replicas(3).insecure();
+    private static final KafkaStack THREE = StatefulStack.kafka("kafka")
+            .namespace("production")
+            .replicas(3)
+            .insecure()
+            .allow("kafka-external-plaintext", "behind a firewall");
 
     private static final KafkaStack BALANCED = THREE.external(ExternalAccess.loadBalancers("kafka-{id}.example.com"));
 

@@ -87,9 +87,11 @@ public class KafkaGoldenTest implements Golden.Cases {
         ExternalAccess balancers = ExternalAccess.loadBalancers("kafka-{id}.example.com");
         cases.put(
                 "external-load-balancers",
-                PRODUCTION.external(balancers
-                        .annotation("external-dns.alpha.kubernetes.io/hostname", "{host}")
-                        .keepClientAddress()));
+                PRODUCTION
+                        .allow("kafka-external-plaintext", "behind a firewall")
+                        .external(balancers
+                                .annotation("external-dns.alpha.kubernetes.io/hostname", "{host}")
+                                .keepClientAddress()));
         cases.put(
                 "external-load-balancers-mutual-tls",
                 PRODUCTION.external(balancers).tls("kafka-tls").clientCertificates());
@@ -98,7 +100,10 @@ public class KafkaGoldenTest implements Golden.Cases {
                 PRODUCTION.external(balancers).tls("kafka-tls").scram("kafka-users", "alice"));
         cases.put(
                 "external-node-ports-dedicated-controllers",
-                PRODUCTION.dedicatedControllers(3).external(ExternalAccess.nodePorts("kafka.example.com", 31100)));
+                PRODUCTION
+                        .allow("kafka-external-plaintext", "behind a firewall")
+                        .dedicatedControllers(3)
+                        .external(ExternalAccess.nodePorts("kafka.example.com", 31100)));
         cases.put("racks-kubernetes-1.35", PRODUCTION.kubernetesVersion("1.35").racksFromZones());
         cases.put(
                 "tls-two-secrets-dedicated-controllers",

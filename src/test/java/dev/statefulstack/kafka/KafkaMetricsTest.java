@@ -112,7 +112,8 @@ class KafkaMetricsTest {
     void eachPodIsCollectedThroughOneService(boolean dedicated, boolean external) {
         KafkaStack stack = dedicated ? MEASURED.dedicatedControllers(3) : MEASURED;
         if (external) {
-            stack = stack.external(ExternalAccess.loadBalancers("kafka-{id}.example.com"));
+            stack = stack.allow("kafka-external-plaintext", "behind a firewall")
+                    .external(ExternalAccess.loadBalancers("kafka-{id}.example.com"));
         }
         Map<String, String> selector = selector(only(stack, GenericKubernetesResource.class));
         List<Service> selected = all(stack, Service.class).stream()
@@ -169,7 +170,8 @@ class KafkaMetricsTest {
 
     @Test
     void theNetworkPolicyAdmitsScrapersFromAllOrSomeNamespaces() {
-        assertThat(scrapes(MEASURED).getFrom()).isEmpty();
+        assertThat(scrapes(MEASURED).getFrom().toString()).contains("metadata.name=production");
+        assertThat(scrapes(MEASURED.clientsFromAnywhere()).getFrom()).isEmpty();
         NetworkPolicyIngressRule narrow =
                 scrapes(PLAIN.metrics(AGENT.scrapedFrom("monitoring").scrapedFrom("debug")));
         assertThat(narrow.getFrom())

@@ -93,7 +93,10 @@ class KafkaReadinessTest {
 
     @Test
     void onlyTheExternalServicesOfSingleBrokersPublishUnreadyPods() {
-        assertThat(Resources.all(STACK.external(ExternalAccess.nodePorts("kafka.example.com", 31100)), Service.class))
+        assertThat(Resources.all(
+                        STACK.allow("kafka-external-plaintext", "behind a firewall")
+                                .external(ExternalAccess.nodePorts("kafka.example.com", 31100)),
+                        Service.class))
                 .filteredOn(service -> Boolean.TRUE.equals(service.getSpec().getPublishNotReadyAddresses()))
                 .extracting(service -> service.getMetadata().getName())
                 .containsExactlyInAnyOrder(

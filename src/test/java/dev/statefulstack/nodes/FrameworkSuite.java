@@ -56,7 +56,8 @@ enum FrameworkSuite {
     private static List<FrameworkClient> valkey() {
         String indexed = "session/Sessions.java --spring.session.data.redis.repository-type=indexed";
         return List.of(
-                FrameworkClient.of("Spring Cache", "caching", "session/Caching.java"),
+                FrameworkClient.of("Spring Cache", "caching", "session/Caching.java")
+                        .withoutGrant("listKeys", "'keys' command"),
                 FrameworkClient.of("Spring Session", "sessions", "session/Sessions.java")
                         .without(VARIABLES, "No permissions to access a key", "\"status\":500"),
                 FrameworkClient.of("Spring Session, indexed", "indexed", indexed)

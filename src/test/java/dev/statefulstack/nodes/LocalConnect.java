@@ -30,7 +30,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 /** One worker and the Job of the stack {@code connect}, from the generated manifests, against servers on the loopback interface. */
 final class LocalConnect {
     private static final String MODULE = "kafka-connect";
-    private static final String DEBEZIUM = "io.debezium:debezium-connector-postgres:3.7.1.Final:tar.gz:plugin";
+    private static final String DEBEZIUM = "io.debezium:debezium-connector-postgres:3.8.0.Final:tar.gz:plugin";
 
     static final KafkaStack KAFKA =
             StatefulStack.kafka("kafka").namespace("shop").replicas(1);

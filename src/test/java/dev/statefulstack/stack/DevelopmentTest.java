@@ -161,7 +161,9 @@ class DevelopmentTest {
 
     @Test
     void kafkaMayAdvertiseLocalhostOnlyInDevelopment() {
-        KafkaStack forwarded = KAFKA.replicas(1).external(ExternalAccess.nodePorts("localhost", 31100));
+        KafkaStack forwarded = KAFKA.replicas(1)
+                .allow("kafka-external-plaintext", "behind a firewall")
+                .external(ExternalAccess.nodePorts("localhost", 31100));
 
         assertThat(small(forwarded).yaml()).contains("EXTERNAL://localhost:3110");
         assertThatThrownBy(forwarded::yaml).hasMessageContaining("kafka-advertised-not-own");

@@ -93,13 +93,19 @@ class ImageListTest {
     @ParameterizedTest
     @ValueSource(strings = {"apache/kafka:4.4.0@A", "x.io/hub/apache/kafka:4.4.0@A"})
     void theMirrorGetsThePinnedImage(String line) {
-        Manifests manifests = Environment.only(KAFKA)
+        Manifests manifests = Environment.only(KAFKA.insecure())
                 .registry("x.io/hub")
                 .images(expand(line))
                 .manifests();
         assertThat(manifests.images())
                 .isEqualTo(Map.of(expand("x.io/hub/apache/kafka:4.4.0@A"), expand("docker.io/apache/kafka:4.4.0@A")));
-        assertThat(ids(manifests)).isEqualTo(ids(KAFKA.manifests()));
+        assertThat(ids(manifests)).isEqualTo(ids(KAFKA.insecure().manifests()));
+    }
+
+    @Test
+    void theProbeOfNetworkPoliciesUsesTheMirror() {
+        assertThat(Environment.only(KAFKA).registry("x.io/hub").manifests().images())
+                .containsEntry("x.io/hub/library/busybox:1.37.0-musl", "docker.io/library/busybox:1.37.0-musl");
     }
 
     @ParameterizedTest

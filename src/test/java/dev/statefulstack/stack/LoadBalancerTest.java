@@ -76,7 +76,7 @@ class LoadBalancerTest {
         PostgreSqlStack edited =
                 DB.edit(Service.class, "db", service -> service.getSpec().setType("LoadBalancer"));
         assertThat(edited.secure().findings().toString()).contains("policy-blocks-external-clients", ".external(");
-        assertThat(edited.findings().toString()).doesNotContain("policy-blocks-external-clients");
+        assertThat(edited.clientsFromAnywhere().findings().toString()).doesNotContain("policy-blocks-external-clients");
     }
 
     static List<BadInput> mistakes() {

@@ -224,7 +224,7 @@ class SharedOptionsTest {
                           kubernetes.io/metadata.name: shop
                   - ports:
                 """);
-        assertThat(policy(KAFKA)).contains("""
+        assertThat(policy(KAFKA.clientsFromAnywhere())).contains("""
                 spec:
                   ingress:
                   - ports:

@@ -22,6 +22,9 @@ final class Admission {
     /** Why the scheduler places no probe pod; empty if it does. */
     String unschedulable = "";
 
+    /** Whether the network plugin enforces NetworkPolicies. */
+    boolean enforcesPolicies = true;
+
     /** Returns null unless the call is one of the preflight check. */
     Kube.Result answer(Store store, Arguments call, String input) {
         if (call.verb.equals("auth")) {
@@ -41,6 +44,25 @@ final class Admission {
             return SimulatedCluster.ok(store.all("job").stream()
                     .map(each -> "persistentvolumeclaim/" + Store.name(each) + "-x-volume-0\n")
                     .collect(Collectors.joining()));
+        }
+        if (call.options.containsKey("--all-namespaces") && call.option("-o").startsWith("jsonpath={range")) {
+            // No pod has a stack's address.
+            return SimulatedCluster.ok("");
+        }
+        if (!enforcesPolicies
+                && !call.words.isEmpty()
+                && call.words.getFirst().matches("job/statefulstack-probe-.*-client")) {
+            ObjectNode client = store.objects.get(call.words.getFirst());
+            if (client != null && call.verb.equals("logs")) {
+                return SimulatedCluster.ok(Store.text(client, "/spec/template/spec/containers/0/command/2")
+                        .replaceFirst("(?s).*verdict='([^']*)'.*", "$1"));
+            } else if (client != null) {
+                client.putObject("status")
+                        .putArray("conditions")
+                        .addObject()
+                        .put("type", "Failed")
+                        .put("status", "True");
+            }
         }
         String selector = call.option("--selector");
         ObjectNode job = selector.startsWith("job-name=statefulstack-probe")
@@ -83,6 +105,7 @@ final class Admission {
                         .put("message", "not found");
             } else {
                 status.put("imageID", "sha256:1");
+                pod.withObject("/status").put("phase", "Running").put("podIP", "10.0.0.1");
             }
         }
         return pod;

@@ -240,4 +240,26 @@ class PreflightTest {
         assertThat(UPGRADE.run(cluster, cluster).output())
                 .containsSubsequence("warning: you lack permissions", "--replicas=2");
     }
+
+    @Test
+    void aServerWithoutAuthenticationNeedsEnforcedPolicies() {
+        var etcd = StatefulStack.etcd("etcd").namespace("shop");
+        Procedure install = Procedure.apply("", "", etcd.yaml());
+        SimulatedCluster cluster = install.start();
+        cluster.admission.enforcesPolicies = false;
+
+        assertThat(install.run(cluster, cluster).output())
+                .containsSubsequence("NetworkPolicies are not enforced", "shop/etcd", ".secure()", ".insecure()");
+        assertThat(cluster.store.objects.keySet()).noneMatch(key -> key.matches("(statefulset|job|networkpolicy)/.*"));
+
+        cluster.admission.enforcesPolicies = true;
+        cluster.admission.missingImages = "busybox.*";
+        assertThat(install.run(cluster, cluster).output())
+                .containsSubsequence("it is unknown whether", "cannot be pulled");
+        assertThat(Procedure.apply("", "", etcd.insecure().yaml())
+                        .run(cluster, cluster)
+                        .output())
+                .contains("applied")
+                .doesNotContain("probing");
+    }
 }

@@ -4,6 +4,7 @@ import static dev.statefulstack.sweep.Store.text;
 
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.Timer;
+import dev.statefulstack.internal.text.values.Lists;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -309,7 +310,7 @@ final class SimulatedCluster implements Kube, Timer {
                 return notFound(key);
             }
         }
-        for (ObjectNode map : store.all("configmap")) {
+        for (ObjectNode map : Lists.concat(store.all("configmap"), store.all("networkpolicy"))) {
             // The garbage collector.
             if (text(map, "/metadata/ownerReferences/0/kind").equals("Job")
                     && !store.objects.containsKey("job/" + text(map, "/metadata/ownerReferences/0/name"))) {

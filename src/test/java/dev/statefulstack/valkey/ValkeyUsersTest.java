@@ -50,6 +50,12 @@ class ValkeyUsersTest {
                     new Login(
                             "tasks",
                             List.of(Grant.permission("~celery* %R~$HOME`id`;#\r\n +CLIENT|LIST ( ~sorted +sort )"))),
+                    new Login(
+                            "wide",
+                            List.of(
+                                    Grant.listKeys(),
+                                    Grant.permission(
+                                            "~celery* +flushdb +@all +@write +client +script (~rq:* +@keyspace +@connection)"))),
                     new Login("orders-api", List.of())));
 
     private static final Map<String, Process> SERVERS = new HashMap<>();
@@ -65,6 +71,7 @@ class ValkeyUsersTest {
         secret(SecurePaths.LOGINS + "/orders-api", "orders-api");
         secret(SecurePaths.LOGINS + "/locks", "locks");
         secret(SecurePaths.LOGINS + "/tasks", "tasks");
+        secret(SecurePaths.LOGINS + "/wide", "wide");
         secret(SecurePaths.MONITORING, "ignored");
         // Both are being rotated.
         Files.writeString(Path.of(folder + SecurePaths.LOGINS, "orders/spare-username"), "orders.2");
@@ -142,6 +149,23 @@ class ValkeyUsersTest {
         "server, orders, function flush, NOPERM",
         "server, orders, replconf listening-port 1, NOPERM",
         "server, orders, publish __sentinel__:hello x, NOPERM",
+        "server, orders, keys *, NOPERM",
+        "server, orders, scan 0, NOPERM",
+        "server, orders, randomkey, NOPERM",
+        "server, orders, pubsub channels, NOPERM",
+        "server, orders, client tracking on bcast, NOPERM",
+        "server, locks, scan 0 match none, 0",
+        "server, wide, scan 0 match none, 0",
+        "server, wide, get orders:1, NOPERM",
+        "server, wide, set celery x, OK",
+        "server, wide, del rq:none, 0",
+        "server, wide, flushall, NOPERM",
+        "server, wide, swapdb 1 2, NOPERM",
+        "server, wide, client pause 1, NOPERM",
+        "server, wide, script flush, NOPERM",
+        "server, wide, function flush, NOPERM",
+        "server, wide, config get requirepass, NOPERM",
+        "server, default, acl dryrun wide flushdb, OK",
         "server, mailer, ping, WRONGPASS",
         "server, mailer.2, exists orders:none, 0",
         "server, mailer.2, set orders:1 x, NOPERM",

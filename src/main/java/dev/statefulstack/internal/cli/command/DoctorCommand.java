@@ -9,6 +9,7 @@ import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.daily.Denials;
 import dev.statefulstack.internal.ops.daily.Operations;
 import dev.statefulstack.internal.ops.daily.Suspensions;
+import dev.statefulstack.internal.ops.doctor.BlockedClients;
 import dev.statefulstack.internal.ops.doctor.ClusterReader;
 import dev.statefulstack.internal.ops.doctor.Doctor;
 import dev.statefulstack.internal.ops.doctor.Question;
@@ -24,7 +25,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -147,7 +150,8 @@ final class DoctorCommand implements Callable<Integer> {
                             LiveStacks.in(objects, Systems.administrations()))
                     : Operations.NONE;
             commands.out.print(operations.report());
-            String deployments = doctor.deploymentWarnings(stacks);
+            String deployments =
+                    doctor.deploymentWarnings(stacks) + (file == null ? blockedClients(cluster, objects) : "");
             if (!doctor.hasStatefulSets()) {
                 commands.out.print(deployments);
                 if (!operations.unfinished().isEmpty()) {
@@ -195,6 +199,19 @@ final class DoctorCommand implements Callable<Integer> {
         } catch (UnusableInputException e) {
             return refuse(e.getMessage());
         }
+    }
+
+    /** Without {@code -n}, only the objects tell the namespace of the context. */
+    private String blockedClients(Cluster cluster, List<Document> objects) {
+        return Optional.ofNullable(namespace)
+                .or(() -> objects.stream()
+                        .map(Document::namespace)
+                        .filter(each -> !each.equals(Doctor.DNS_NAMESPACE))
+                        .findFirst())
+                .stream()
+                .flatMap(own -> BlockedClients.diagnose(cluster.kube(), own, stacks).stream())
+                .map(line -> line + "\n")
+                .collect(Collectors.joining());
     }
 
     private int refuse(@Nullable String reason) {

@@ -12,6 +12,7 @@ import dev.statefulstack.internal.cli.project.Project;
 import dev.statefulstack.internal.cli.project.WrittenFiles;
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.ops.cluster.ClientPods;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.internal.text.files.FileNames;
@@ -55,8 +56,11 @@ final class VersionOptions {
         Change change(KubernetesVersion from, KubernetesVersion to, boolean isWhole) {
             return cluster == null
                     ? Systems.change(old, now, from, to).inContext(context)
-                    : Systems.change(cluster.stored(now), isWhole ? now.withWholeStacks() : now, from, to)
-                            .withDryRun(cluster.dryRun(now))
+                    : ClientPods.addTo(
+                                    Systems.change(cluster.stored(now), isWhole ? now.withWholeStacks() : now, from, to)
+                                            .withDryRun(cluster.dryRun(now)),
+                                    now.documents(),
+                                    cluster.kube())
                             .inContext(context);
         }
     }

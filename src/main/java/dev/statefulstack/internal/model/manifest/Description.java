@@ -4,6 +4,7 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.tree.MapNode;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.StringTokenizer;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,8 @@ public record Description(
         String namespace,
         String name,
         PodFacts pods,
-        @Nullable BackupLocation backup) {
+        @Nullable BackupLocation backup,
+        NetworkFacts network) {
     static final String FORMAT = "1";
 
     /** The description of an object that has none, or one of another format. */
@@ -43,9 +45,20 @@ public record Description(
         public static final PodFacts NONE = new PodFacts("", "", "", "");
     }
 
+    /**
+     * The facts about who reaches a stack.
+     *
+     * @param probeImage of a StatefulSet that only its NetworkPolicy protects: the image with which {@code apply} tests the network plugin
+     * @param hasDefaultClients of a NetworkPolicy: whether it admits the stack's namespace, because the user has named no clients
+     * @param metricsPorts of a NetworkPolicy: those that it closes although the user has named no scraper
+     */
+    public record NetworkFacts(String probeImage, boolean hasDefaultClients, List<String> metricsPorts) {
+        public static final NetworkFacts NONE = new NetworkFacts("", false, List.of());
+    }
+
     /** Describes an object that has neither pods nor a DNS name. */
     public static Description of(String stack, String system, String namespace) {
-        return new Description(stack, system, namespace, "", PodFacts.NONE, null);
+        return new Description(stack, system, namespace, "", PodFacts.NONE, null, NetworkFacts.NONE);
     }
 
     public boolean exists() {
@@ -87,7 +100,13 @@ public record Description(
                 backup == null
                         ? null
                         : new BackupLocation(
-                                backup, facts.getOrDefault("endpoint", ""), !facts.containsKey("identity")));
+                                backup, facts.getOrDefault("endpoint", ""), !facts.containsKey("identity")),
+                new NetworkFacts(
+                        facts.getOrDefault("probe", ""),
+                        facts.containsKey("clients"),
+                        facts.containsKey("metrics")
+                                ? List.of(facts.get("metrics").split(",", -1))
+                                : List.of()));
     }
 
     /** Returns the value of the annotation. */
@@ -106,6 +125,9 @@ public record Description(
             append(text, "endpoint", backup.endpoint());
             append(text, "identity", backup.hasKeys() ? "" : "workload");
         }
+        append(text, "probe", network.probeImage());
+        append(text, "clients", network.hasDefaultClients() ? "namespace" : "");
+        append(text, "metrics", String.join(",", network.metricsPorts()));
         return text.toString();
     }
 

@@ -1,10 +1,12 @@
 package dev.statefulstack.internal.model.resources;
 
 import dev.statefulstack.internal.model.stack.Client;
+import dev.statefulstack.internal.model.stack.Clients;
 import dev.statefulstack.internal.model.stack.Exporter;
 import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.internal.model.stack.Monitor;
 import dev.statefulstack.internal.model.stack.PodRole;
+import dev.statefulstack.internal.model.stack.PrometheusSettings;
 import dev.statefulstack.internal.model.stack.Safeguards;
 import dev.statefulstack.internal.model.stack.ServiceModel;
 import dev.statefulstack.internal.model.stack.StackModel;
@@ -66,8 +68,8 @@ final class SafeguardObjects {
         List<NetworkPolicyIngressRule> rules = new ArrayList<>();
         List<Port> open = new ArrayList<>(Port.withRole(guard.ports(), Port.Role.CLIENT));
         List<Port> known = new ArrayList<>();
-        boolean isClosed = model.protection().isClosed();
-        if (isClosed || !model.protection().clients().isEmpty()) {
+        Clients admitted = model.protection().clients();
+        if (!admitted.areAnywhere()) {
             // External clients are not pods, so their ports stay open.
             known.addAll(open);
             open.retainAll(externalPorts());
@@ -87,8 +89,8 @@ final class SafeguardObjects {
             }
         }
         List<Port> measured = model.scrapedPorts(guard.ports());
-        // A rule without peers admits everybody.
-        if (!measured.isEmpty() && !(isClosed && model.parts().monitors().isEmpty())) {
+        if (!measured.isEmpty()
+                && !(admitted.isSecure() && model.parts().monitors().isEmpty())) {
             rules.add(scrapes(measured));
         }
         List<Port> internal = Port.withRole(guard.ports(), Port.Role.PEER);
@@ -146,6 +148,13 @@ final class SafeguardObjects {
                 scrapers.add(namespace(namespace));
             }
         }
+        // A rule without peers admits everybody.
+        if (scrapers.isEmpty() && !model.protection().clients().opensMetrics()) {
+            scrapers.addAll(clients());
+            if (model.parts().monitors().stream().anyMatch(monitor -> monitor.labels() != null)) {
+                scrapers.add(namespace(PrometheusSettings.DEFAULT_NAMESPACE));
+            }
+        }
         NetworkPolicyIngressRule scrapes = rule(ports);
         scrapes.setFrom(scrapers);
         return scrapes;
@@ -187,7 +196,7 @@ final class SafeguardObjects {
     private List<NetworkPolicyPeer> clients() {
         List<NetworkPolicyPeer> peers = new ArrayList<>();
         peers.add(pods(factory.selector(PodRole.ALL)));
-        for (Client client : model.protection().clients()) {
+        for (Client client : model.protection().clients().pods()) {
             NetworkPolicyPeer peer = namespace(client.namespace());
             if (!client.labels().isEmpty()) {
                 peer.setPodSelector(new LabelSelector(new ArrayList<>(), new LinkedHashMap<>(client.labels())));

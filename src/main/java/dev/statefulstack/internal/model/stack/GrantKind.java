@@ -18,6 +18,7 @@ public enum GrantKind {
     RETRY_TOPICS("retryTopics", "Kafka"),
     OBSERVER("observer", "Kafka"),
     ALL_KEYS("allKeys", "Valkey and Redis"),
+    LIST_KEYS("listKeys", "Valkey and Redis"),
     PERMISSION("permission", "Kafka, Valkey, Redis, RabbitMQ and Elasticsearch");
 
     public final String method;
@@ -35,6 +36,6 @@ public enum GrantKind {
 
     /** Returns whether its argument is the name of some data, or a prefix of names. */
     public boolean hasName() {
-        return this != OBSERVER && this != ALL_KEYS && this != PERMISSION;
+        return this != OBSERVER && this != ALL_KEYS && this != LIST_KEYS && this != PERMISSION;
     }
 }

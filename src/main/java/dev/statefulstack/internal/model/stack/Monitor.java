@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * How Prometheus monitors the stack.
  *
  * @param endpoints the scrape endpoints
- * @param scrapers the namespaces that may scrape; empty for all
+ * @param scrapers the namespaces that may scrape; empty if the user has named none
  * @param labels the labels by which the Prometheus Operator selects the ServiceMonitor and the PrometheusRule; null without the Operator
  * @param ruleGroups the {@code groups} of a Prometheus rule file
  */

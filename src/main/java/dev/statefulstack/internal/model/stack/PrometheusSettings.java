@@ -19,4 +19,7 @@ public record PrometheusSettings(
         List<String> namespaces,
         Map<String, String> alertLabels,
         List<String> disabledAlerts,
-        boolean hasDashboard) {}
+        boolean hasDashboard) {
+    /** Where Prometheus runs, unless the user says otherwise. */
+    public static final String DEFAULT_NAMESPACE = "monitoring";
+}

@@ -49,15 +49,8 @@ public record StackModel(TargetCluster target, Labels labels, Placement placemen
      *
      * @param disruptionBudgets whether to generate PodDisruptionBudgets
      * @param networkPolicies whether to generate NetworkPolicies
-     * @param clients the only pods that may connect to client ports; empty for all pods, unless the policy is closed
-     * @param isClosed whether a port admits no other pod if it has no declared client or scraper
      */
-    public record Protection(
-            boolean disruptionBudgets, boolean networkPolicies, List<Client> clients, boolean isClosed) {
-        public Protection {
-            clients = List.copyOf(clients);
-        }
-    }
+    public record Protection(boolean disruptionBudgets, boolean networkPolicies, Clients clients) {}
 
     public List<Group> groups() {
         return parts.groups();

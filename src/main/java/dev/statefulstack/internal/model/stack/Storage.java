@@ -139,9 +139,12 @@ public record Storage(
                     : new String[] {"sh", "-c", "cp -f " + file + " \"$1\"", "copy"};
         }
 
-        /** A copy of {@code busybox}. The musl variant is linked statically, so it runs in any image. */
+        /** The musl variant is linked statically, so its program runs in any image. */
+        public static final String BUSYBOX = "busybox:1.37.0-musl";
+
+        /** A copy of {@code busybox}. */
         public static Copy ofShell(String name, String mountPath) {
-            return new Copy(name, mountPath, "8Mi", "busybox:1.37.0-musl", "/bin/busybox");
+            return new Copy(name, mountPath, "8Mi", BUSYBOX, "/bin/busybox");
         }
     }
 

@@ -13,6 +13,7 @@ import dev.statefulstack.change.Turn;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.ops.apply.Resolution.Kind;
+import dev.statefulstack.internal.ops.cluster.ClientPods;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
@@ -145,6 +146,7 @@ final class Planner {
         goals.values().forEach(goal -> answers.putAll(Comparer.answers(goal)));
         Change change = comparer.of(goals.values().stream().anyMatch(Goal::hasFormerSteps))
                 .change(Snapshots.ofCluster(baseline), manifests, answers);
+        change = ClientPods.addTo(change, documents, cluster.kube());
         return new Proposal(
                 survey,
                 earlier,

@@ -31,7 +31,8 @@ import java.util.stream.Stream;
  * <ol>
  *   <li>the user's permissions;
  *   <li>ResourceQuotas, and whether new volumes can be had;
- *   <li>with a probe pod, whether new images can be pulled, and a new StorageClass provisions.
+ *   <li>with a probe pod, whether new images can be pulled, and a new StorageClass provisions;
+ *   <li>before a server without authentication is installed, whether NetworkPolicies are enforced.
  * </ol>
  *
  * <p>It compares the remaining actions with the live cluster, so it also suits a procedure that continues. A check that the user may not
@@ -54,8 +55,7 @@ public final class Preflight {
     }
 
     /**
-     * Throws {@link StoppedException} if the actions cannot finish. An install or a plain change costs no kubectl call, unless a reconcile Job
-     * gets a new image of its own.
+     * Throws {@link StoppedException} if the actions cannot finish. An install or a plain change runs only the probes.
      *
      * @param actions those that have yet to run, in order
      * @param before the former manifests
@@ -101,6 +101,7 @@ public final class Preflight {
 
     private void probe(List<NewVolume> volumes) {
         ProbeJob.of(this, volumes).forEach(probe -> new ProbeRun(this, probe).run());
+        PolicyProbe.check(this);
         stopAtObstacles();
     }
 

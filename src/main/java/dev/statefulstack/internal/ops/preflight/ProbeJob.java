@@ -70,12 +70,30 @@ public record ProbeJob(Workload workload, List<String> images, List<NewVolume> v
     }
 
     public MapNode manifest() {
+        return manifest(name(), images.stream().map(this::container).toList(), "");
+    }
+
+    /** Returns such a Job that runs a shell script in another image. Its pod has a label whose value is {@link #name}. */
+    MapNode running(String name, String image, String script, String label) {
+        MapNode container = restricted(workload.mainContainer())
+                .with("env", null)
+                .withEntry("name", ScalarNode.string("probe"))
+                .withEntry("image", ScalarNode.string(image))
+                .withEntry(
+                        "command", tree("command", List.of("sh", "-c", script)).get("command"));
+        return manifest(name, List.of(container), label);
+    }
+
+    private MapNode manifest(String name, List<Node> containers, String label) {
         Map<String, String> labels = new TreeMap<>(workload.podLabels());
         labels.keySet().removeIf(key -> workload.selector().containsKey(key) || Labels.isComputed(key));
+        if (!label.isEmpty()) {
+            labels.put(label, name());
+        }
         MapNode template = EMPTY.withEntry(
                         "metadata", tree("labels", labels).withEntry("annotations", DerivedPods.annotations(workload)))
-                .withEntry("spec", pod());
-        return tree("apiVersion", "batch/v1", "kind", "Job", "metadata", Json.object("name", name()))
+                .withEntry("spec", pod(containers));
+        return tree("apiVersion", "batch/v1", "kind", "Job", "metadata", Json.object("name", name))
                 .withEntry(
                         "spec",
                         tree(
@@ -88,7 +106,7 @@ public record ProbeJob(Workload workload, List<String> images, List<NewVolume> v
                                 .withEntry("template", template));
     }
 
-    private MapNode pod() {
+    private MapNode pod(List<Node> containers) {
         MapNode pod = DerivedPods.spec(workload)
                 .withEntry("enableServiceLinks", ScalarNode.bool(false))
                 .withEntry("terminationGracePeriodSeconds", ScalarNode.integer(1));
@@ -104,9 +122,7 @@ public record ProbeJob(Workload workload, List<String> images, List<NewVolume> v
         return pod.withEntry(
                         "affinity",
                         EMPTY.withEntry("nodeAffinity", Nodes.find(workload.pod("affinity"), "nodeAffinity")))
-                .withEntry(
-                        "containers",
-                        new ListNode(images.stream().map(this::container).toList()))
+                .withEntry("containers", new ListNode(containers))
                 .withEntry("volumes", new ListNode(claims));
     }
 
@@ -115,7 +131,12 @@ public record ProbeJob(Workload workload, List<String> images, List<NewVolume> v
     }
 
     private Node container(String image) {
-        MapNode original = workload.allContainers().get(workload.images().indexOf(image));
+        return restricted(workload.allContainers().get(workload.images().indexOf(image)))
+                .withEntry("name", ScalarNode.string(containerName(image)))
+                .withEntry("command", new ListNode(List.of(ScalarNode.string("true"))));
+    }
+
+    private MapNode restricted(MapNode original) {
         MapNode amounts = tree("cpu", "100m", "memory", "64Mi")
                 .withEntry("ephemeral-storage", Nodes.find(original, "resources", "limits", "ephemeral-storage"));
         MapNode security = original.get("securityContext") instanceof MapNode own
@@ -133,13 +154,11 @@ public record ProbeJob(Workload workload, List<String> images, List<NewVolume> v
                         "seccompProfile",
                         Json.object("type", "RuntimeDefault"));
         return DerivedPods.standaloneContainer(original)
-                .withEntry("name", ScalarNode.string(containerName(image)))
-                .withEntry("command", new ListNode(List.of(ScalarNode.string("true"))))
                 .withEntry("resources", EMPTY.withEntry("requests", amounts).withEntry("limits", amounts))
                 .withEntry("securityContext", security);
     }
 
-    private static MapNode tree(Object... keysAndValues) {
+    static MapNode tree(Object... keysAndValues) {
         return YamlReader.read("probe", Json.write(Json.object(keysAndValues)))
                 .documents()
                 .getFirst()

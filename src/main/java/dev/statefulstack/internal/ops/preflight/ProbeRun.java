@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs a {@link ProbeJob}, and deletes it. Only a failed pull or an unbound volume is an obstacle; a probe that cannot run is a warning. */
 final class ProbeRun {
     /** The kubelet retries a pull twice in this time. */
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    static final Duration PATIENCE = Duration.ofSeconds(40);
 
     private static final Duration PROVISIONING = Duration.ofMinutes(5);
 

@@ -2,11 +2,13 @@ package dev.statefulstack.internal.systems.adopt;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.IngressPolicy;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import dev.statefulstack.tree.ScalarNode;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -102,6 +104,9 @@ public final class CommonOptions {
         if (!ofChart && input.inNamespaceOf(member.set(), "NetworkPolicy").isEmpty()) {
             calls.note("no NetworkPolicy: the stack adds one; disable it with .withoutNetworkPolicy()");
         }
+        if (ofChart && admitsEverybody(input)) {
+            calls.add("clientsFromAnywhere");
+        }
         boolean same = isNamedByStack(member.label("name"));
         if (!ofChart && !(same && member.isGenerated())) {
             String volume = Nodes.text(member.claim(), "metadata", "name");
@@ -109,6 +114,19 @@ public final class CommonOptions {
                     + " statefulstack plan OLD NEW"
                     + (volume.matches("|data") ? "" : ". The new PVCs are named data-..., not " + volume + "-..."));
         }
+    }
+
+    /** A stack that takes over the running pods must not cut off their clients. */
+    private boolean admitsEverybody(Input input) {
+        List<Document> policies = input.inNamespaceOf(member.set(), "NetworkPolicy").stream()
+                .filter(each -> new IngressPolicy(each.root())
+                        .selects(List.of(member.set().podLabels())))
+                .toList();
+        return policies.isEmpty()
+                || policies.stream()
+                        .flatMap(each -> Nodes.maps(each.root(), "spec", "ingress").stream()
+                                .limit(1))
+                        .anyMatch(rule -> Nodes.maps(rule, "from").isEmpty());
     }
 
     /** A stack opts its scripts out of Flux's substitution automatically. A user's opt-out is also on the Services. */

@@ -27,7 +27,7 @@ class DiagramTest {
                 .contains("[(\"StatefulSet<br>kafka<br>kafka-0, kafka-1, kafka-2<br>apache/kafka:4.4.0<br>10Gi data")
                 .contains(
                         "n4 -->|\"kafka 9092\"| n2",
-                        "n3 -->|\"internal 9091, controller 9093, bootstrap-gate 24680\"| n1");
+                        "n3 -->|\"kafka 9092, internal 9091, controller 9093, bootstrap-gate 24680\"| n1");
     }
 
     @Test

@@ -54,7 +54,8 @@ class DescriptionTest {
                 "shop",
                 "db",
                 new Description.PodFacts("eu.example", "db", "timescaledb-ha", "data"),
-                new BackupLocation("s3://backups/all/shop/db", "https://s3.example.com", true));
+                new BackupLocation("s3://backups/all/shop/db", "https://s3.example.com", true),
+                Description.NetworkFacts.NONE);
 
         assertThat(Description.textIn(server(DB.yaml()).document().root())).isEqualTo(stored);
         assertThat(Description.parse(stored)).isEqualTo(facts);
@@ -70,7 +71,8 @@ class DescriptionTest {
                 "",
                 "",
                 Description.PodFacts.NONE,
-                new BackupLocation("s3://b/a stack=%20", "http://s3", false));
+                new BackupLocation("s3://b/a stack=%20", "http://s3", false),
+                Description.NetworkFacts.NONE);
 
         assertThat(Description.parse(odd.text())).isEqualTo(odd);
     }

@@ -46,7 +46,7 @@ class EveryPodTest {
     /** The shared options that are about something else. A new one must be here, or have a {@link Reach}. */
     private static final String NOT_ABOUT_PODS =
             "without.*|prefer.*|bare|namespace|context|clusterDomain|ipv6|kubernetesVersion|replicas|stopped|firstOrdinal"
-                    + "|image|storage.*|annotation|secure|clientsFrom|monitoring|backup|externalSecrets|development|edit|with|keepConfigMap|allow"
+                    + "|image|storage.*|annotation|secure|clientsFrom.*|monitoring|backup|externalSecrets|development|edit|with|keepConfigMap|allow"
                     + "|mayLoseWrites|startsEmpty";
 
     private static final Exemption HELPERS = new Exemption(

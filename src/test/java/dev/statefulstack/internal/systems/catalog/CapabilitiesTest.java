@@ -193,7 +193,8 @@ class CapabilitiesTest {
 
     /** The running cluster, both phases, and the secure one. */
     private List<ServerBase<?>> states(boolean hasTls) {
-        ServerBase<?> three = plain.replicas(3).login("orders");
+        ServerBase<?> three =
+                plain.replicas(3).login("orders").allow("login-without-authentication", "it is about to be secured");
         ServerBase<?> last = hasTls ? three.tls("db-tls") : three;
         if (hasTls && system.equals("elasticsearch")) {
             last = last.adminPassword("db-admin", "password");

@@ -1,0 +1,94 @@
+package dev.statefulstack.stack;
+
+import dev.statefulstack.check.Finding;
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.model.stack.Login;
+import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.plan.Env;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Finds stacks that derive the same name for a Secret. No manifest has those Secrets, so the check for duplicate objects misses them. */
+final class SecretCollisions {
+    private static final Rule COLLISION = Rule.error(
+            "secret-name-collides",
+            "both stacks would get the same password, or could read and overwrite each other's credentials",
+            "statefulstack");
+
+    private SecretCollisions() {}
+
+    /** Returns the Secrets that the stack uses under a name that the user has not written. */
+    static Set<String> derivedBy(AnyStack stack, List<Document> documents) {
+        Set<String> derived = new TreeSet<>();
+        if (!(stack instanceof BuiltInBase<?> ours)) {
+            return derived;
+        }
+        Security security = new Settings(ours.options()).security();
+        String name = stack.name();
+        derived.addAll(List.of(
+                name + "-tls",
+                name + "-admin",
+                name + "-logins-trust",
+                security.membersSecret(),
+                security.monitoringPassword().secret()));
+        for (Login login : security.logins()) {
+            derived.add(
+                    login.hasCertificate() ? security.certificateSecret(login) : security.loginSecret(login.name()));
+        }
+        Set<String> written = new HashSet<>();
+        for (Setting<?> setting : ours.options().everything()) {
+            if (setting.value() instanceof Env.SecretKey key) {
+                (setting.isExplicit() && setting.arguments().contains(key.secret()) ? written : derived)
+                        .add(key.secret());
+            }
+        }
+        Set<String> used = new HashSet<>();
+        Workload.in(documents).forEach(workload -> used.addAll(workload.secrets()));
+        derived.retainAll(used);
+        derived.removeAll(written);
+        // No pod mounts the CAs.
+        if (security.tlsSecret() != null && used.contains(security.tlsSecret())) {
+            derived.add(name + "-ca");
+        }
+        if (used.contains(security.membersSecret())) {
+            derived.add(name + "-members-ca");
+        }
+        if (used.contains(name + "-logins-trust")) {
+            derived.add(name + "-logins-ca");
+        }
+        return derived;
+    }
+
+    static List<Finding> check(List<EnvironmentServices> environments) {
+        List<Finding> found = new ArrayList<>();
+        for (EnvironmentServices environment : environments) {
+            Map<List<String>, Links> owners = new HashMap<>();
+            for (Links stack : environment.stacks()) {
+                for (String secret : stack.derivedSecrets()) {
+                    Links first = owners.putIfAbsent(List.of(stack.stack().namespace(), secret), stack);
+                    // Stacks of the same name have their own error.
+                    if (first != null
+                            && !first.stack().name().equals(stack.stack().name())
+                            && !first.allows(COLLISION)
+                            && !stack.allows(COLLISION)) {
+                        found.add(stack.finding(
+                                COLLISION,
+                                "the stacks " + first.stack().name() + " and "
+                                        + stack.stack().name() + " both name a Secret " + secret,
+                                "rename one of the stacks or logins, or give one stack another Secret, as with .adminPassword(secret, key)."
+                                        + " If both run already, call .allow(\"" + COLLISION.id()
+                                        + "\", reason) until you have moved one"));
+                    }
+                }
+            }
+        }
+        return found;
+    }
+}
