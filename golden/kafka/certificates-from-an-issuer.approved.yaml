@@ -13,6 +13,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/base-name: kafka-files
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 data:
@@ -187,6 +188,7 @@ metadata:
     statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 data:
   gate.sh: |
@@ -477,6 +479,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 spec:
   commonName: kafka
@@ -507,6 +510,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 spec:
   commonName: kafka
@@ -538,6 +542,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-headless
 spec:
   selector:
@@ -577,6 +582,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka
 spec:
   type: ClusterIP
@@ -600,6 +606,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-external-bootstrap
 spec:
   type: LoadBalancer
@@ -624,6 +631,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-external-0
 spec:
   type: LoadBalancer
@@ -650,6 +658,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-external-1
 spec:
   type: LoadBalancer
@@ -676,6 +685,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-external-2
 spec:
   type: LoadBalancer
@@ -704,7 +714,8 @@ metadata:
     app.kubernetes.io/version: "4.4.0"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka domain=cluster.local container=kafka image=kafka volume=data
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka domain=cluster.local container=kafka image=kafka volume=data probe=busybox:1.37.0-musl
 spec:
   replicas: 3
   selector:
@@ -1007,6 +1018,7 @@ metadata:
     app.kubernetes.io/name: kafka
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production domain=cluster.local container=certificates image=kafka
 spec:
   concurrencyPolicy: Forbid
@@ -1103,6 +1115,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 spec:
   selector:
@@ -1121,14 +1134,24 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
-    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
-      port: 9092
-    - protocol: TCP
       port: 9094
+  - ports:
+    - protocol: TCP
+      port: 9092
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: kafka
+          app.kubernetes.io/name: kafka
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 9091
@@ -1166,6 +1189,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 spec:
   podSelector:

@@ -13,6 +13,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/base-name: kafka-files
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 data:
@@ -173,6 +174,7 @@ metadata:
     statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 data:
   gate.sh: |
@@ -456,6 +458,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-headless
 spec:
   selector:
@@ -495,6 +498,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka
 spec:
   type: ClusterIP
@@ -519,6 +523,7 @@ metadata:
     app.kubernetes.io/name: kafka
   annotations:
     external-dns.alpha.kubernetes.io/hostname: kafka-bootstrap.example.com
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-external-bootstrap
 spec:
   type: LoadBalancer
@@ -544,6 +549,7 @@ metadata:
     app.kubernetes.io/name: kafka
   annotations:
     external-dns.alpha.kubernetes.io/hostname: kafka-0.example.com
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-external-0
 spec:
   type: LoadBalancer
@@ -571,6 +577,7 @@ metadata:
     app.kubernetes.io/name: kafka
   annotations:
     external-dns.alpha.kubernetes.io/hostname: kafka-1.example.com
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-external-1
 spec:
   type: LoadBalancer
@@ -598,6 +605,7 @@ metadata:
     app.kubernetes.io/name: kafka
   annotations:
     external-dns.alpha.kubernetes.io/hostname: kafka-2.example.com
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-external-2
 spec:
   type: LoadBalancer
@@ -625,7 +633,8 @@ metadata:
     app.kubernetes.io/name: kafka
     app.kubernetes.io/version: "4.4.0"
   annotations:
-    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka domain=cluster.local container=kafka image=kafka volume=data
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka domain=cluster.local container=kafka image=kafka volume=data probe=busybox:1.37.0-musl
 spec:
   replicas: 3
   selector:
@@ -869,6 +878,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 spec:
   selector:
@@ -887,14 +897,24 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
-    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
-      port: 9092
-    - protocol: TCP
       port: 9094
+  - ports:
+    - protocol: TCP
+      port: 9092
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: kafka
+          app.kubernetes.io/name: kafka
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 9091

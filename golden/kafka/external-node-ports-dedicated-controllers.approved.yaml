@@ -13,6 +13,7 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/base-name: kafka-files
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 data:
@@ -199,6 +200,7 @@ metadata:
     statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 data:
   gate.sh: |
@@ -445,6 +447,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller-headless
 spec:
   selector:
@@ -476,6 +479,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-broker-headless
 spec:
   selector:
@@ -512,6 +516,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka
 spec:
   type: ClusterIP
@@ -537,6 +542,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-external-bootstrap
 spec:
   type: NodePort
@@ -564,6 +570,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-external-100
 spec:
   type: NodePort
@@ -593,6 +600,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-external-101
 spec:
   type: NodePort
@@ -622,6 +630,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-external-102
 spec:
   type: NodePort
@@ -652,7 +661,8 @@ metadata:
     app.kubernetes.io/name: kafka
     app.kubernetes.io/version: "4.4.0"
   annotations:
-    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller domain=cluster.local container=kafka image=kafka volume=data
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller domain=cluster.local container=kafka image=kafka volume=data probe=busybox:1.37.0-musl
 spec:
   replicas: 3
   selector:
@@ -874,7 +884,8 @@ metadata:
     app.kubernetes.io/name: kafka
     app.kubernetes.io/version: "4.4.0"
   annotations:
-    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-broker domain=cluster.local container=kafka image=kafka volume=data
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-broker domain=cluster.local container=kafka image=kafka volume=data probe=busybox:1.37.0-musl
 spec:
   replicas: 3
   selector:
@@ -1121,6 +1132,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 spec:
   selector:
@@ -1141,6 +1153,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 spec:
   ingress:
@@ -1173,6 +1186,7 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
 spec:
   selector:
@@ -1193,14 +1207,24 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
-    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production
+    statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
+    statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production clients=namespace
 spec:
   ingress:
   - ports:
     - protocol: TCP
-      port: 9092
-    - protocol: TCP
       port: 9094
+  - ports:
+    - protocol: TCP
+      port: 9092
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: kafka
+          app.kubernetes.io/name: kafka
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: production
   - ports:
     - protocol: TCP
       port: 9091

@@ -4,6 +4,7 @@ import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.stack.Clients;
 import dev.statefulstack.internal.model.stack.Login;
 import dev.statefulstack.internal.model.stack.SecureState;
 import dev.statefulstack.internal.model.stack.Security;
@@ -100,7 +101,8 @@ final class SecurityValidator extends ChecksBase {
     }
 
     private void openPorts(StackModel model) {
-        if (model.protection().clients().areAnywhere() || !model.protection().networkPolicies()) {
+        if (model.protection().clients().scope() != Clients.Scope.DECLARED
+                || !model.protection().networkPolicies()) {
             return;
         }
         model.parts().services().stream()

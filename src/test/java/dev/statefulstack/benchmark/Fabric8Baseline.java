@@ -62,9 +62,10 @@ public final class Fabric8Baseline {
                 described(client(), " name=" + NAME),
                 described(
                         statefulSet(),
-                        " name=" + NAME + " domain=cluster.local container=kafka image=kafka volume=data"),
+                        " name=" + NAME
+                                + " domain=cluster.local container=kafka image=kafka volume=data probe=busybox:1.37.0-musl"),
                 described(budget(), ""),
-                described(networkPolicy(), ""));
+                described(networkPolicy(), " clients=namespace"));
     }
 
     private static HasMetadata described(HasMetadata object, String more) {
@@ -497,6 +498,16 @@ public final class Fabric8Baseline {
                 .withPort(new IntOrString(9092))
                 .withProtocol("TCP")
                 .endPort()
+                .addNewFrom()
+                .withNewPodSelector()
+                .withMatchLabels(selector())
+                .endPodSelector()
+                .endFrom()
+                .addNewFrom()
+                .withNewNamespaceSelector()
+                .addToMatchLabels("kubernetes.io/metadata.name", NAMESPACE)
+                .endNamespaceSelector()
+                .endFrom()
                 .endIngress()
                 .addNewIngress()
                 .addNewPort()

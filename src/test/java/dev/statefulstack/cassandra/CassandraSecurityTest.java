@@ -41,7 +41,8 @@ class CassandraSecurityTest {
         assertThat(OPEN.insecure().login("order-mails").yaml())
                 .contains("\"secure\": false", "\"keyspace\": \"order_mails\"")
                 .doesNotContain("secretName");
-        assertThat(OPEN.login("orders")
+        assertThat(OPEN.insecure()
+                        .login("orders")
                         .config("authenticator", "PasswordAuthenticator")
                         .yaml())
                 .doesNotContain("kind: Job");

@@ -84,7 +84,10 @@ class KafkaExternalTest {
                         "${dir:/etc/statefulstack/tls/external:tls.key}")
                 .containsEntry("KAFKA_LISTENER_NAME_EXTERNAL_SASL_ENABLED_MECHANISMS", "SCRAM-SHA-512");
         assertThat(safe.findings().toString()).doesNotContain("EXTERNAL");
-        assertThat(open.clientTls("kafka-tls").findings().toString())
+        assertThat(open.withoutAllow("kafka-external-plaintext")
+                        .clientTls("kafka-tls")
+                        .findings()
+                        .toString())
                 .contains("EXTERNAL does not authenticate clients");
         assertThat(open.scram("kafka-users", "alice").findings().toString()).contains("EXTERNAL does not encrypt");
         assertThat(open.plain("kafka-users", "alice").findings().toString()).contains("EXTERNAL does not encrypt");
@@ -115,7 +118,7 @@ class KafkaExternalTest {
         assertThat(rules.getFirst().getFrom()).isEmpty();
         assertThat(rules.getFirst().getPorts().stream()
                         .map(port -> port.getPort().getIntVal()))
-                .containsExactly(9092, 9094);
+                .containsExactly(9094);
     }
 
     @Test
@@ -189,7 +192,9 @@ class KafkaExternalTest {
 
     @Test
     void annotationsPassTheHostNameToExternalDns() {
-        KafkaStack stack = THREE.annotation("example.com/owner", "shop")
+        KafkaStack stack = THREE.withoutAllow("kafka-external-plaintext")
+                .scram("kafka-users", "alice")
+                .annotation("example.com/owner", "shop")
                 .external(ExternalAccess.loadBalancers("kafka-{id}.example.com")
                         .annotation("external-dns.alpha.kubernetes.io/hostname", "{host}")
                         .annotation("example.com/json", "{{\"pod\":\"{name}\",\"id\":\"{id}\"}}")

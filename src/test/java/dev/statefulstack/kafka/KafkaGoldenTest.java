@@ -156,6 +156,7 @@ public class KafkaGoldenTest implements Golden.Cases {
                 PRODUCTION
                         .clientTls("kafka-clients")
                         .internalTls("kafka-members")
+                        .allow("kafka-external-plaintext", "behind a firewall")
                         .external(ExternalAccess.loadBalancers("kafka-{id}.example.com"))
                         .certificateFrom(Issuer.named("company-ca")));
         cases.put("every-option", everyOption());

@@ -161,7 +161,7 @@ class ImageListTest {
                         Processes.COMMAND + "chmod +x crane pin.sh; PATH=$PWD:$PATH" + commands
                                 + "statefulstack images platform.jsh"));
 
-        assertThat(result.out()).as(result.err()).hasLineCount(2).isEqualTo(Files.readString(list));
+        assertThat(result.out()).as(result.err()).hasLineCount(3).isEqualTo(Files.readString(list));
         assertThat(result.err()).doesNotContain("warning");
         Map<String, List<Map<String, List<String>>>> renovate =
                 new Yaml().load(Files.readString(Path.of("examples/images/renovate.json")));

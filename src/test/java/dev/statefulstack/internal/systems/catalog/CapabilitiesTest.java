@@ -16,7 +16,6 @@ import dev.statefulstack.internal.model.credential.Credential;
 import dev.statefulstack.internal.model.credential.SecretNeed;
 import dev.statefulstack.internal.model.credential.SecretNeeds;
 import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.rotate.Rotate;
 import dev.statefulstack.internal.ops.secrets.SecretPlan;
@@ -277,10 +276,7 @@ class CapabilitiesTest {
             assertThat(open.secure(phase).findings()).extracting(Finding::id).contains("secure-incomplete");
             assertThat(documents(open.secure(phase).yaml()))
                     .filteredOn(document -> document.kind().equals("NetworkPolicy"))
-                    .anyMatch(policy -> Nodes.maps(policy.root(), "spec", "ingress")
-                                    .getFirst()
-                                    .get("from")
-                            == null);
+                    .anyMatch(policy -> policy.description().network().hasDefaultClients());
         }
     }
 
@@ -315,7 +311,7 @@ class CapabilitiesTest {
         assertThat(plain.insecure().findings()).extracting(Finding::id).doesNotContain(rule);
         assertThat(secure.findings()).extracting(Finding::id).doesNotContain(rule);
         if (!system.equals("elasticsearch")) {
-            assertThat(plain.insecure().yaml()).isEqualTo(plain.yaml());
+            assertThat(plain.insecure().yaml()).isEqualTo(plain.yaml().replaceAll(" probe=\\S+", ""));
         }
     }
 
