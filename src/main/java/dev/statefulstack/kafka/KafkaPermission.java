@@ -78,6 +78,7 @@ final class KafkaPermission extends PermissionBase {
         } else if (!name.matches(resource.type().equals(Acl.TOPIC) ? "[\\w.*-]{1,249}" : "[^|'\"]{1,249}")) {
             refuse("'" + name + "' is not a valid name for " + resource.type());
         }
+        checkIsOne(name);
         Acl acl = new Acl(
                 isPrefix && !isCluster,
                 operation.replaceAll("(?<=.)(?=[A-Z])", "_").toUpperCase(Locale.ROOT),
@@ -118,5 +119,10 @@ final class KafkaPermission extends PermissionBase {
                         "All");
             default -> List.of("Write", "Describe", "All");
         };
+    }
+
+    @Override
+    public String listFix() {
+        return "repeat the flag for each name, as in \"--group a --group b\"";
     }
 }

@@ -34,6 +34,8 @@ final class RabbitMqPermission extends PermissionBase {
         if (values.containsKey("vhost") != OPERATIONS.stream().anyMatch(values::containsKey)) {
             refuse("it needs both a virtual host and an expression");
         }
+        checkIsOne(virtualHost());
+        OPERATIONS.forEach(operation -> checkIsOne(values.getOrDefault(operation, "")));
         OPERATIONS.forEach(this::checkExpression);
         for (String tag : tags()) {
             if (!TAGS.contains(tag)) {
@@ -67,5 +69,10 @@ final class RabbitMqPermission extends PermissionBase {
         } catch (PatternSyntaxException e) {
             refuse("the regular expression for " + operation + " is invalid: " + e.getDescription());
         }
+    }
+
+    @Override
+    public String listFix() {
+        return "separate the parts with spaces alone, and alternatives with |, as in \"vhost=a read=b|c\". Each virtual host needs its own permission";
     }
 }

@@ -23,6 +23,11 @@ final class GrantValidator extends ChecksBase {
             "whoever has this login can take over the server, and the data of all other logins",
             "statefulstack");
 
+    private static final Rule SEPARATOR = Rule.warning(
+            "grant-separator-in-name",
+            "the server takes a comma or semicolon literally, so the login lacks the permissions that the list seems to give",
+            "statefulstack");
+
     /** What Kafka allows in a topic name, which is the most that any system does. It needs no quoting in a line of a file. */
     private static final Pattern DATA = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._-]{0,248}");
 
@@ -74,6 +79,11 @@ final class GrantValidator extends ChecksBase {
                     login,
                     "with " + permission.escalation() + ", " + login.get().name() + " can become the administrator",
                     "narrow the permission, or call .allow(\"grant-makes-administrator\", reason)");
+        }
+        if (permission != null
+                && permission.problem().isEmpty()
+                && !permission.withSeparator().isEmpty()) {
+            add(SEPARATOR, login, "'" + permission.withSeparator() + "' is one name or pattern", permission.listFix());
         }
     }
 

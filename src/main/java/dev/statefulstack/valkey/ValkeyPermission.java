@@ -96,11 +96,17 @@ final class ValkeyPermission extends PermissionBase {
         } else if (!lower.matches("(&|(%(r|w|rw))?~)[^'\"\\\\()]+")) {
             refuse("'" + rule + "' is no rule that adds keys, channels or commands");
         }
+        checkIsOne(rule);
         return rule;
     }
 
     /** Judges a channel pattern by its text before the first wildcard. */
     private static boolean maySpeakToSentinels(String rule) {
         return ("&" + SENTINEL_CHANNEL).startsWith(rule.replaceFirst("[*?\\[].*", ""));
+    }
+
+    @Override
+    public String listFix() {
+        return "separate the rules with spaces alone, as in \"~celery* ~rq:*\"";
     }
 }

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What the grants beyond read and write declare, and which are refused. */
 class GrantsTest {
     private static final String ILLEGAL = "login-illegal";
+    private static final String SEPARATOR = "grant-separator-in-name";
     private static final String ADMINISTERS = "grant-makes-administrator";
 
     private static KafkaStack kafka(Grant... grants) {
@@ -82,6 +83,30 @@ class GrantsTest {
                         "xpack/sec"),
                 warning(elasticsearch(permission("{\"cluster\": [\"cluster:*/r?le/*\"]}")), ADMINISTERS, "r?le"),
                 warning(valkey(permission("+@dangerous")), ADMINISTERS, "+@dangerous"),
+                warning(valkey(permission("~celery*,~rq:*")), SEPARATOR, "'~celery*,~rq:*'", "spaces alone"),
+                warning(valkey(permission("(&a; +publish)")), SEPARATOR, "'&a;'"),
+                warning(rabbitmq(permission("vhost=a, read=.*")), SEPARATOR, "'a,'"),
+                warning(rabbitmq(permission("vhost=a read=b,write=c")), SEPARATOR, "'b,write=c'"),
+                warning(kafka(permission("--operation Read --group a,b")), SEPARATOR, "--group a --group b"),
+                warning(
+                        elasticsearch(
+                                permission("{\"indices\": [{\"names\": [\"a,b\"], \"privileges\": [\"read\"]}]}")),
+                        SEPARATOR,
+                        "'a,b'"),
+                error(
+                        elasticsearch(permission("{\"cluster\": [\"monitor\"], \"cluster\": [\"manage_ilm\"]}")),
+                        ILLEGAL,
+                        "'cluster' twice"),
+                error(
+                        elasticsearch(
+                                permission(
+                                        "{\"indices\": [{\"names\": [\"a\"], \"names\": [\"b\"], \"privileges\": [\"read\"]}]}")),
+                        ILLEGAL,
+                        "'names' twice"),
+                error(
+                        elasticsearch(permission("{\"cluster\": [\"monitor\"]} {\"cluster\": [\"manage_ilm\"]}")),
+                        ILLEGAL,
+                        "not one JSON object"),
                 error(kafka(Grant.listKeys()), ILLEGAL, "only in Valkey"),
                 error(elasticsearch(permission("manage_ilm")), ILLEGAL, "not a JSON object"),
                 error(elasticsearch(permission("{\"cluster\": [\"monitor\"")), ILLEGAL, "not a JSON object"),
@@ -98,6 +123,15 @@ class GrantsTest {
     @MethodSource("mistakes")
     void aMistakeIsFound(BadInput mistake) {
         mistake.isFoundAt(".*");
+    }
+
+    @Test
+    void aCommaThatBelongsToAPatternIsNoSeparator() {
+        assertThat(List.of(
+                        valkey(permission("~a[,;]*")),
+                        rabbitmq(permission("vhost=a read=^b{1,3}\\,$ tags=management,monitoring"))))
+                .allSatisfy(stack -> assertThat(stack.findings())
+                        .noneMatch(finding -> finding.id().equals(SEPARATOR)));
     }
 
     private static List<String> acls(Grant... grants) {

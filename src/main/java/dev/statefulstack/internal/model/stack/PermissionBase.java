@@ -4,15 +4,20 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.plan.Grant;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** The parsed argument of {@link Grant#permission}. A system's subclass parses it in its constructor, and records what is wrong. */
 @Internal
 public abstract class PermissionBase {
     private static final int MAX_LENGTH = 10_000;
 
+    /** In a pattern, a comma is usual in brackets and braces, and deliberate after a backslash. */
+    private static final Pattern NO_SEPARATOR = Pattern.compile("\\\\.|\\[[^]]*]|\\{[^}]*}");
+
     private final String fix;
     private String problem = "";
     private String escalation = "";
+    private String withSeparator = "";
 
     /** @param fix describes the form, with an example */
     protected PermissionBase(String fix) {
@@ -48,6 +53,22 @@ public abstract class PermissionBase {
     protected final void escalates(String part) {
         escalation = part;
     }
+
+    /** Records a name or pattern that looks like a list, while the server takes its comma or semicolon literally. */
+    protected final void checkIsOne(String name) {
+        String rest = NO_SEPARATOR.matcher(name).replaceAll("");
+        if (withSeparator.isEmpty() && (rest.contains(",") || rest.contains(";"))) {
+            withSeparator = name;
+        }
+    }
+
+    /** Returns what {@link #checkIsOne} has recorded; empty for nothing. */
+    public final String withSeparator() {
+        return withSeparator;
+    }
+
+    /** Returns how to write several names or patterns. */
+    public abstract String listFix();
 
     /** Returns why it is invalid; empty if it is valid. */
     public final String problem() {
