@@ -5,6 +5,7 @@ import dev.statefulstack.internal.model.stack.CatchUp;
 import dev.statefulstack.internal.model.stack.ClientNeeds;
 import dev.statefulstack.internal.model.stack.ConfigData;
 import dev.statefulstack.internal.model.stack.Container;
+import dev.statefulstack.internal.model.stack.EnvReferences;
 import dev.statefulstack.internal.model.stack.Group;
 import dev.statefulstack.internal.model.stack.Identity;
 import dev.statefulstack.internal.model.stack.Lifecycle;
@@ -365,7 +366,7 @@ final class CassandraModeler {
         CommitLog.addTo(config, WriteLoss.isAccepted(settings.options()));
         options.add(CassandraConfig.ALLOW_SETTINGS);
         for (Map.Entry<String, String> line : config.entrySet()) {
-            options.add(CassandraConfig.SETTING + line.getKey() + "=" + line.getValue());
+            options.add(CassandraConfig.SETTING + line.getKey() + "=" + EnvReferences.escape(line.getValue()));
         }
         return options.toString();
     }

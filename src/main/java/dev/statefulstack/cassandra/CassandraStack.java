@@ -235,7 +235,7 @@ public final class CassandraStack extends ServerBase<CassandraStack>
      * error, and the message names the option to use instead.
      *
      * @param key such as {@code authenticator}; join nested keys with dots
-     * @param value without spaces or quotes, because the image's start script splits at whitespace
+     * @param value in ASCII, and without spaces, quotes or backslashes, because the image's start script splits at whitespace
      */
     public CassandraStack config(String key, String value) {
         return put(CassandraOptions.CONFIG, entry(key, value), key, value);

@@ -52,7 +52,7 @@ final class CassandraValidator extends ChecksBase {
             "tested with 5.0.6");
     private static final Rule ONE_WORD = Rule.fatal(
             "cassandra-config-value-illegal",
-            "the image's start script splits options at spaces, and does not remove quotes",
+            "the image's start script splits options at spaces and does not remove quotes, and its JVM reads them as ASCII",
             START_SCRIPT + ", JVM_EXTRA_OPTS");
     private static final Rule NO_BOOTSTRAP = Rule.warning(
             "cassandra-auto-bootstrap-off",
@@ -243,6 +243,7 @@ final class CassandraValidator extends ChecksBase {
                             ? "remove the call to keep Cassandra's default"
                             : "set its nested keys one by one, joined with dots");
         }
+        checkAscii(setting, line.value());
     }
 
     private void known(Setting<KeyValue> setting, KeyValue line) {
@@ -281,6 +282,14 @@ final class CassandraValidator extends ChecksBase {
                     setting,
                     "'" + option + "' is not a single option",
                     "pass one option per call, starting with a dash and without spaces or quotes");
+        }
+        checkAscii(setting, option);
+    }
+
+    /** The image sets no locale. Source: docker-library/cassandra 5.0/Dockerfile. */
+    private void checkAscii(Setting<?> setting, String value) {
+        if (!value.matches("\\p{ASCII}*")) {
+            add(ONE_WORD, setting, "the value has a character outside ASCII", "use only ASCII");
         }
     }
 

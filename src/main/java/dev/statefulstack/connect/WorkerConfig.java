@@ -2,9 +2,9 @@ package dev.statefulstack.connect;
 
 import dev.statefulstack.internal.model.stack.Connection;
 import dev.statefulstack.internal.model.stack.Identity;
+import dev.statefulstack.internal.text.values.JavaProperties;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.stack.Settings;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -55,8 +55,10 @@ final class WorkerConfig {
                 (own, env) -> List.of(own.split("\\s*,\\s*", -1)).contains(env) ? own : own + "," + env);
         all.put("config.providers.env.class", "org.apache.kafka.common.config.provider.EnvVarConfigProvider");
         StringBuilder text = new StringBuilder();
-        all.forEach((key, value) ->
-                text.append(key).append('=').append(escaped(value)).append('\n'));
+        all.forEach((key, value) -> text.append(key)
+                .append('=')
+                .append(JavaProperties.escape(value))
+                .append('\n'));
         return text.toString();
     }
 
@@ -111,16 +113,5 @@ final class WorkerConfig {
 
     static String reference(String variable) {
         return "${env:" + variable + "}";
-    }
-
-    /** Java reads the file as ISO 8859-1. */
-    private static String escaped(String value) {
-        StringBuilder text = new StringBuilder();
-        value.chars()
-                .forEach(c -> text.append(
-                        c < ' ' || c > '~' || c == '\\'
-                                ? "\\u" + HexFormat.of().toHexDigits((char) c)
-                                : Character.toString(c)));
-        return text.toString();
     }
 }

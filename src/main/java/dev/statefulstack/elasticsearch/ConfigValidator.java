@@ -146,7 +146,7 @@ final class ConfigValidator extends ChecksBase {
                         CONFIG_VALUE,
                         setting,
                         (Redactor.isSecret(key, value) ? "the value" : "'" + value + "'") + ": " + misreading,
-                        "put the value in single quotes, such as \"'*'\"");
+                        "put the value in single quotes, such as \"'*'\", and double each single quote in it");
             }
         }
     }

@@ -1,9 +1,14 @@
 package dev.statefulstack.elasticsearch;
 
 import dev.statefulstack.check.Severity;
+import dev.statefulstack.internal.analysis.diff.EmbeddedJson;
 import dev.statefulstack.internal.analysis.rules.ServerSettings;
+import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.stack.EnvReferences;
+import dev.statefulstack.internal.text.values.JavaProperties;
 import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.internal.text.values.Version;
+import dev.statefulstack.tree.Node;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -176,17 +181,38 @@ final class ElasticsearchConfig {
         char first = text.isEmpty() ? ' ' : text.charAt(0);
         char last = text.isEmpty() ? ' ' : text.charAt(text.length() - 1);
         if (first == '\'' || first == '"') {
-            return text.length() > 1 && last == first ? null : "a quote is not closed";
+            return text.length() > 1 && last == first ? syntaxError(text) : "a quote is not closed";
         }
         if (first == '[' || first == '{') {
-            return last == (first == '[' ? ']' : '}') ? null : "a bracket is not closed";
+            return last == (first == '[' ? ']' : '}') ? syntaxError(text) : "a bracket is not closed";
         }
         if ("*&!|>%@`#,]}".indexOf(first) >= 0 || text.startsWith("- ") || text.startsWith("? ")) {
             return "a leading '" + first + "' has a special meaning in YAML";
         }
-        if (text.contains(": ") || last == ':') {
+        if (text.contains(": ") || text.contains(":\t") || last == ':') {
             return "a colon makes it a map";
         }
-        return text.contains(" #") ? "everything after ' #' is a comment" : null;
+        if (text.contains(" #") || text.contains("\t#")) {
+            return "everything after ' #' is a comment";
+        }
+        return isAscii(text) ? null : syntaxError(text);
+    }
+
+    private static @Nullable String syntaxError(String value) {
+        return parse(value) == null ? "it is not valid YAML" : null;
+    }
+
+    /** Encodes a value for its variable. The JVM decodes variables by the image's locale, so other characters than ASCII become escapes. */
+    static String encode(String value) {
+        Node parsed = isAscii(value) ? null : parse(value);
+        return EnvReferences.escape(parsed == null ? value : JavaProperties.toAscii(EmbeddedJson.line(parsed)));
+    }
+
+    private static @Nullable Node parse(String value) {
+        return Nodes.find(EmbeddedJson.object("setting", "value: " + value), "value");
+    }
+
+    private static boolean isAscii(String value) {
+        return value.matches("\\p{ASCII}*");
     }
 }

@@ -378,7 +378,7 @@ final class ElasticsearchModeler {
     private Map<String, String> config() {
         Map<String, String> config = new TreeMap<>();
         for (KeyValue line : settings.options().values(ElasticsearchOptions.CONFIG)) {
-            config.put(line.key(), line.value());
+            config.put(line.key(), ElasticsearchConfig.encode(line.value()));
         }
         boolean setsKeepalives = Stream.concat(
                         config.keySet().stream(),

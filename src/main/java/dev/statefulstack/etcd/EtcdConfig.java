@@ -1,5 +1,6 @@
 package dev.statefulstack.etcd;
 
+import dev.statefulstack.internal.model.stack.EnvReferences;
 import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.stack.KeyValue;
@@ -31,7 +32,7 @@ final class EtcdConfig {
             flags.put(key, addsGates ? own + "," + value : value);
         });
         return flags.entrySet().stream()
-                .map(flag -> "--" + flag.getKey() + "=" + flag.getValue())
+                .map(flag -> "--" + flag.getKey() + "=" + EnvReferences.escape(flag.getValue()))
                 .toList();
     }
 

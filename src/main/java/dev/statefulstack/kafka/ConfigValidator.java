@@ -33,6 +33,10 @@ final class ConfigValidator extends ChecksBase {
             "kafka-config-value-illegal",
             "the image writes each setting as one key=value line, and for many keys an empty value stops the server",
             "kafka.docker.KafkaDockerWrapper; tested on Kafka 3.7 to 4.4");
+    private static final Rule ESCAPES = Rule.warning(
+            "kafka-value-escapes",
+            "server.properties has its own escapes, which .config adds and .env does not",
+            "kafka.docker.KafkaDockerWrapper; java.util.Properties");
     private static final Rule REFUSED = Rule.fatal(
             "kafka-variable-refused",
             "the image's entrypoint exits before it starts the server",
@@ -69,6 +73,7 @@ final class ConfigValidator extends ChecksBase {
         }
         for (Setting<KeyValue> setting : settings.options().given(KafkaOptions.CONFIG)) {
             config(setting, setting.get());
+            checkNotEscaped(setting, setting.get().value());
         }
         for (Setting<Env> setting : settings.envSettings()) {
             variable(setting, setting.get().name());
@@ -76,6 +81,7 @@ final class ConfigValidator extends ChecksBase {
             if (key != null) {
                 String text = setting.get().source() instanceof Env.Text value ? value.text() : null;
                 checkKnownSetting(setting, key, setting.get().name(), text);
+                checkEscaped(setting, key, text);
             }
         }
     }
@@ -165,6 +171,28 @@ final class ConfigValidator extends ChecksBase {
                     setting,
                     line.value().isBlank() ? "the value is empty" : "the value has more than one line",
                     line.value().isBlank() ? "remove the call to keep Kafka's default" : "write it on one line");
+        }
+    }
+
+    private void checkEscaped(Setting<Env> setting, String key, @Nullable String value) {
+        if (value != null && !value.replaceAll("\\\\(\\\\|u\\p{XDigit}{4})", "").matches("[\\p{ASCII}&&[^\\\\]]*")) {
+            add(
+                    ESCAPES,
+                    setting,
+                    "Kafka drops a single backslash, and misreads letters outside ASCII",
+                    "call .config(\"" + key + "\", value) instead");
+        }
+    }
+
+    /** A value from a properties file, or one that was escaped by hand, has only pairs of backslashes. */
+    private void checkNotEscaped(Setting<KeyValue> setting, String value) {
+        if (value.contains("\\\\") && !value.replace("\\\\", "").contains("\\")) {
+            add(
+                    ESCAPES,
+                    setting,
+                    "every backslash is doubled, and Kafka gets both",
+                    "write each backslash once, which is \"\\\\\" in Java. If Kafka needs both, call .allow(\""
+                            + ESCAPES.id() + "\", reason)");
         }
     }
 

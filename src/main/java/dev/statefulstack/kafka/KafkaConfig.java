@@ -1,5 +1,7 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.internal.model.stack.EnvReferences;
+import dev.statefulstack.internal.text.values.JavaProperties;
 import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.stack.Settings;
 import java.util.Locale;
@@ -123,5 +125,15 @@ final class KafkaConfig {
             return false;
         }
         return Names.containsOnly(key, "._-") && key(variable(key)).equals(key);
+    }
+
+    /** Encodes a value for its variable. The images copy that into {@code server.properties} without escaping. */
+    static String encode(String value) {
+        return EnvReferences.escape(JavaProperties.escape(value));
+    }
+
+    /** Returns the value that the server reads from a variable, with its references unexpanded. */
+    static String decode(String text) {
+        return JavaProperties.unescape(EnvReferences.unescape(text));
     }
 }

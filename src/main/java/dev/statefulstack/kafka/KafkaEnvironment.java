@@ -183,7 +183,7 @@ final class KafkaEnvironment {
             config.putAll(new KafkaSizing(settings).ofBrokers());
         }
         for (KeyValue line : settings.options().values(KafkaOptions.CONFIG)) {
-            config.put(line.key(), line.value());
+            config.put(line.key(), KafkaConfig.encode(line.value()));
         }
         KafkaSecurityMode mode = KafkaSecurityMode.of(settings);
         if (mode.managesAcls()) {

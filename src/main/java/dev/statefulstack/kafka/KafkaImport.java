@@ -8,6 +8,7 @@ import dev.statefulstack.internal.systems.adopt.ImportBase;
 import dev.statefulstack.internal.systems.adopt.Input;
 import dev.statefulstack.internal.systems.adopt.KnownCluster;
 import dev.statefulstack.internal.systems.adopt.Member;
+import dev.statefulstack.internal.text.values.JavaProperties;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -74,6 +75,11 @@ public final class KafkaImport extends ImportBase<KafkaStack> {
     }
 
     @Override
+    protected String configValue(String text) {
+        return KafkaConfig.decode(text);
+    }
+
+    @Override
     protected boolean isComputed(String line) {
         return Kafka.isComputed(line) || line.matches(COMPUTED);
     }
@@ -93,7 +99,7 @@ public final class KafkaImport extends ImportBase<KafkaStack> {
                 Nodes.text(file.root(), "data", "server.properties").lines().toList()) {
             String[] words = line.split("=", 2);
             if (words.length == 2 && !line.startsWith("#")) {
-                lines.put(words[0].strip(), words[1].strip());
+                lines.put(words[0].strip(), JavaProperties.unescape(words[1].strip()));
             }
         }
         // Kafka's default is 1, while the stack derives the value from the number of brokers.

@@ -108,7 +108,8 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
      * error, and the message names the option to use instead.
      *
      * @param key such as {@code log.retention.hours}
-     * @param value must not be empty: the images would write {@code key=}, which stops the server for many keys
+     * @param value as Kafka should get it, without the escapes of a properties file. It must not be empty: the images would write
+     *     {@code key=}, which stops the server for many keys
      */
     public KafkaStack config(String key, String value) {
         return put(KafkaOptions.CONFIG, entry(key, value), key, value);

@@ -73,7 +73,7 @@ final class Server extends ServerContainer {
 
     /** The value of a {@code server.properties} key; empty if the manifests do not set it. */
     String setting(ConfigKey key) {
-        return env(variableOf(key));
+        return KafkaConfig.decode(env(variableOf(key)));
     }
 
     boolean isUnseenSetting(ConfigKey key) {

@@ -53,7 +53,7 @@ final class BitnamiImport {
         Matcher line = LINE.matcher(text(file));
         while (line.find()) {
             if (!CHART_DEFAULTS.matcher(line.group(1) + "=" + line.group(2)).matches()) {
-                calls.add("config", line.group(1), line.group(2));
+                calls.add("config", line.group(1), ConfValue.decode(line.group(2)));
             }
         }
     }

@@ -41,6 +41,9 @@ final class RabbitMqConfig {
      */
     private static final int METADATA_TIMEOUT_SECONDS = 60;
 
+    /** The name of the placeholder in {@link #text}. */
+    static final String NODES = "nodes";
+
     private static final String METADATA_TIMEOUT = "metadata_store.khepri.default_timeout";
 
     private final Settings settings;
@@ -79,15 +82,15 @@ final class RabbitMqConfig {
                 .andRest()
                 .idBase(1)
                 .separatedBy("\n");
-        return Collections.singletonMap("nodes", list);
+        return Collections.singletonMap(NODES, list);
     }
 
     /** The text of {@code rabbitmq.conf}, with the placeholder {@code @{nodes}}. */
     String text() {
         StringBuilder text = new StringBuilder();
         lines().forEach((key, value) ->
-                text.append(key).append(" = ").append(value).append('\n'));
-        return text.append("@{nodes}\n").toString();
+                text.append(key).append(" = ").append(ConfValue.encode(value)).append('\n'));
+        return text.append("@{" + NODES + "}\n").toString();
     }
 
     /** Returns the computed settings, and those of {@code config}. */

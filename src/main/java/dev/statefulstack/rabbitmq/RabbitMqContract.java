@@ -89,7 +89,7 @@ final class RabbitMqContract {
                 MEMORY,
                 50,
                 "a node keeps that much in memory at once",
-                Size.inBytes("raft\\.wal_max_size_bytes|max_message_size"));
+                Size.inBytes("(raft|quorum_queue)\\.wal_max_size_bytes|max_message_size"));
         return contract;
     }
 

@@ -1,6 +1,8 @@
 package dev.statefulstack.rabbitmq;
 
+import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Quantities;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Settings;
@@ -39,9 +41,8 @@ record RabbitMqSizing(Settings settings) implements Sizing {
         Map<String, String> lines = new LinkedHashMap<>();
         if (Quantities.parseBytes(settings.resources().memory()) != null) {
             lines.put(TOTAL, available() / MIB + "MiB");
-            // Quorum queues keep this log in memory too. Its default alone would raise a small node's alarm.
-            if (memory() / 4 < UPSTREAM_WAL_BYTES) {
-                lines.put("raft.wal_max_size_bytes", Long.toString(memory() / 4));
+            if (walBytes() < UPSTREAM_WAL_BYTES) {
+                lines.put(walPrefix() + "wal_max_size_bytes", Long.toString(walBytes()));
             }
             lines.put(CONNECTIONS, Long.toString(defaultConnections()));
         }
@@ -51,6 +52,24 @@ record RabbitMqSizing(Settings settings) implements Sizing {
             lines.put("disk_free_limit.absolute", Math.min(disk / 5, 2 * GIB) / MIB + "MiB");
         }
         return lines;
+    }
+
+    /**
+     * Returns the prefix of the settings of the quorum queues' write-ahead log. Newer versions still accept the old prefix, but their quorum
+     * queues ignore it. Source: rabbitmq/rabbitmq-server v4.3.0 rabbit_ra_systems.erl.
+     */
+    String walPrefix() {
+        ImageReference image = settings.imageReference();
+        Version version = image == null ? null : image.version();
+        return version == null || version.isAtLeast(Version.of(4, 3, 0)) ? "quorum_queue." : "raft.";
+    }
+
+    /**
+     * Quorum queues keep their write-ahead log in memory too, and its default alone would raise a small node's alarm. On 4.3.6, a node of
+     * 1Gi took a backlog with a quarter of its memory. One of 512Mi blocked its publishers with a quarter, and did not with 32Mi.
+     */
+    private long walBytes() {
+        return Math.min(memory() / 4, Math.max(16 * MIB, (memory() - 448 * MIB) / 2));
     }
 
     /** Returns 0 if the user has lifted the limit. */

@@ -248,7 +248,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
         return unset(PLUGIN, name, "withoutPlugin");
     }
 
-    /** Sets a setting in {@code rabbitmq.conf}, or overrides a computed or earlier value. */
+    /** Sets a setting in {@code rabbitmq.conf}, or overrides a computed or earlier value. Write the value without quotes. */
     public RabbitMqStack config(String key, String value) {
         return put(CONFIG, entry(key, value), key, value);
     }
@@ -422,6 +422,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
         List<Rule> rules = new ArrayList<>(super.rules());
         rules.add(RabbitMqValidator.LINE);
         rules.add(RabbitMqValidator.UNKNOWN);
+        rules.add(RabbitMqValidator.MISREAD);
         rules.add(RabbitMqSecurityValidator.USER_TAKEN);
         rules.add(SettingRules.INVALID);
         return rules;

@@ -14,6 +14,7 @@ import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
+import java.util.regex.Pattern;
 
 /** Validates the options of a RabbitMQ stack. */
 final class RabbitMqValidator extends ChecksBase {
@@ -26,6 +27,17 @@ final class RabbitMqValidator extends ChecksBase {
             "rabbitmq-name-unknown",
             "the server does not start with an unknown setting, and cannot run an unknown plugin",
             "the schemas and plugins in Debian's packages of RabbitMQ; tested with 4.3.6");
+    static final Rule MISREAD = Rule.warning(
+            "rabbitmq-value-misread",
+            "the server would get a different value, or would not start",
+            "Kyorai/cuttlefish cuttlefish_generator.erl, cuttlefish_datatypes.erl");
+
+    /** The settings whose characters the server converts to one byte each. Source: rabbit.schema, rabbit_nodes.erl. */
+    private static final Pattern AS_BYTES = Pattern.compile("cluster_name|(cluster|node)_tags\\..*|anonymous_login_.*");
+
+    /** Cuttlefish replaces it with a setting or a variable, and has no escape. With {@code <}, it reads a file. */
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\(([^<)][^)]*)\\)");
+
     /** The prefix of plugin names in the list of known settings. */
     private static final String PLUGIN = "plugin/";
 
@@ -120,7 +132,7 @@ final class RabbitMqValidator extends ChecksBase {
             String what = "Services, the NetworkPolicy and probes would still use the computed port";
             add(LINE, line, what, "remove the call; .tls(secret) changes the ports");
         }
-        if (!Names.containsOnly(key, "._-/$") || line.get().value().indexOf('\n') >= 0) {
+        if (!Names.containsOnly(key, "._-/$") || line.get().value().matches("(?s).*[\\r\\n].*")) {
             add(
                     LINE,
                     line,
@@ -128,10 +140,60 @@ final class RabbitMqValidator extends ChecksBase {
                     "use a setting such as \"heartbeat\", \"30\"");
         } else {
             known(line, key, key);
-            ImageReference image = settings.imageReference();
-            // Cuttlefish removes a comment and single quotes before it parses a value.
-            String value = line.get().value().replaceFirst("#.*", "").strip().replaceFirst("^'(.*)'$", "$1");
-            add(line, Known.ALL.value(key, key, value, image == null ? null : image.version()));
+            checkValue(line, key, line.get().value());
+            checkHasEffect(line, key);
+        }
+    }
+
+    private void checkValue(Setting<KeyValue> line, String key, String value) {
+        ImageReference image = settings.imageReference();
+        Version version = image == null ? null : image.version();
+        ConfValue.Obstacle obstacle = ConfValue.obstacle(value, version);
+        if (obstacle != null) {
+            add(LINE, line, obstacle.what(), obstacle.fix());
+            return;
+        }
+        boolean isQuoted = ConfValue.isQuoted(value);
+        if (isQuoted) {
+            add(
+                    MISREAD,
+                    line,
+                    "the quotes are not part of the value",
+                    "remove them: the stack adds quotes where they are needed");
+        }
+        add(line, Known.ALL.value(key, key, isQuoted ? ConfValue.decode(value) : value, version));
+        if (!value.matches("\\p{ASCII}*")) {
+            boolean isCertain = AS_BYTES.matcher(key).matches();
+            add(
+                    isCertain ? MISREAD.as(Severity.ERROR) : MISREAD,
+                    line,
+                    "the value has a character outside ASCII, and RabbitMQ converts "
+                            + (isCertain ? key : "many settings") + " to Latin-1",
+                    "use only ASCII");
+        }
+        REFERENCE
+                .matcher(value)
+                .results()
+                .map(found -> found.group(1))
+                .filter(name -> !isDefined(name))
+                .forEach(name -> add(
+                        MISREAD,
+                        line,
+                        "RabbitMQ replaces $(" + name + "), and the stack has no such setting or variable",
+                        "define it with .env or .envFromSecret. RabbitMQ has no escape for the literal text"));
+    }
+
+    private boolean isDefined(String name) {
+        return name.matches("HOSTNAME|HOME|POD_NAME|RABBITMQ_.*")
+                || settings.hasEnv(name)
+                || settings.options().sorted(RabbitMqStack.CONFIG).containsKey(name)
+                || name.equals("cluster_name");
+    }
+
+    private void checkHasEffect(Setting<KeyValue> line, String key) {
+        String read = key.replace("raft.", new RabbitMqSizing(settings).walPrefix());
+        if (key.matches("raft\\.wal_max_(size_bytes|entries|batch_size)") && !read.equals(key)) {
+            reportNoEffect(line, "since RabbitMQ 4.3, quorum queues ignore " + key, "use the key " + read);
         }
     }
 }

@@ -7,6 +7,7 @@ import dev.statefulstack.internal.analysis.rules.AmountRules;
 import dev.statefulstack.internal.analysis.rules.EnvRules;
 import dev.statefulstack.internal.analysis.rules.NameRules;
 import dev.statefulstack.internal.model.stack.Client;
+import dev.statefulstack.internal.model.stack.EnvReferences;
 import dev.statefulstack.internal.model.stack.Identity;
 import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.internal.model.stack.NodeConstraints;
@@ -93,6 +94,7 @@ final class OptionValidator extends ChecksBase {
         checks.members();
         checks.amounts();
         checks.env();
+        checks.checkValuesArrive();
         checks.missed();
         checks.labels();
         checks.placement();
@@ -317,13 +319,6 @@ final class OptionValidator extends ChecksBase {
             if (fix != null) {
                 add(EnvRules.NAME, env, "'" + value.name() + "' is not a valid name for an environment variable", fix);
             }
-            if (value.source() instanceof Env.Text text && text.text().indexOf('\0') >= 0) {
-                add(
-                        TEXT,
-                        env,
-                        "the value contains a NUL character",
-                        "remove it: environment variables cannot contain one");
-            }
             if (value.source() instanceof Env.Text text && EnvRules.isPassword(value.name(), text.text())) {
                 add(
                         EnvRules.PASSWORD,
@@ -342,6 +337,38 @@ final class OptionValidator extends ChecksBase {
             } else if (value.source() instanceof ClientView view) {
                 new ClientValidator(settings, report).address(env, view);
             }
+        }
+    }
+
+    /** Kubernetes' syntax applies to variables and JVM options, while each system encodes the values of {@code config}. */
+    private void checkValuesArrive() {
+        for (Setting<Env> call : options.given(CommonOptions.ENV)) {
+            if (call.get().source() instanceof Env.Text value) {
+                checkNoNul(call, value.text());
+                checkDollars(call, value.text());
+            }
+        }
+        options.given(JvmOptions.OPTION).forEach(call -> checkDollars(call, call.get()));
+        for (Setting<?> call : options.everything()) {
+            if (call.isConfig() && call.value() instanceof KeyValue line) {
+                checkNoNul(call, line.value());
+            }
+        }
+    }
+
+    private void checkNoNul(Setting<?> call, String value) {
+        if (value.indexOf('\0') >= 0) {
+            add(
+                    TEXT,
+                    call,
+                    "the value contains a NUL character",
+                    "remove it: variables and settings cannot contain one");
+        }
+    }
+
+    private void checkDollars(Setting<?> call, String value) {
+        if (EnvReferences.losesDollar(value)) {
+            add(EnvRules.COLLAPSED, call, "$$ in the value becomes $", "write $$$$ for two dollar signs, or $ for one");
         }
     }
 

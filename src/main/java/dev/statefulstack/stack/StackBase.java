@@ -302,8 +302,9 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
     }
 
     /**
-     * Adds an environment variable. It follows the generated variables, so its value can reference <code>$(POD_NAME)</code>. A duplicate
-     * name is an error: to replace a variable that you added, call {@link #withoutEnv(String)} first.
+     * Adds an environment variable. It follows the generated variables, so its value can reference <code>$(POD_NAME)</code>, and
+     * Kubernetes reduces {@code $$} to {@code $}. A duplicate name is an error: to replace a variable that you added, call
+     * {@link #withoutEnv(String)} first.
      */
     public S env(String name, String value) {
         return add(CommonOptions.ENV, name == null || value == null ? null : Env.of(name, value), name, value);

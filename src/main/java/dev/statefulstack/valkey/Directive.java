@@ -32,6 +32,14 @@ final class Directive {
         if (arguments == null) {
             return invalid(key + " has unbalanced quotes", "close the quote");
         }
+        if (ARGUMENT.matcher(value)
+                .results()
+                .anyMatch(argument -> argument.group(1).matches("[^\"']+[\"'].*"))) {
+            return invalid(
+                            "the server removes the quotes within an argument of " + key,
+                            "put double quotes around the argument, and a backslash before each double quote and backslash in it")
+                    .as(Severity.WARNING);
+        }
         Remark special = special(key, arguments);
         if (special != null || (arguments.size() == 1 && value.contains("\\"))) {
             return special;

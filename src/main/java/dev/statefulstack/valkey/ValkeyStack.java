@@ -205,6 +205,8 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack>
     /**
      * Sets a directive in the server's configuration file, overriding a computed or earlier value. Repeatable directives, such as
      * {@code rename-command}, are appended instead.
+     *
+     * @param value the directive's arguments as in that file, where spaces separate them and quotes group them
      */
     public ValkeyStack config(String key, String value) {
         return key != null && key.matches(REPEATED)

@@ -1,6 +1,8 @@
 package dev.statefulstack.zookeeper;
 
+import dev.statefulstack.internal.model.stack.EnvReferences;
 import dev.statefulstack.internal.text.values.ImageReference;
+import dev.statefulstack.internal.text.values.JavaProperties;
 import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.stack.Advisories;
@@ -65,7 +67,8 @@ record ZooKeeperConfig(Settings settings) {
         }
         settings.options().sorted(OPTION).forEach((key, value) -> {
             String name = variableOf(key);
-            variables.put(name, name.equals(ZooKeeper.EXTRA) ? variables.get(name) + " " + key + "=" + value : value);
+            String text = encode(value);
+            variables.put(name, name.equals(ZooKeeper.EXTRA) ? variables.get(name) + " " + key + "=" + text : text);
         });
         List<String> flags = new ArrayList<>(ElectionDefaults.flags(this::setsProperty));
         flags.addAll(new ServerJvm(advisories(), null, JVM_VARIABLES).options(settings));
@@ -73,6 +76,11 @@ record ZooKeeperConfig(Settings settings) {
             variables.put(jvmVariable(), String.join(" ", flags));
         }
         return variables;
+    }
+
+    /** The image splits its variable at spaces, and copies the words into {@code zoo.cfg}, a properties file. */
+    private static String encode(String value) {
+        return EnvReferences.escape(JavaProperties.escape(value).replace(" ", "\\u0020"));
     }
 
     /** ZooKeeper turns each unknown key of {@code zoo.cfg} into a system property. */

@@ -62,12 +62,12 @@ final class ZooKeeperConfigValidator extends ChecksBase {
             add(ILLEGAL, call, "ZooKeeper adds the prefix itself", "use the key " + key.substring(PREFIX.length()));
         } else if (key.matches("jute\\.maxbuffer|readonlymode\\.enabled|znode\\.container\\..*")) {
             add(ILLEGAL, call, key + " is only a system property", "call .jvmOption(\"-D" + key + "=" + value + "\")");
-        } else if (!value.matches("[^\\p{Z}\\p{C}\\\\]+")) {
+        } else if (!value.matches("(?!\\p{Z})\\P{C}+(?<!\\p{Z})")) {
             add(
                     ILLEGAL,
                     call,
-                    "the value is empty, or has whitespace or a backslash",
-                    "use one word, and separate the items of a list with commas alone");
+                    "the value is empty, begins or ends with whitespace, or has a control character",
+                    "write it on one line, without surrounding whitespace");
         } else if (key.matches(".*[pP]assword") && !value.contains("$(")) {
             add(
                     SettingRules.SECRET,

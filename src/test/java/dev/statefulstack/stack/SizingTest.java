@@ -273,7 +273,11 @@ class SizingTest {
                 .containsPattern("ZK_SERVER_HEAP\\s+value: .8192");
         assertThat(StatefulStack.zookeeper("db").env("ZK_SERVER_HEAP", "700").yaml())
                 .containsOnlyOnce("ZK_SERVER_HEAP");
-        assertThat(StatefulStack.rabbitmq("db").memory("1Gi").yaml()).contains("raft.wal_max_size_bytes = 268435456");
+        var rabbitmq = StatefulStack.rabbitmq("db");
+        assertThat(rabbitmq.memory("1Gi").yaml()).contains(" quorum_queue.wal_max_size_bytes = 268435456");
+        assertThat(rabbitmq.memory("512Mi").yaml()).contains(" quorum_queue.wal_max_size_bytes = 33554432");
+        assertThat(rabbitmq.memory("1Gi").version("4.2").yaml()).contains(" raft.wal_max_size_bytes = 268435456");
+        assertThat(rabbitmq.yaml()).doesNotContain("wal_max_size_bytes");
         assertThat(KAFKA.cpu("8").yaml()).containsPattern("RECOVERY_THREADS_PER_DATA_DIR\\s+value: .8");
         assertThat(StatefulStack.etcd("db")
                         .env("ETCD_SNAPSHOT_COUNT", "5")

@@ -21,10 +21,6 @@ final class Commands implements ManifestCheck {
             "env-brace-ref",
             "Kubernetes expands only $(NAME); without a shell, the process receives the literal string",
             "kubernetes/kubernetes third_party/forked/golang/expansion/expand.go");
-    private static final Rule COLLAPSED = Rule.warning(
-            "env-dollar-collapsed",
-            "in command and args, Kubernetes reduces $$ to $, so the shell receives a different string",
-            "kubernetes/kubernetes third_party/forked/golang/expansion/expand.go Expand");
     private static final Rule HOOK = Rule.error(
             "hook-command-ref",
             "Kubernetes expands no variables in lifecycle hooks; a shell would run $(NAME) as a command",
@@ -50,6 +46,11 @@ final class Commands implements ManifestCheck {
             "alloy",
             "promtail",
             "spring");
+
+    @Override
+    public List<Rule> rules() {
+        return List.of(BRACES, EnvRules.COLLAPSED, HOOK, SUB_PATH);
+    }
 
     @Override
     public void check(Inventory all) {
@@ -148,7 +149,7 @@ final class Commands implements ManifestCheck {
                 int at = collapse(text);
                 if (at >= 0) {
                     workload.report(
-                            COLLAPSED,
+                            EnvRules.COLLAPSED,
                             word,
                             at,
                             Workload.containerName(container) + " " + field,

@@ -40,6 +40,10 @@ public final class EnvRules {
             "Kubernetes is not a shell: it treats everything between the parentheses as the variable name",
             "kubernetes/kubernetes third_party/forked/golang/expansion/expand.go tryReadVariableName");
 
+    public static final Rule COLLAPSED = Rule.warning(
+            "env-dollar-collapsed",
+            "in variables, command and args, Kubernetes reduces $$ to $, so the process receives a different string",
+            "kubernetes/kubernetes third_party/forked/golang/expansion/expand.go Expand");
     public static final Rule PASSWORD = Rule.warning(
             "env-password-as-text",
             "anyone who can read the manifests or their repository can read the password",

@@ -4,6 +4,7 @@ import dev.statefulstack.annotation.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -14,7 +15,39 @@ import java.util.regex.Pattern;
  */
 @Internal
 public final class EnvReferences {
+    /** A reference or an escaped one, or else in group 1 the dollar signs that Kubernetes would not leave as they are. */
+    private static final Pattern DOLLARS =
+            Pattern.compile("(?:\\$\\$)*+\\$\\([^)]*\\)|(?:\\$\\$)++(?=\\([^)]*\\))|(\\$\\$+|\\$(?=\\())");
+
     private EnvReferences() {}
+
+    /**
+     * Encodes the value of a setting for a variable or an argument. <code>$(NAME)</code> remains a reference, and <code>$$(NAME)</code>
+     * its escape. All other dollar signs reach the container.
+     */
+    public static String escape(String value) {
+        return replaceDollars(value, dollars -> dollars + dollars);
+    }
+
+    /** Undoes {@link #escape}: returns the value of the setting that a variable or an argument carries. */
+    public static String unescape(String text) {
+        return replaceDollars(text, dollars -> dollars.replace("$$", "$"));
+    }
+
+    private static String replaceDollars(String text, UnaryOperator<String> replacement) {
+        return DOLLARS.matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        found.group(1) == null ? found.group() : replacement.apply(found.group())));
+    }
+
+    /** Returns whether Kubernetes drops a dollar sign by accident. <code>$$(NAME)</code> and <code>$$$$</code> are deliberate. */
+    public static boolean losesDollar(String text) {
+        return DOLLARS.matcher(text)
+                .results()
+                .anyMatch(found -> found.group(1) != null
+                        && found.group().length() > 1
+                        && found.group().length() % 4 != 0);
+    }
 
     /** Returns the referenced names, in order. */
     public static List<String> in(String text) {

@@ -3,6 +3,7 @@ package dev.statefulstack.internal.systems.adopt;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.model.stack.EnvReferences;
 import dev.statefulstack.internal.systems.system.SystemSpec;
 import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Names;
@@ -177,6 +178,11 @@ public abstract class ImportBase<S extends StackBase<S>> {
     /** The configuration key that an environment variable maps to, or null. */
     protected @Nullable String line(String variable, boolean ofRelease) {
         return null;
+    }
+
+    /** Returns the argument of {@code config} with which the server gets what it gets from this text of a variable. */
+    protected String configValue(String text) {
+        return EnvReferences.unescape(text);
     }
 
     /** Whether the stack computes this configuration key. */

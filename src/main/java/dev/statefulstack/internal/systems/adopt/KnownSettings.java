@@ -139,7 +139,7 @@ final class KnownSettings {
         if (word != null) {
             word.option().addCall(member, calls, value);
         } else if (line != null) {
-            lines.put(line, value);
+            lines.put(line, system.configValue(value));
         } else if (usually != null && !ofChart) {
             others.add(name);
         } else if (name.startsWith("--")) {
@@ -150,7 +150,7 @@ final class KnownSettings {
                 variable(variable, value);
             }
         } else if (name.matches("[a-z].*\\..*")) {
-            lines.put(name, value);
+            lines.put(name, system.configValue(value));
         } else if (!ofChart || !system.isOfChart(name)) {
             variable(name, value);
         }

@@ -131,7 +131,7 @@ class SettingValuesTest {
             postgresql    | log_file_mode                               | 0640
             postgresql    | default_transaction_isolation               | Repeatable Read
             postgresql    | auto_explain.log_min_duration               | 5m
-            rabbitmq      | heartbeat                                   | 30 # seconds
+            rabbitmq      | heartbeat                                   | 30
             rabbitmq      | log.console.level                           | 'info'
             rabbitmq      | vm_memory_high_watermark.absolute           | 2Gi
             redis         | maxmemory                                   | "512MB"

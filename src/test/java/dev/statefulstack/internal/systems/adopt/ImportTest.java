@@ -3,6 +3,7 @@ package dev.statefulstack.internal.systems.adopt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Main;
+import dev.statefulstack.StatefulStack;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.lint.Lint;
 import java.io.ByteArrayOutputStream;
@@ -188,6 +189,16 @@ class ImportTest {
                 .doesNotContain("ZOO_TICK_TIME");
         assertThat(script(release("a", "zookeeper", 3, image, "ZOO_HEAP_SIZE=2048", "ZOO_MAX_SESSION_TIMEOUT=90000")))
                 .contains(".env(\"ZK_SERVER_HEAP\", \"2048\")", ".config(\"maxSessionTimeout\", \"90000\")");
+    }
+
+    @Test
+    void aValueIsImportedAsTheServerReadsIt() {
+        String yaml = StatefulStack.kafka("a")
+                .namespace("shop")
+                .config("client.quota.callback.class", "\\w$$")
+                .yaml();
+
+        assertThat(script(yaml)).contains(".config(\"client.quota.callback.class\", \"\\\\w$$\")");
     }
 
     @Test
