@@ -55,6 +55,6 @@ public final class ApplyMojo extends ProcedureMojoBase {
         if (throttle != null) {
             command.add("--throttle=" + throttle);
         }
-        runProcedure(library, command, Flags::ofApply);
+        runProcedure(library, command);
     }
 }

@@ -3,7 +3,6 @@ package dev.statefulstack.maven;
 import dev.statefulstack.annotation.Internal;
 import java.util.List;
 import org.apache.maven.plugin.MojoExecutionException;
-import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +28,7 @@ public abstract class ClusterMojoBase extends StacksMojoBase {
     }
 
     /** Returns the command with the options that select the stacks and the cluster. */
-    final List<String> clusterCommand(String name) throws MojoFailureException, MojoExecutionException {
+    final List<String> clusterCommand(String name) throws MojoExecutionException {
         List<String> command = command(name);
         if (context != null) {
             command.add("--context=" + context);

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.apache.maven.plugin.MojoExecution;
 import org.apache.maven.plugin.MojoExecutionException;
-import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +57,7 @@ public abstract class FolderMojoBase extends StacksMojoBase {
     }
 
     /** Returns the command with the options for the output directory. */
-    final List<String> folderCommand(String name) throws MojoFailureException, MojoExecutionException {
+    final List<String> folderCommand(String name) throws MojoExecutionException {
         if (project().getBasedir().toPath().startsWith(outputDirectory.toPath().normalize())) {
             throw new MojoExecutionException(
                     "outputDirectory is " + outputDirectory + ", which contains the project itself"

@@ -23,6 +23,11 @@ public final class JshellMojo extends LibraryMojoBase {
     private static final String STARTUP = "dev/statefulstack/statefulstack.jsh";
 
     @Override
+    boolean usesClasses() {
+        return hasClasses();
+    }
+
+    @Override
     void run(Library library) throws MojoExecutionException, MojoFailureException {
         try {
             Path startup = Files.createTempFile("statefulstack", ".jsh");

@@ -83,6 +83,16 @@ public abstract class LibraryMojoBase extends AbstractMojo {
         return false;
     }
 
+    /** Whether the goal runs code that may use the project's classes. */
+    boolean usesClasses() {
+        return false;
+    }
+
+    /** Whether there is a project, and it has been compiled at some time. */
+    final boolean hasClasses() {
+        return project.getFile() != null && new File(project.getBuild().getOutputDirectory()).isDirectory();
+    }
+
     abstract void run(Library library) throws MojoExecutionException, MojoFailureException;
 
     @Override
@@ -90,6 +100,9 @@ public abstract class LibraryMojoBase extends AbstractMojo {
         if (isSkipped()) {
             getLog().info("skipped");
             return;
+        }
+        if (usesClasses()) {
+            new Freshness(session, project, Goals.nameOf(getClass())).require();
         }
         try (Library library = Library.on(classPath(), pluginClassPath(), pluginVersion)) {
             run(library);
@@ -126,7 +139,7 @@ public abstract class LibraryMojoBase extends AbstractMojo {
             return;
         }
         String found = output == null ? "see the messages above" : "see " + output;
-        String message = outcome.failure().isEmpty() ? found : outcome.failure();
+        String message = outcome.failure().isEmpty() ? found : withProperties(outcome.failure());
         if (!results().isPrintable(message)) {
             results().error(message);
             message = "see the messages above";
@@ -170,9 +183,14 @@ public abstract class LibraryMojoBase extends AbstractMojo {
         return items;
     }
 
+    /** Returns a command's message with the goal's properties instead of flags. */
+    final String withProperties(String message) {
+        return Flags.asProperties(Goals.nameOf(getClass()), message);
+    }
+
     /** Logs each message separately, at the level info or warning. */
     private void log(String remarks) throws MojoExecutionException {
-        for (String remark : REMARK.split(remarks.replace("--infos", "-Dstatefulstack.infos"), -1)) {
+        for (String remark : REMARK.split(withProperties(remarks), -1)) {
             if (remark.startsWith(INFO)) {
                 results().info(remark);
             } else if (!remark.isEmpty()) {
@@ -197,7 +215,7 @@ public abstract class LibraryMojoBase extends AbstractMojo {
         if (output == null) {
             logOutput(outcome);
         } else {
-            Documents.write(outcome.out(), output, mavenVersion);
+            Documents.write(withProperties(outcome.out()), output, mavenVersion);
         }
         checkOutcome(outcome, output);
     }
@@ -207,7 +225,9 @@ public abstract class LibraryMojoBase extends AbstractMojo {
      * adds no prefix to commands that users copy.
      */
     private void logOutput(Library.Outcome outcome) throws MojoExecutionException {
-        String text = outcome.out().isEmpty() ? "" : "\n" + outcome.out().stripTrailing();
+        String text = outcome.out().isEmpty()
+                ? ""
+                : "\n" + withProperties(outcome.out()).stripTrailing();
         if (text.isEmpty()) {
             return;
         }

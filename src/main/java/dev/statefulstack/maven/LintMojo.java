@@ -82,6 +82,11 @@ public final class LintMojo extends LibraryMojoBase {
     }
 
     @Override
+    boolean usesClasses() {
+        return hasClasses() && files.stream().anyMatch(file -> file != null && file.endsWith(".jsh"));
+    }
+
+    @Override
     void run(Library library) throws MojoExecutionException, MojoFailureException {
         if (files.isEmpty() && !outputDirectory.exists()) {
             return;
@@ -96,6 +101,6 @@ public final class LintMojo extends LibraryMojoBase {
             command.add("--write-baseline");
         }
         command.addAll(files.isEmpty() ? List.of(outputDirectory.getPath()) : items("files", files, "k8s/**.yaml"));
-        report(Flags.ofKustomize(library.run(command)), output);
+        report(library.run(command), output);
     }
 }

@@ -113,6 +113,6 @@ public final class PlanMojo extends StacksMojoBase {
             command.addAll(List.of("--environment", environment));
         }
         command.add(from == null ? outputDirectory.getPath() : from);
-        report(Flags.ofPlan(library.run(command)), output);
+        report(library.run(command), output);
     }
 }

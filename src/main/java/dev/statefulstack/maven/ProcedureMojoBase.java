@@ -1,7 +1,6 @@
 package dev.statefulstack.maven;
 
 import java.util.List;
-import java.util.function.UnaryOperator;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Parameter;
@@ -29,9 +28,7 @@ abstract class ProcedureMojoBase extends ClusterMojoBase {
     @Parameter(property = "statefulstack.timeout", defaultValue = "15m")
     private String timeout;
 
-    /** @param flags rewrites the command's advice for Maven */
-    final void runProcedure(Library library, List<String> command, UnaryOperator<String> flags)
-            throws MojoExecutionException, MojoFailureException {
+    final void runProcedure(Library library, List<String> command) throws MojoExecutionException, MojoFailureException {
         command.addAll(List.of(
                 "--yes=" + yes, "--repair=" + repair, "--ignore-gitops=" + ignoreGitops, "--timeout=" + timeout));
         // The project's version of the library may be too old for this flag.
@@ -39,8 +36,8 @@ abstract class ProcedureMojoBase extends ClusterMojoBase {
             command.add("--skip-health-checks");
         }
         // The user must see the plan before the question, also with mvn -q.
-        Library.Outcome outcome = library.run(command, new LineStream(line -> show(flags.apply(line))));
-        report(new Library.Outcome(outcome.exitCode(), "", outcome.warnings(), flags.apply(outcome.failure())), null);
+        Library.Outcome outcome = library.run(command, new LineStream(line -> show(withProperties(line))));
+        report(outcome, null);
     }
 
     private void show(String line) {

@@ -31,6 +31,11 @@ public final class RunMojo extends LibraryMojoBase {
     private @Nullable File output;
 
     @Override
+    boolean usesClasses() {
+        return hasClasses();
+    }
+
+    @Override
     void run(Library library) throws MojoExecutionException, MojoFailureException {
         Documents.write(run(library, List.of("run", file())), output, mavenVersion());
     }

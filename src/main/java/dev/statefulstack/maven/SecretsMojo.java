@@ -72,7 +72,7 @@ public final class SecretsMojo extends ProcedureMojoBase {
                     .filter(risk -> risk.matches("permissions-lost|username-not-read"))
                     .forEach(risk -> command.add("--accept-risk=" + risk));
             command.add("--rotate=" + rotate);
-            runProcedure(library, command, text -> Flags.ofApply(Flags.ofSecrets(text)));
+            runProcedure(library, command);
             return;
         }
         Library.Outcome outcome = library.run(command);
@@ -81,11 +81,7 @@ public final class SecretsMojo extends ProcedureMojoBase {
             Documents.write(outcome.out(), null, mavenVersion());
         }
         report(
-                new Library.Outcome(
-                        outcome.exitCode(),
-                        print ? "" : Flags.ofSecrets(outcome.out()),
-                        Flags.ofSecrets(outcome.warnings()),
-                        Flags.ofSecrets(outcome.failure())),
+                print ? new Library.Outcome(outcome.exitCode(), "", outcome.warnings(), outcome.failure()) : outcome,
                 null);
     }
 }

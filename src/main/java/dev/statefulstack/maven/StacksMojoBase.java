@@ -2,14 +2,9 @@ package dev.statefulstack.maven;
 
 import dev.statefulstack.annotation.Internal;
 import java.io.File;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.apache.maven.plugin.MojoExecutionException;
-import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.jspecify.annotations.Nullable;
 
@@ -34,9 +29,13 @@ public abstract class StacksMojoBase extends LibraryMojoBase {
         return super.isSkipped() || project().getPackaging().equals("pom");
     }
 
+    @Override
+    final boolean usesClasses() {
+        return true;
+    }
+
     /** Returns the command with the options that select the sources of stacks. */
-    final List<String> command(String name) throws MojoFailureException, MojoExecutionException {
-        requireCompiled();
+    final List<String> command(String name) throws MojoExecutionException {
         List<String> command = new ArrayList<>(List.of(name));
         if (providers.isEmpty()) {
             command.addAll(List.of("--classes", project().getBuild().getOutputDirectory()));
@@ -54,31 +53,5 @@ public abstract class StacksMojoBase extends LibraryMojoBase {
             command.add("--stack-traces");
         }
         return command;
-    }
-
-    /** Without its classes a project has no stacks, and all its manifests would count as left behind. */
-    private void requireCompiled() throws MojoFailureException, MojoExecutionException {
-        if (containsFile(Path.of(project().getBuild().getOutputDirectory()), ".class")) {
-            return;
-        }
-        for (String root : project().getCompileSourceRoots()) {
-            if (containsFile(Path.of(root), ".java")) {
-                throw new MojoFailureException("the project is not compiled, so its stacks cannot be loaded"
-                        + "\n  fix: run compile before the goal, as in mvn compile statefulstack:generate");
-            }
-        }
-    }
-
-    private static boolean containsFile(Path folder, String ending) throws MojoExecutionException {
-        if (!Files.isDirectory(folder)) {
-            return false;
-        }
-        try (Stream<Path> files = Files.walk(folder)) {
-            return files.anyMatch(file -> file.toString().endsWith(ending)
-                    // package-info.java may compile to no class file.
-                    && !file.endsWith("package-info" + ending));
-        } catch (IOException e) {
-            throw new MojoExecutionException(folder + " cannot be read: " + e, e);
-        }
     }
 }

@@ -15,11 +15,9 @@ class KustomizeParametersTest {
 
     @Test
     void adviceNamesPropertiesInsteadOfFlags() {
-        Library.Outcome outcome = Flags.ofKustomize(new Library.Outcome(
-                1, NotBuilt.Cause.NO_PROGRAM.fix(), NotBuilt.Cause.REMOTE.fix(), NotBuilt.Cause.REMOTE.fix()));
-
-        assertThat(outcome.out()).endsWith("name one with -Dstatefulstack.kustomize");
-        assertThat(outcome.warnings()).startsWith("pass -Dstatefulstack.remoteBases ");
-        assertThat(outcome.failure()).isEqualTo(outcome.warnings());
+        assertThat(Flags.asProperties("plan", NotBuilt.Cause.NO_PROGRAM.fix()))
+                .endsWith("name one with -Dstatefulstack.kustomize");
+        assertThat(Flags.asProperties("lint", NotBuilt.Cause.REMOTE.fix()))
+                .startsWith("pass -Dstatefulstack.remoteBases ");
     }
 }
