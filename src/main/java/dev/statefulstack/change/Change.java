@@ -140,6 +140,7 @@ public final class Change {
         EnvironmentChange.reportAdopted(versions, verdicts);
         ExternalAddressChange.check(versions, systems, verdicts);
         LostClients.check(versions, verdicts);
+        UnparsedImages.check(applied, versions, verdicts);
         DevelopmentChange.check(versions, verdicts);
         SecurePhaseChange.check(versions, systems, verdicts);
         SecurityChange.check(versions, verdicts);
@@ -299,6 +300,7 @@ public final class Change {
                 SecurityChange.class,
                 BackupChange.class,
                 UnknownSystem.class,
+                UnparsedImages.class,
                 ScaleChange.class,
                 StopAndStart.class,
                 Combinations.class,

@@ -14,6 +14,7 @@ import dev.statefulstack.internal.model.stack.DesiredState;
 import dev.statefulstack.internal.model.stack.Encryption;
 import dev.statefulstack.internal.model.stack.Lifecycle;
 import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.text.values.GoDuration;
 import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.Backup;
@@ -30,6 +31,7 @@ import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
 import dev.statefulstack.stack.Sizing;
 import dev.statefulstack.stack.SupportsBackup;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -95,7 +97,7 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
      * Sets the auto-compaction retention: how long etcd keeps old revisions of keys. Without compaction they would fill the
      * database. Default: {@code 1h}.
      *
-     * @param time such as {@code 30m}; a number without a unit means hours
+     * @param time such as {@code 1h30m}; a number without a unit means hours
      */
     public EtcdStack history(String time) {
         return set(HISTORY, time);
@@ -200,16 +202,22 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
         new EtcdSecurityValidator(settings, report).run();
         new EtcdConfigValidator(settings, report).run();
         Setting<String> history = settings.options().setting(HISTORY);
-        if (history != null && history.value() != null && !history.value().matches("[0-9]{1,6}[smh]?")) {
+        if (history != null && history.value() != null && !isRetention(history.value())) {
             report.add(settings.finding(
                     TIME,
                     history,
                     "'" + history.value() + "' is not a valid duration",
-                    "use a duration such as \"30m\" or \"24h\""));
+                    "use a duration such as \"1h30m\" or \"24h\""));
         }
         if (settings.hasSizes()) {
             checkQuota(settings, report);
         }
+    }
+
+    /** A number of hours, or a duration. Source: etcd-io/etcd server/embed/etcd.go parseCompactionRetention. */
+    private static boolean isRetention(String text) {
+        Duration time = GoDuration.parse(text.matches("\\+?[0-9]+") ? text + "h" : text);
+        return time != null && !time.isNegative();
     }
 
     private static void checkQuota(Settings settings, Report report) {

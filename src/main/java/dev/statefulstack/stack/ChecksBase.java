@@ -183,7 +183,7 @@ public abstract class ChecksBase {
                     OptionValidator.IMAGE,
                     setting,
                     "'" + name + "' is not a valid image name",
-                    "use the format registry/path/name:tag");
+                    "use the format registry/path/name:tag, with a path in lower case");
         }
     }
 

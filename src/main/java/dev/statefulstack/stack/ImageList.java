@@ -36,7 +36,8 @@ final class ImageList {
             return options.add(OPTION, null, call, list);
         }
         Options all = options;
-        for (String line : list.lines().toList()) {
+        // Files.readString keeps a byte order mark, and a list may be joined from several files.
+        for (String line : list.replace("\uFEFF", "").lines().toList()) {
             String text = line.split("#", 2)[0].strip();
             all = text.isEmpty() ? all : all.add(OPTION, text, call, text);
         }

@@ -15,6 +15,7 @@ import dev.statefulstack.internal.model.stack.PrometheusSettings;
 import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.internal.text.values.Quantities;
+import dev.statefulstack.internal.text.values.Registries;
 import dev.statefulstack.plan.ClientView;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.KubernetesVersion;
@@ -455,7 +456,7 @@ final class OptionValidator extends ChecksBase {
         }
         for (Setting<KeyValue> registry : options.given(CommonOptions.SINGLE_REGISTRY)) {
             registry(registry, registry.get().value());
-            if (ImageReference.parse(registry.get().key()) == null
+            if (ImageReference.parse(registry.get().key() + "/image") == null
                     || registry.get().key().indexOf('/') >= 0) {
                 add(
                         IMAGE,
@@ -491,12 +492,7 @@ final class OptionValidator extends ChecksBase {
 
     /** Validates a mirror: a host with an optional path. */
     private void registry(Setting<?> setting, String mirror) {
-        int path = mirror.indexOf('/');
-        String host = path < 0 ? mirror : mirror.substring(0, path);
-        boolean isHost = host.contains(".") || host.contains(":") || host.equals("localhost");
-        ImageReference image = ImageReference.parse(mirror + "/image");
-        // A colon after the host would start a tag.
-        if (!isHost || image == null || mirror.indexOf(':', host.length()) >= 0) {
+        if (!Registries.isHost(mirror.split("/", 2)[0]) || ImageReference.parse(mirror + "/image") == null) {
             add(
                     IMAGE,
                     setting,

@@ -128,6 +128,16 @@ class ImageListTest {
                 .hasMessageContaining(rule);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"\uFEFF", "\uFEFF# pins\r\n", "\uFEFF# first file\n\uFEFF"})
+    void aByteOrderMarkIsNoPartOfTheList(String start) {
+        assertThat(Environment.only(KAFKA)
+                        .images(start + "apache/kafka [fd00::1]:5000/kafka\r\n")
+                        .manifests()
+                        .images())
+                .containsKey("[fd00::1]:5000/kafka:4.4.0");
+    }
+
     @Test
     void aStalePinIsReported() {
         assertThat(ids(Environment.only(KAFKA)

@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.analysis.rules;
 
+import dev.statefulstack.internal.text.values.GoDuration;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -28,7 +29,8 @@ enum Notation {
             "-0*1|0+|[+-]?\\d+ *(m|(?i:nanos|micros|ms|[shd]))", "nanos,micros,ms,s,m,h,d", "a whole duration"),
     CUTTLEFISH_SIZE("[+-]?DECIMAL(UNIT|[kmg]b)?", "KB,MB,GB", "a size"),
     CUTTLEFISH_DURATION("0|([\\d.]+(UNIT|f))++", "ms,s,m,h,d,w", "a duration"),
-    GO_DURATION("[+-]?(0|((\\d+(\\.\\d*)?|\\.\\d+)(UNIT|ns|us))++)", "ms,s,m,h", "a duration"),
+    /** {@link GoDuration} has the form. */
+    GO_DURATION("", "ms,s,m,h", "a duration"),
     RABBITMQ_SIZE("(?i)DECIMAL([kmgtp]i?b?)?", "KiB,MiB,GiB,TiB", "a size");
 
     private static final String DECIMAL = "(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+)?";
@@ -66,6 +68,9 @@ enum Notation {
     }
 
     boolean matches(String value, List<String> units) {
+        if (this == GO_DURATION) {
+            return GoDuration.parse(value) != null;
+        }
         return Pattern.matches(form.replace("DECIMAL", DECIMAL).replace("UNIT", String.join("|", units)), value);
     }
 

@@ -4,9 +4,9 @@ import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.text.values.GoDuration;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import picocli.CommandLine.Option;
 
 /** The options of every command that takes the lock of {@code apply}. */
@@ -56,11 +56,12 @@ class SessionOptions {
 
     /** Parses the value of {@code --timeout}. */
     static Duration duration(String text) {
-        if (!text.matches("[1-9][0-9]{0,4}[smh]")) {
-            throw new UnusableInputException("--timeout: '" + text
-                    + "' is not a duration\n  fix: write a number and a unit, such as 90s, 15m or 6h");
+        Duration time = GoDuration.parse(text);
+        if (time == null || time.toSeconds() < 1 || time.toHours() >= 100_000) {
+            throw new UnusableInputException("--timeout: '" + text + "' is not a duration from 1s to 99999h"
+                    + "\n  fix: write numbers with units, such as 90s, 15m or 1h30m");
         }
-        return Duration.parse("PT" + text.toUpperCase(Locale.ROOT));
+        return time;
     }
 
     Terminal user(Commands commands, Cluster cluster) {

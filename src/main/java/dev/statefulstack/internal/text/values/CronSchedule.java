@@ -1,11 +1,9 @@
 package dev.statefulstack.internal.text.values;
 
 import dev.statefulstack.annotation.Internal;
-import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +32,6 @@ public final class CronSchedule {
             List.of("@yearly", "@annually", "@monthly", "@weekly", "@daily", "@midnight", "@hourly");
     private static final String EVERY = "@every ";
     private static final Pattern WORD = Pattern.compile("\\P{IsWhite_Space}+");
-    private static final Pattern DURATION_PART = Pattern.compile("([0-9]+\\.?[0-9]*|\\.[0-9]+)([^0-9.]+)");
 
     private CronSchedule() {}
 
@@ -80,39 +77,8 @@ public final class CronSchedule {
     }
 
     private static boolean isMacro(String text) {
-        return MACROS.contains(text) || (text.startsWith(EVERY) && isDuration(text.substring(EVERY.length())));
-    }
-
-    /** A Go duration, whose nanoseconds must fit into 64 bits. */
-    private static boolean isDuration(String text) {
-        String parts = text.replaceFirst("^[-+]", "");
-        Matcher part = DURATION_PART.matcher(parts);
-        BigDecimal total = BigDecimal.ZERO;
-        for (int at = 0; at < parts.length(); at = part.end()) {
-            long unit = part.region(at, parts.length()).lookingAt() ? nanoseconds(part.group(2)) : 0;
-            if (unit == 0) {
-                return parts.equals("0");
-            }
-            total = total.add(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit)));
-        }
-        return !parts.isEmpty()
-                && (text.startsWith("-") ? total.negate() : total)
-                                .toBigInteger()
-                                .bitLength()
-                        < Long.SIZE;
-    }
-
-    /** Returns 0 for an unknown unit. */
-    private static long nanoseconds(String unit) {
-        return switch (unit) {
-            case "ns" -> 1L;
-            case "us", "\u00b5s", "\u03bcs" -> 1_000L;
-            case "ms" -> 1_000_000L;
-            case "s" -> 1_000_000_000L;
-            case "m" -> 60_000_000_000L;
-            case "h" -> 3_600_000_000_000L;
-            default -> 0L;
-        };
+        return MACROS.contains(text)
+                || (text.startsWith(EVERY) && GoDuration.parse(text.substring(EVERY.length())) != null);
     }
 
     /** Returns -1 unless the text is a non-negative 64-bit integer. */

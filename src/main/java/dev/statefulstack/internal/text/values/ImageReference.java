@@ -1,6 +1,8 @@
 package dev.statefulstack.internal.text.values;
 
 import dev.statefulstack.annotation.Internal;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,23 +15,33 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public record ImageReference(
         String repository, @Nullable String tag, @Nullable String digest) {
+    private static final String LABEL = "[a-zA-Z0-9]++(?:-++[a-zA-Z0-9]++)*+";
+    private static final String HOST = "(?:" + LABEL + "(?:\\." + LABEL + ")*+|\\[[a-fA-F0-9:]++])(?::[0-9]++)?";
+    private static final String SEGMENT = "[a-z0-9]++(?:(?:__?|\\.|-++)[a-z0-9]++)*+";
+
+    /**
+     * The grammar of distribution/reference (regexp.go), by which the kubelet parses an image. Of its digests, only those with an
+     * algorithm of opencontainers/go-digest are accepted there.
+     */
+    private static final Pattern REFERENCE =
+            Pattern.compile("(?<repository>(?:" + HOST + "/)?(?<path>" + SEGMENT + "(?:/" + SEGMENT + ")*+))"
+                    + "(?::(?<tag>\\w[\\w.-]{0,127}))?"
+                    + "(?:@(?<digest>sha256:[a-f0-9]{64}|sha384:[a-f0-9]{96}|sha512:[a-f0-9]{128}))?");
+
+    private static final int MAX_PATH_LENGTH = 255;
+
+    /** Names a local image by its content, so it is no repository. */
+    private static final Pattern IMAGE_ID = Pattern.compile("[a-f0-9]{64}");
+
     /** Returns null if the text is not a valid image reference. */
     public static @Nullable ImageReference parse(String text) {
-        String rest = text;
-        String digest = null;
-        int at = rest.indexOf('@');
-        if (at >= 0) {
-            digest = rest.substring(at + 1);
-            rest = rest.substring(0, at);
-        }
-        String tag = null;
-        int colon = rest.indexOf(':', rest.lastIndexOf('/') + 1);
-        if (colon >= 0) {
-            tag = rest.substring(colon + 1);
-            rest = rest.substring(0, colon);
-        }
-        boolean legal = isPath(rest) && (tag == null || isWord(tag)) && (digest == null || isDigest(digest));
-        return legal ? new ImageReference(rest, tag, digest) : null;
+        Matcher parts = REFERENCE.matcher(text);
+        boolean isValid = parts.matches()
+                && parts.group("path").length() <= MAX_PATH_LENGTH
+                && !IMAGE_ID.matcher(text).matches();
+        return isValid
+                ? new ImageReference(parts.group("repository"), parts.group("tag"), parts.group("digest"))
+                : null;
     }
 
     /** Returns the reference as manifests spell it. */
@@ -50,38 +62,6 @@ public record ImageReference(
     /** Bitnami images have the same last segment as the official ones, but other variables and paths. */
     public boolean isBitnami() {
         return hasSegment("bitnami") || hasSegment("bitnamilegacy");
-    }
-
-    private static boolean isPath(String text) {
-        if (text.isEmpty() || text.startsWith("/") || text.endsWith("/") || text.contains("//")) {
-            return false;
-        }
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if ((c < 'a' || c > 'z') && (c < '0' || c > '9') && "/._-:".indexOf(c) < 0) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private static boolean isWord(String text) {
-        return !text.isEmpty() && text.length() <= 128 && Names.containsOnly(text, "._-");
-    }
-
-    /** Matches an algorithm and a hexadecimal hash, such as {@code sha256:} and 64 digits. */
-    private static boolean isDigest(String text) {
-        int colon = text.indexOf(':');
-        String hash = text.substring(colon + 1);
-        for (int i = 0; i < hash.length(); i++) {
-            if (Character.digit(hash.charAt(i), 16) < 0) {
-                return false;
-            }
-        }
-        return colon > 0
-                && isWord(text.substring(0, colon))
-                && hash.length() >= 32
-                && (!text.startsWith("sha256:") || hash.length() == 64);
     }
 
     /** Returns the version in the tag, or null if it has none. */

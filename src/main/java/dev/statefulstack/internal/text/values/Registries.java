@@ -3,6 +3,7 @@ package dev.statefulstack.internal.text.values;
 import dev.statefulstack.annotation.Internal;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -69,7 +70,7 @@ public record Registries(String all, Map<String, String> single) {
 
     /** Returns the image's mirror; empty for none. */
     private String mirror(String full) {
-        return single.getOrDefault(keyOf(full), PUBLIC.contains(host(full)) ? all : "");
+        return single.getOrDefault(keyOf(full), PUBLIC.contains(host(full).toLowerCase(Locale.ROOT)) ? all : "");
     }
 
     /** Returns the key of the image's registry in {@link #single}, or the image's host if it has no entry. */
@@ -90,6 +91,14 @@ public record Registries(String all, Map<String, String> single) {
         return full.substring(0, full.indexOf('/'));
     }
 
+    /** Returns whether the part of a name before its first slash is a registry, and not an account of Docker Hub. */
+    public static boolean isHost(String first) {
+        return first.contains(".")
+                || first.contains(":")
+                || first.equals("localhost")
+                || !first.equals(first.toLowerCase(Locale.ROOT));
+    }
+
     /**
      * Normalizes an image name as container runtimes do: {@code docker.io/library/cassandra:5.0.9} for {@code cassandra:5.0.9}. Source:
      * distribution/reference normalize.go, splitDockerDomain.
@@ -97,7 +106,7 @@ public record Registries(String all, Map<String, String> single) {
     public static String normalize(String image) {
         int slash = image.indexOf('/');
         String first = slash < 0 ? "" : image.substring(0, slash);
-        boolean isHost = first.indexOf('.') >= 0 || first.indexOf(':') >= 0 || first.equals("localhost");
+        boolean isHost = isHost(first);
         String host = isHost ? first : DOCKER_HUB;
         String path = isHost ? image.substring(slash + 1) : image;
         if (host.equals("index.docker.io")) {

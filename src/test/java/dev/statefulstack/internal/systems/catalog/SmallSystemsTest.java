@@ -12,6 +12,7 @@ import dev.statefulstack.etcd.EtcdStack;
 import dev.statefulstack.rabbitmq.RabbitMqStack;
 import dev.statefulstack.valkey.ValkeyStack;
 import dev.statefulstack.zookeeper.ZooKeeperStack;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ class SmallSystemsTest {
                 error(ZOOKEEPER.env("ZOO_DATA_LOG_DIR", "/datalog"), "env-duplicate-name", "is already generated"),
                 error(ETCD.quota("much"), "quantity-illegal", "'much'", "4Gi"),
                 error(ETCD.quota("9Gi"), "etcd-quota-over-volume", "the quota is 9Gi and the volume 10Gi"),
+                error(ETCD.history("-1h"), "etcd-history-illegal", "'-1h' is not a valid duration"),
                 error(ETCD.history("a day"), "etcd-history-illegal", "'a day' is not a valid duration", "24h"),
                 error(
                         ETCD.env("ETCD_QUOTA_BACKEND_BYTES", "1"),
@@ -163,5 +165,12 @@ class SmallSystemsTest {
     void clientsAreToldWhereToConnect() {
         assertThat(ZOOKEEPER.connectString()).isEqualTo("zookeeper.production.svc.cluster.local:2181");
         assertThat(ETCD.clientView().address()).isEqualTo("etcd.production.svc.cluster.local:2379");
+    }
+
+    @Test
+    void etcdTakesEveryRetentionThatItsServerReads() {
+        for (String time : List.of("1h30m", "1.5h", "12", "0")) {
+            assertThat(ETCD.history(time).yaml()).contains("--auto-compaction-retention=" + time + "\n");
+        }
     }
 }
