@@ -16,6 +16,7 @@ import dev.statefulstack.internal.text.files.FileNames;
 import dev.statefulstack.internal.text.files.FileText;
 import dev.statefulstack.internal.text.yaml.Source;
 import dev.statefulstack.internal.text.yaml.Sources;
+import dev.statefulstack.internal.text.yaml.SplitFiles;
 import dev.statefulstack.internal.text.yaml.YamlReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -168,7 +169,7 @@ public final class Snapshot {
     public static Snapshot ofRevision(Path repository, String place, Kustomize kustomize) {
         Git git = new Git(repository);
         List<Source> files = reading(() -> files(git, place));
-        boolean isFile = files.size() == 1 && files.getFirst().explicit();
+        boolean isFile = !files.isEmpty() && files.getFirst().explicit();
         VersionFiles read = parse(place, files, new RevisionTree(git, place), kustomize);
         Snapshot all = required(new Snapshot(place, read, true, false));
         return isFile ? all.asPart() : all;
@@ -177,6 +178,11 @@ public final class Snapshot {
     private static List<Source> files(Git git, String place) {
         List<Source> files = new ArrayList<>();
         git.read(place).forEach((name, bytes) -> files.add(new Source(below(place, name), bytes, name.isEmpty())));
+        String other = files.size() == 1 && files.getFirst().explicit() ? SplitFiles.otherHalf(files.getFirst()) : null;
+        if (other != null && git.has(other)) {
+            int position = other.endsWith(SplitFiles.PROGRAMS) ? 0 : 1;
+            git.read(other).values().forEach(bytes -> files.add(position, new Source(other, bytes, true)));
+        }
         return files;
     }
 

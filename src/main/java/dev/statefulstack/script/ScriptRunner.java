@@ -10,6 +10,7 @@ import dev.statefulstack.stack.StackGroup;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates a jshell script and writes the manifests of all the stacks that it emits. */
@@ -83,11 +84,18 @@ public final class ScriptRunner {
      * @throws Problem if there is no such script, a statement fails, or it emits nothing
      */
     public StackGroup stacks(String file) throws Problem {
-        return stacks(file, "");
+        return stacks(file, "").group();
     }
 
+    /**
+     * What a script has emitted.
+     *
+     * @param environments the names that the script gave its environments; empty for an unnamed one
+     */
+    public record Emitted(StackGroup group, Set<String> environments) {}
+
     /** Like {@link #stacks(String)}, for a script in the directory of a named environment. */
-    public StackGroup stacks(String file, String environment) throws Problem {
+    public Emitted stacks(String file, String environment) throws Problem {
         Script script = Script.read(file);
         if (file.endsWith(".yaml") || file.endsWith(".yml")) {
             throw Problem.unreadable(file + ": this is a YAML file, but run takes a jshell script" + "\n  fix: lint "
@@ -95,21 +103,21 @@ public final class ScriptRunner {
         }
         // ExitCalls cannot detect every exit, such as one inside a library.
         String ended = script.file() + ": the JVM exited while the script was running; nothing was written";
-        return UserCode.run(err, ended, new UserCode.Action<StackGroup, Problem>() {
+        return UserCode.run(err, ended, new UserCode.Action<Emitted, Problem>() {
             @Override
-            public StackGroup run() throws Problem {
+            public Emitted run() throws Problem {
                 return evaluate(script, environment);
             }
         });
     }
 
-    private StackGroup evaluate(Script script, String environment) throws Problem {
+    private Emitted evaluate(Script script, String environment) throws Problem {
         ScriptCache.Entry entry = cache.entry(script);
         Recording known = entry == null ? null : entry.find();
         return known == null ? compile(script, entry, environment) : replay(script, known, entry, environment);
     }
 
-    private StackGroup compile(Script script, ScriptCache.@Nullable Entry entry, String environment) throws Problem {
+    private Emitted compile(Script script, ScriptCache.@Nullable Entry entry, String environment) throws Problem {
         Recording recording = new Recording();
         Emissions emissions;
         try (Session session = new Session(script, err::println, new LiveExecution(script, recording), recording)) {
@@ -121,7 +129,7 @@ public final class ScriptRunner {
         return stacks(script, emissions);
     }
 
-    private StackGroup replay(Script script, Recording known, ScriptCache.@Nullable Entry entry, String environment)
+    private Emitted replay(Script script, Recording known, ScriptCache.@Nullable Entry entry, String environment)
             throws Problem {
         try {
             return stacks(script, run(new Replay(script, known, err), environment));
@@ -153,7 +161,7 @@ public final class ScriptRunner {
         return emissions;
     }
 
-    private static StackGroup stacks(Script script, Emissions emissions) throws Problem {
+    private static Emitted stacks(Script script, Emissions emissions) throws Problem {
         if (emissions.group().isEmpty()) {
             throw Problem.wrong(script.file() + ": the script emits no stack, so there is nothing to write"
                     + (ScriptNames.in(script.text()).used().contains("main")
@@ -161,6 +169,6 @@ public final class ScriptRunner {
                                     + "\n  fix: call emit(...) in such a main method, or call your method at the end of the script"
                             : "\n  fix: emit(StatefulStack.kafka(\"kafka\").namespace(\"production\"));"));
         }
-        return emissions.group();
+        return new Emitted(emissions.group(), emissions.names());
     }
 }

@@ -32,6 +32,13 @@ public final class Environments {
         return !name.isEmpty() && stack instanceof StackBase<?> ours ? ours.inEnvironment(name) : stack;
     }
 
+    /** Returns the name of the stack's environment; empty for none. */
+    public static String nameOf(AnyStack stack) {
+        return stack instanceof StackBase<?> ours
+                ? Objects.requireNonNullElse(ours.options().find(CommonOptions.ENVIRONMENT), "")
+                : "";
+    }
+
     /** Returns the kubectl context that the stack's environment names; empty for none. */
     public static String context(AnyStack stack) {
         if (stack instanceof StackBase<?> ours) {
@@ -44,11 +51,8 @@ public final class Environments {
     public static Set<String> withoutContext(List<AnyStack> stacks) {
         Map<String, Boolean> hasContext = new HashMap<>();
         for (AnyStack stack : stacks) {
-            if (stack instanceof StackBase<?> ours) {
-                hasContext.merge(
-                        Objects.requireNonNullElse(ours.options().find(CommonOptions.ENVIRONMENT), ""),
-                        !context(stack).isEmpty(),
-                        Boolean::logicalOr);
+            if (stack instanceof StackBase<?>) {
+                hasContext.merge(nameOf(stack), !context(stack).isEmpty(), Boolean::logicalOr);
             }
         }
         if (hasContext.size() == 1) {

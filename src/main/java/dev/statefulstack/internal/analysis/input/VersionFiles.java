@@ -12,6 +12,7 @@ import dev.statefulstack.internal.text.files.FileText;
 import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.internal.text.yaml.ParsedFile;
 import dev.statefulstack.internal.text.yaml.Source;
+import dev.statefulstack.internal.text.yaml.SplitFiles;
 import dev.statefulstack.internal.text.yaml.YamlProblem;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Position;
@@ -222,6 +223,9 @@ public final class VersionFiles {
 
     /** The path of a file below the folder of the version. */
     private String relativePath(String file) {
+        if (file.equals(SplitFiles.otherHalf(folder))) {
+            return "";
+        }
         if (folder.isEmpty() || !file.startsWith(folder)) {
             return file;
         }

@@ -29,6 +29,7 @@ record Deployable(Snapshot manifests, NamedContext context) {
     /** @param input the argument that the manifests were read from */
     static Deployable of(String input, Snapshot manifests) throws Problem, IOException {
         GeneratedFiles generated = new GeneratedFiles(input, manifests.documents());
+        generated.requireBothHalves();
         return new Deployable(manifests.withWholeStacks(generated::isWhole), generated.context());
     }
 

@@ -2,6 +2,7 @@ package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.check.Severity;
+import dev.statefulstack.internal.cli.project.GeneratedFiles;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.internal.text.files.FileNames;
 import dev.statefulstack.internal.text.files.OutputFolder;
@@ -104,10 +105,12 @@ final class LintCommand implements Callable<Integer> {
             return check(paths.lint(Systems::lint, main.err));
         } catch (Problem e) {
             return main.report(e);
+        } catch (IOException e) {
+            return main.report(Problem.unreadable("cannot read " + e.getMessage()));
         }
     }
 
-    private int check(Lint ofPaths) {
+    private int check(Lint ofPaths) throws Problem, IOException {
         Lint lint = ofPaths;
         lint = namespace == null ? lint : lint.namespace(namespace);
         if (kubernetesVersion != null) {
@@ -125,6 +128,10 @@ final class LintCommand implements Callable<Integer> {
         }
         Path known = baseline == null ? Path.of(BASELINE) : baseline;
         LintResult result = lint.baseline(known).run();
+        // A file with a syntax error may be the other half, and its finding says more.
+        if (result.findings().stream().allMatch(finding -> Lint.canBeInBaseline(finding.id()))) {
+            new GeneratedFiles(".", result.documents()).requireBothHalves();
+        }
         if (writeBaseline && result.failures().isEmpty()) {
             return write(known, result.baseline());
         }

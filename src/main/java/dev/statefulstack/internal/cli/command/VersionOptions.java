@@ -5,6 +5,7 @@ import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.SnapshotParts;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.cli.project.FolderContexts;
+import dev.statefulstack.internal.cli.project.GeneratedFiles;
 import dev.statefulstack.internal.cli.project.Layout;
 import dev.statefulstack.internal.cli.project.NamedContext;
 import dev.statefulstack.internal.cli.project.Progress;
@@ -163,6 +164,7 @@ final class VersionOptions {
         String place = live ? "" : against == null ? old : Snapshot.base(old, against);
         if (now != null || ((live || against != null) && !sources.areGiven())) {
             Snapshot manifests = Snapshot.read(now == null ? old : now, kustomize.kustomize());
+            new GeneratedFiles(input(), manifests.documents()).requireBothHalves();
             // The directory may be new on this branch. The live state is read later.
             Snapshot before = place.isEmpty() && (live || against != null)
                     ? Snapshot.ofFiles(old, Map.of())

@@ -1,9 +1,12 @@
 package dev.statefulstack.internal.cli.project;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.model.manifest.ConfigNames;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.internal.text.files.FileNames;
 import dev.statefulstack.internal.text.files.FileText;
+import dev.statefulstack.internal.text.yaml.SplitFiles;
 import dev.statefulstack.script.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,6 +32,9 @@ public final class GeneratedFiles {
     private final Set<String> contexts = new TreeSet<>();
     private final Set<String> withoutContext = new TreeSet<>();
 
+    /** The files in {@link Layout#SPLIT} whose other half was not read. */
+    private final Set<String> halves = new TreeSet<>();
+
     /** The text of each folder's index; empty if it has none. */
     private final Map<Path, String> indexes = new HashMap<>();
 
@@ -36,9 +42,16 @@ public final class GeneratedFiles {
     public GeneratedFiles(String input, List<Document> documents) throws IOException {
         Map<String, Listed> files = new LinkedHashMap<>();
         Set<Path> read = new HashSet<>();
+        Set<String> configMaps = new HashSet<>();
+        Set<String> filesWithServices = new HashSet<>();
         Path named = existing(input);
         for (Document document : documents) {
             String file = document.root().position().file();
+            if (document.kind().equals("ConfigMap")) {
+                configMaps.add(document.name());
+            } else if (document.kind().equals("Service")) {
+                filesWithServices.add(file);
+            }
             Path path = named == null || files.containsKey(file) ? null : existing(file);
             Listed listed = path == null ? null : listed(path);
             if (path != null && listed != null) {
@@ -53,7 +66,10 @@ public final class GeneratedFiles {
         for (Document document : documents) {
             String file = document.root().position().file();
             Listed listed = files.get(file);
-            if (listed != null
+            if (lacksPrograms(document, configMaps, filesWithServices)
+                    || (listed != null && document.kustomized() == null && lacksOtherHalf(listed, read))) {
+                halves.add(file);
+            } else if (listed != null
                     && document.kind().matches("StatefulSet|Deployment")
                     && isWhole(listed, document, read)) {
                 whole.add(file);
@@ -100,11 +116,31 @@ public final class GeneratedFiles {
         return text;
     }
 
-    /** A file is a whole stack, together with that of its programs. In {@link Layout#RESOURCE}, all files of its folder are. */
+    private static boolean lacksOtherHalf(Listed file, Set<Path> read) {
+        String other = SplitFiles.otherHalf(file.name());
+        return other != null
+                && !read.contains(file.folder().resolve(FileNames.path(other)))
+                && file.all().contains(other);
+    }
+
+    /**
+     * Recognizes a half without its index, as in a copy or on standard input: it has the stack's Services and pods, but not the
+     * programs that those mount. What kubectl has printed is no half.
+     */
+    private static boolean lacksPrograms(Document document, Set<String> configMaps, Set<String> filesWithServices) {
+        return document.isGenerated()
+                && document.uid().isEmpty()
+                && filesWithServices.contains(document.root().position().file())
+                && ConfigNames.in(document.root()).stream()
+                        .anyMatch(name -> !configMaps.contains(name)
+                                && !name.equals(ConfigNames.withoutHash(name))
+                                && ConfigNames.withoutHash(name).endsWith("-" + Labels.PROGRAMS));
+    }
+
+    /** A file is a whole stack. In {@link Layout#RESOURCE}, all files of its folder are. */
     private static boolean isWhole(Listed file, Document workload, Set<Path> read) {
         if (!file.name().endsWith("." + workload.kind().toLowerCase(Locale.ROOT) + ".yaml")) {
-            String programs = file.name().replaceFirst("\\.yaml$", Layout.PROGRAMS);
-            return !file.all().contains(programs) || read.contains(file.folder().resolve(FileNames.path(programs)));
+            return true;
         }
         String stack = file.name().substring(0, file.name().lastIndexOf('/') + 1);
         return file.all().stream()
@@ -120,6 +156,21 @@ public final class GeneratedFiles {
             withoutContext.add(environment);
         } else {
             contexts.add(context);
+        }
+    }
+
+    /**
+     * Refuses half of a stack in {@link Layout#SPLIT}.
+     *
+     * @throws Problem if the other half was not found beside it
+     */
+    public void requireBothHalves() throws Problem {
+        if (!halves.isEmpty()) {
+            throw Problem.unreadable(
+                    "only half of a stack is in " + String.join(", ", halves)
+                            + "\n  why: the layout split writes NAME.yaml and NAME" + SplitFiles.PROGRAMS
+                            + ", and the pods of the first do not start without the second"
+                            + "\n  fix: pass the directory that generate wrote, or both files. If one was deleted, run generate again");
         }
     }
 

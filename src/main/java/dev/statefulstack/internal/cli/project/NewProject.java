@@ -3,6 +3,7 @@ package dev.statefulstack.internal.cli.project;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.text.files.OutputFolder;
 import dev.statefulstack.internal.text.values.Template;
+import dev.statefulstack.internal.text.yaml.SplitFiles;
 import dev.statefulstack.script.ClassPath;
 import dev.statefulstack.script.Problem;
 import dev.statefulstack.script.ScriptCache;
@@ -42,7 +43,8 @@ public record NewProject(String system, List<String> staging, List<String> produ
         Map<String, String> files = new LinkedHashMap<>();
         // Otherwise Git on Windows converts line endings, and the manifests no longer match.
         files.put(
-                ".gitattributes", "* text=auto eol=lf\n*" + Layout.PROGRAMS + " linguist-generated gitlab-generated\n");
+                ".gitattributes",
+                "* text=auto eol=lf\n*" + SplitFiles.PROGRAMS + " linguist-generated gitlab-generated\n");
         files.put(".gitignore", "target/\n");
         files.put("pom.xml", Template.load("project/pom.xml").fill());
         files.put(SOURCE, source());

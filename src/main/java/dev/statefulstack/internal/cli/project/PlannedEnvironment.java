@@ -2,6 +2,7 @@ package dev.statefulstack.internal.cli.project;
 
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.script.Problem;
+import dev.statefulstack.script.ScriptRunner;
 import dev.statefulstack.stack.Environments;
 import dev.statefulstack.stack.StackGroup;
 import java.util.ArrayList;
@@ -17,16 +18,21 @@ final class PlannedEnvironment {
     private final List<Planned> stacks = new ArrayList<>();
     private final List<Finding> errors = new ArrayList<>();
 
+    /** The first script that emits each named environment. */
+    private final Map<String, String> scriptsByName = new LinkedHashMap<>();
+
     void add(Planned stack) {
         stacks.add(stack);
     }
 
     /** Adds the stacks that a script emitted, which are already checked. */
-    void addAll(StackGroup emitted, String source) {
-        for (StackGroup.Member member : emitted.members()) {
+    void addAll(ScriptRunner.Emitted emitted, String source) {
+        for (StackGroup.Member member : emitted.group().members()) {
             stacks.add(Planned.of(member, source));
         }
-        errors.addAll(emitted.ownErrors());
+        errors.addAll(emitted.group().ownErrors());
+        emitted.environments().forEach(name -> scriptsByName.putIfAbsent(name, source));
+        scriptsByName.remove("");
     }
 
     List<Planned> stacks() {
@@ -34,18 +40,22 @@ final class PlannedEnvironment {
     }
 
     /**
-     * The kubectl context that it names. A script outside an environment's directory can emit several environments.
+     * Returns the kubectl context that it names. Every command that writes its directory, or reads its cluster, asks for this.
      *
-     * @throws Problem if its providers or scripts name different ones
+     * @throws Problem if its providers or scripts name different contexts or environments
      */
     NamedContext context() throws Problem {
+        if (scriptsByName.size() > 1) {
+            throw Problem.wrong("several environments would share one directory: " + list(scriptsByName)
+                    + "\n  why: the scripts of one directory are applied together, to one cluster"
+                    + "\n  fix: emit each environment from a script in its own subdirectory, such as production/shop.jsh,"
+                    + " and pass --scripts DIRECTORY");
+        }
         Map<String, String> sources = new LinkedHashMap<>();
         stacks.forEach(stack -> sources.putIfAbsent(Environments.context(stack.stack()), stack.source()));
         sources.remove("");
         if (sources.size() > 1) {
-            StringJoiner all = new StringJoiner(", ");
-            sources.forEach((context, source) -> all.add("'" + context + "' in " + source));
-            throw Problem.wrong("one environment names several kubectl contexts: " + all
+            throw Problem.wrong("one environment names several kubectl contexts: " + list(sources)
                     + "\n  why: an environment is applied to one cluster"
                     + "\n  fix: use one context, or put the stacks in separate environments. A script is one"
                     + " environment: pass --scripts DIRECTORY, with a subdirectory for each");
@@ -56,6 +66,12 @@ final class PlannedEnvironment {
                         sources.keySet().iterator().next(),
                         Environments.withoutContext(
                                 stacks.stream().map(Planned::stack).toList()));
+    }
+
+    private static String list(Map<String, String> sources) {
+        StringJoiner all = new StringJoiner(", ");
+        sources.forEach((name, source) -> all.add("'" + name + "' in " + source));
+        return all.toString();
     }
 
     /** The classes and scripts that define the stacks. */

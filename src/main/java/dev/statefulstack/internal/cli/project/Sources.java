@@ -8,7 +8,6 @@ import dev.statefulstack.script.ScriptCache;
 import dev.statefulstack.script.ScriptRunner;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Environment;
-import dev.statefulstack.stack.StackGroup;
 import dev.statefulstack.stack.StackProvider;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -72,7 +71,8 @@ public record Sources(
         }
         for (Path script : scriptFiles()) {
             try {
-                StackGroup emitted = new ScriptRunner(err, err, cache).stacks(script.toString(), environment(script));
+                ScriptRunner.Emitted emitted =
+                        new ScriptRunner(err, err, cache).stacks(script.toString(), environment(script));
                 group(groups, environment(script))
                         .addAll(
                                 emitted,

@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.cli.project;
 
 import dev.statefulstack.internal.text.files.OutputFolder;
+import dev.statefulstack.internal.text.yaml.SplitFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -60,7 +61,7 @@ final class Staleness {
             files.append("\nextra    ")
                     .append(name)
                     .append(
-                            name.endsWith(Layout.PROGRAMS)
+                            name.endsWith(SplitFiles.PROGRAMS)
                                     ? "  (generated with --layout split, or for a removed stack)\n"
                                     : "  (generated for a removed stack)\n");
         }

@@ -170,7 +170,14 @@ public final class Sources {
             return;
         }
         try (InputStream in = Files.newInputStream(file)) {
-            sources.add(new Source(name, in.readNBytes(YamlReader.maxBytes() + 1), asked));
+            Source source = new Source(name, in.readNBytes(YamlReader.maxBytes() + 1), asked);
+            String other = SplitFiles.otherHalf(source);
+            int position = sources.size();
+            if (other != null && Files.isRegularFile(FileNames.path(other))) {
+                file(FileNames.path(other), asked);
+            }
+            // The programs come first, as in their folder.
+            sources.add(name.endsWith(SplitFiles.PROGRAMS) ? position : sources.size(), source);
         } catch (IOException e) {
             failures.add(name + ": " + reason(e));
         }

@@ -53,7 +53,7 @@ public class PrintedContextTest {
         Files.createSymbolicLink(folder.resolve("link"), folder.resolve("new/manifests/production"));
         Files.writeString(folder.resolve("both.jsh"), """
     emit(Environment.of("production", StatefulStack.etcd("db").namespace("shop")).context("eu"));
-    emit(Environment.of("dev", StatefulStack.etcd("db").namespace("dev")));
+    emit(Environment.only(StatefulStack.etcd("db").namespace("dev")));
     """);
     }
 
@@ -79,12 +79,12 @@ public class PrintedContextTest {
 
     @ParameterizedTest
     @CsvSource({
-        "secrets --offline @/new/manifests",
-        "secrets --offline @/both.jsh",
-        "generate @/both.jsh --output=@/both"
+        "secrets --offline @/new/manifests, dev",
+        "secrets --offline @/both.jsh, the unnamed environment",
+        "generate @/both.jsh --output=@/both, the unnamed environment"
     })
-    void noEnvironmentBorrowsAContext(String command) {
-        assertThat(run(2, command)).contains("context 'eu', but dev names no context");
+    void noEnvironmentBorrowsAContext(String command, String environment) {
+        assertThat(run(2, command)).contains("context 'eu', but " + environment + " names no context");
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -65,8 +66,9 @@ public class GeneratedFilesTest {
         "STACK, root.yaml, true kind",
         "STACK, staging, true",
         "SPLIT, staging, true",
-        "SPLIT, staging/db.yaml, false",
-        "SPLIT, root.yaml, false kind",
+        "SPLIT, staging/db.yaml, true",
+        "SPLIT, staging/db.programs.yaml, true",
+        "SPLIT, root.yaml, true kind",
         "RESOURCE, eu/production, true arn:aws:eks/prod",
         "RESOURCE, staging/db, true",
         "RESOURCE, eu/production/db/db.statefulset.yaml, false arn:aws:eks/prod"
@@ -99,6 +101,24 @@ public class GeneratedFilesTest {
 
         assertThat(read("production")).isEqualTo("true eu");
         assertThat(folder.resolve("out/production/db.yaml")).content().contains(Labels.ENVIRONMENT + ": production");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a.jsh, a.jsh", "a.jsh, b.jsh", "production/a.jsh, production/a.jsh"})
+    void twoEnvironmentsNeverShareADirectory(String first, String second) throws Exception {
+        Path scripts = folder.resolve("scripts");
+        Files.createDirectories(scripts.resolve("production"));
+        String emit = "emit(Environment.of(\"NAME\", StatefulStack.etcd(\"db\").namespace(\"NAME\")));\n";
+        Files.writeString(scripts.resolve(first), emit.replace("NAME", "staging"));
+        Files.writeString(
+                scripts.resolve(second),
+                emit.replace("NAME", "production"),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
+
+        assertThatThrownBy(() -> generate(Layout.STACK, List.of(), scripts))
+                .hasMessageContaining("share one directory: 'staging' in " + first + ", 'production' in " + second);
+        assertThat(folder.resolve("out/db.staging.yaml")).doesNotExist();
     }
 
     @Test
