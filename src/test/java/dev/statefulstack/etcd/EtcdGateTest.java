@@ -105,7 +105,9 @@ class EtcdGateTest {
                         .toFile()
                         .setExecutable(true))
                 .isTrue();
-        List<String> command = new ArrayList<>(List.of("sh", "gate.sh", "sh", "-c", "echo server \"$@\"", cluster));
+        // As in a container, the gate's background processes end with the server.
+        List<String> command = new ArrayList<>(List.of("setsid", "-w", "sh", "-c", "sh gate.sh \"$@\"; kill -9 0", "-"));
+        command.addAll(List.of("sh", "-c", "echo server \"$@\"", cluster));
         if (isBootstrapped) {
             command.add("--initial-cluster-state=existing");
         }

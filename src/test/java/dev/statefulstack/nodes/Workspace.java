@@ -36,6 +36,8 @@ public abstract class Workspace implements AutoCloseable, Application.Host {
         system = scripts.getFirst();
         folder = cluster.newFolder(system);
         images.addAll(cluster.images(scripts.toArray(String[]::new)));
+        // For the probe of NetworkPolicies.
+        cluster.images("busybox");
         say((images.isEmpty() ? "unchanged image tags" : String.join(", ", images)) + "; logs in " + folder);
     }
 
