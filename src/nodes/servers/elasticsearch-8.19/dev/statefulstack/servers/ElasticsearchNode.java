@@ -56,6 +56,8 @@ public final class ElasticsearchNode {
         LogConfigurator.configureWithoutConfig(home.build());
         Environment environment = InternalSettingsPreparer.prepareEnvironment(
                 home.build(), settings, config, () -> System.getenv("HOSTNAME"));
+        // Again, for the levels in the node's settings.
+        LogConfigurator.configureWithoutConfig(environment.settings());
         PluginsLoader plugins =
                 PluginsLoader.createPluginsLoader(modules(environment.modulesDir()), Set.of(), Map.of(), false);
         new Node(environment, plugins).start();
