@@ -314,6 +314,10 @@ class IsolationNodesTest {
                             small(scenario, row.verbose().login("orders").login("mailer")))
                     .secure()
                     .yaml());
+            if (system == TestedSystem.ETCD) {
+                // For a login, its client runs on this machine.
+                scenario.type("mkdir recorded\n" + LoginChecks.localClient("etcd"));
+            }
             scenario.type(shell("orders", row.write()));
             for (Attempt attempt : row.attempts()) {
                 String output = scenario.run(shell("mailer", attempt.command())).out();
@@ -350,13 +354,14 @@ class IsolationNodesTest {
     }
 
     private static String shell(String login, String command) {
-        return NamespaceAdmin.MAIN + "shell db -n production --timeout=180s --login " + login + " -- " + command
-                + " </dev/null 2>&1";
+        return "PATH=$PWD/recorded:$PATH " + NamespaceAdmin.MAIN + "shell db -n production --timeout=180s --login "
+                + login + " -- " + command + " </dev/null 2>&1";
     }
 
     /** One client follows the other, so both get the pool's only server connection. */
     private static void checkPooler(Scenario scenario) {
-        String psql = "psql -XAtq -h db-pooler -p 6432 'sslmode=require sslrootcert=none' -c ";
+        String psql = "env PGPASSWORD=" + scenario.secret("db-login-orders", "password")
+                + " psql -XAtq -h db-pooler -p 6432 'sslmode=require sslrootcert=none' -c ";
         String first = scenario.type(shell(
                 "orders",
                 psql + "\"SET app.tenant = 'a'; CREATE TEMP TABLE mine (); PREPARE mine AS SELECT 1;"
