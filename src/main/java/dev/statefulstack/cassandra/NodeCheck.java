@@ -10,6 +10,7 @@ import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.tree.MapNode;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks each Cassandra node's addresses, rack, memory and directories in manifests. */
@@ -31,8 +32,13 @@ final class NodeCheck implements ManifestCheck {
             .fixInJava("call .heap(size) or .memory(size), and keep the computed variable");
     private static final Rule RACK_IGNORED = Rule.error(
             "cassandra-rack-without-gpfs",
-            "other snitches do not read datacenter and rack, so all replicas may end up in one zone",
+            "SimpleSnitch does not read datacenter and rack, so all replicas may end up in one zone",
             "docker-library/cassandra issue 57; bitnami/charts issue 4408");
+    private static final Rule OWN_TOPOLOGY = Rule.info(
+            "cassandra-location-from-snitch",
+            "this snitch finds the datacenter and rack itself, such as from the cloud's region and zone",
+            "Apache Cassandra documentation: snitch");
+
     private static final Rule UNSAFE = Rule.error(
             "cassandra-sed-unsafe-value",
             "the image writes the value into its configuration with sed and does not escape it: the value is"
@@ -73,11 +79,15 @@ final class NodeCheck implements ManifestCheck {
 
     private static final List<String> NO_ADDRESS = List.of("", "localhost", "127.0.0.1", "::1");
 
+    private static final String WITH_OWN_TOPOLOGY =
+            "(Ec2|Ec2MultiRegion|GoogleCloud|Azure|AlibabaCloud|Cloudstack|PropertyFile|RackInferring)Snitch";
+
     @Override
     public void check(Inventory all) {
         List<Document> documents = all.documents();
         for (Node node : Node.in(documents)) {
             values(node);
+            snitch(node);
             addresses(node);
             heap(node);
             directories(node);
@@ -93,10 +103,24 @@ final class NodeCheck implements ManifestCheck {
                 node.reportEnv(UNSAFE, variable, variable + " is '" + value + "'", SedSafety.fix(value));
             }
         }
-        boolean located = !node.env(CassandraConfig.DATA_CENTER).isEmpty()
-                || !node.env(CassandraConfig.RACK).isEmpty();
-        String snitch = node.env(CassandraConfig.SNITCH);
-        if (located && !snitch.equals(CassandraConfig.RACK_AWARE_SNITCH)) {
+    }
+
+    private static void snitch(Node node) {
+        List<String> location = Stream.of(CassandraConfig.DATA_CENTER, CassandraConfig.RACK)
+                .filter(variable -> !node.env(variable).isEmpty())
+                .toList();
+        String snitch = node.env(CassandraConfig.SNITCH).replace("org.apache.cassandra.locator.", "");
+        if (location.isEmpty() || node.mayBeSetElsewhere(CassandraConfig.SNITCH)) {
+            return;
+        }
+        if (snitch.matches(WITH_OWN_TOPOLOGY)) {
+            String variables = String.join(" and ", location);
+            node.reportEnv(
+                    OWN_TOPOLOGY,
+                    location.getFirst(),
+                    snitch + " ignores " + variables,
+                    "remove " + variables + ", and keep the snitch");
+        } else if (snitch.isEmpty() || snitch.equals("SimpleSnitch")) {
             node.reportEnv(
                     RACK_IGNORED,
                     CassandraConfig.SNITCH,

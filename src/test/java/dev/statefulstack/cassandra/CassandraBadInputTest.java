@@ -418,6 +418,10 @@ class CassandraBadInputTest {
                         "cassandra-rack-without-gpfs",
                         "SimpleSnitch"),
                 error(withoutEnv("CASSANDRA_ENDPOINT_SNITCH"), "cassandra-rack-without-gpfs", "the image's default"),
+                info(
+                        withEnv("CASSANDRA_ENDPOINT_SNITCH", "org.apache.cassandra.locator.Ec2Snitch"),
+                        "cassandra-location-from-snitch",
+                        "Ec2Snitch ignores CASSANDRA_DC"),
                 error(withEnv("CASSANDRA_RACK", "r#1"), "cassandra-sed-unsafe-value", "CASSANDRA_RACK is 'r#1'"),
                 error(withEnv("CASSANDRA_LISTEN_ADDRESS", ""), "cassandra-listen-localhost", "''"),
                 error(withEnv("CASSANDRA_LISTEN_ADDRESS", "0.0.0.0"), "cassandra-listen-localhost", "'0.0.0.0'"),

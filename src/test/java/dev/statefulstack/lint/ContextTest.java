@@ -165,6 +165,12 @@ class ContextTest {
         "ETCD_DISCOVERY_TOKEN, INSERT_TOKEN, false",
         "DB_PASSWORD, REPLACE_ME, false",
         "DB_PASSWORD, PASSWORD_PLACEHOLDER, false",
+        "DB_PASSWORD, YOUR_DB_PASSWORD, false",
+        "DB_PASSWORD, replace-default-auth, false",
+        "UPSTREAM_PASS, 127.0.0.1:3031, false",
+        "UPSTREAM_PASS, unix:/run/app.sock, false",
+        "DB_PASSWORD, hunter:2024, true",
+        "DB_PASSWORD, yourself, true",
         "DB_PASSWORD, CHANGEME, true",
         "DB_PASSWORD, INSERT_c01n, true",
         "K3S_CLUSTER_TOKEN, etcd-cluster-1, true"
@@ -173,5 +179,18 @@ class ContextTest {
         String rule = "env-password-as-text";
 
         assertThat(lint(SERVER.formatted("server", name, value), rule)).isEqualTo(isPassword ? "WARNING " + rule : "");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "uwsgi_pass 127.0.0.1:3031;, false",
+        "sentinel auth-pass argocd replace-default-auth, false",
+        "sentinel auth-pass argocd Xk29fjq0, true"
+    })
+    void anAddressOrAMarkerInAFileIsNoSecret(String line, boolean isSecret) {
+        String rule = "setting-secret-as-text";
+        String yaml = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: web}\ndata:\n  a.conf: |\n    " + line + "\n";
+
+        assertThat(lint(yaml, rule)).isEqualTo(isSecret ? "WARNING " + rule : "");
     }
 }

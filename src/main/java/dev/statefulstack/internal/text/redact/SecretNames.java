@@ -71,7 +71,11 @@ final class SecretNames {
     private static final List<String> USER_INFO = List.of("auth", "user", "info");
 
     /** A marker for {@code sed} or for the reader. {@code CHANGEME} is none, because it often stays the password. */
-    private static final String MARKER = "(INSERT|REPLACE)[_-][A-Z_-]+|([A-Z_-]+[_-])?PLACEHOLDER";
+    private static final String MARKER = "(?i)(insert|replace|your)[_-][a-z_-]+|([a-z_-]+[_-])?placeholder";
+
+    /** Where a proxy passes requests on to. Without a dot in the host, it could be a password with a colon. */
+    private static final String ADDRESS =
+            "(localhost|[a-z0-9-]+\\.[a-z0-9.-]+|\\[[0-9a-f:]+]):\\d{1,5};?|unix:/[\\w./-]+;?";
 
     private SecretNames() {}
 
@@ -150,7 +154,7 @@ final class SecretNames {
     }
 
     private static Level certainWith(String before) {
-        return before.isEmpty() || before.equals("grpc") ? Level.POSSIBLE : Level.CERTAIN;
+        return before.isEmpty() || before.equals("grpc") || before.equals("uwsgi") ? Level.POSSIBLE : Level.CERTAIN;
     }
 
     /** Whether the values of a map with this name are secret, whatever their keys: {@code passwords: {alice: x}}. */
@@ -249,7 +253,7 @@ final class SecretNames {
         return true;
     }
 
-    /** Whether a value is written out, and is neither computed nor a placeholder. */
+    /** Whether a value is written out, and is not computed, a placeholder or an address. */
     static boolean isLiteral(String value) {
         return !isHarmless(value)
                 && !value.equals("0")
@@ -259,6 +263,7 @@ final class SecretNames {
                 && !value.contains("$(")
                 && !value.contains("${")
                 && !value.contains("{{")
-                && !value.matches(MARKER);
+                && !value.matches(MARKER)
+                && !value.matches(ADDRESS);
     }
 }

@@ -153,9 +153,17 @@ final class TextScanner {
         }
         boolean isOneWord = syntax.isBreak(syntax.skipBlanks(syntax.until(next, " \t")));
         if (isDirective || (isCertain && isOneWord && syntax.indentOf(start) >= 0)) {
-            return add(next, syntax.lineEnd(next), name, isOneWord || name.equals("auth-pass"));
+            int lineEnd = syntax.lineEnd(next);
+            return add(next, lineEnd, name, isOneWord || (name.equals("auth-pass") && endsWithLiteral(next, lineEnd)));
         }
         return end;
+    }
+
+    /** Sentinel's password follows the name of the primary. */
+    private boolean endsWithLiteral(int start, int end) {
+        int last = Math.min(end, text.length());
+        String words = text.substring(Math.min(start, last), last).strip();
+        return SecretNames.isLiteral(words.substring(words.lastIndexOf(' ') + 1));
     }
 
     /** The value behind {@code =} or {@code :}. */
