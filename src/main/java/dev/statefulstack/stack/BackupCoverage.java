@@ -2,8 +2,8 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.manifest.BackupLocation;
 import dev.statefulstack.internal.model.stack.BackupSettings;
-import dev.statefulstack.internal.model.stack.BackupStore;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -72,8 +72,7 @@ final class BackupCoverage {
         if (backup == null || (gap != null && gap.isTotal())) {
             return null;
         }
-        BackupStore store = backup.store();
-        return store.url(server.namespace(), server.name())
-                + (store.options().endpoint() == null ? "" : " at " + store.endpointUrl());
+        return BackupLocation.of(backup.store(), server.namespace(), server.name())
+                .place();
     }
 }

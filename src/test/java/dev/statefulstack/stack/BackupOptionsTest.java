@@ -365,6 +365,14 @@ class BackupOptionsTest {
         assertThat(ids(Environments.check(
                         new TreeMap<>(Map.of(
                                 "eu",
+                                stacks.apply(STORE.endpoint("https://s3.example.com")),
+                                "us",
+                                stacks.apply(STORE.endpoint("https://S3.example.com:443/")))),
+                        true)))
+                .containsExactly("backup-path-shared");
+        assertThat(ids(Environments.check(
+                        new TreeMap<>(Map.of(
+                                "eu",
                                 stacks.apply(STORE),
                                 "us",
                                 stacks.apply(Backup.toS3("s3://backups/us1", "s3-keys")))),
