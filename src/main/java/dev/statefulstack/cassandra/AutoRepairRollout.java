@@ -75,7 +75,7 @@ final class AutoRepairRollout {
                 .map(Node::set)
                 .sorted(Comparator.comparing(Workload::name))
                 .toList();
-        if (!after.document().isGenerated() || racks.stream().allMatch(rack -> rack.replicas() == 0)) {
+        if (!after.document().isGenerated()) {
             ImageChangeRules.reportIrreversible(spot, "an upgrade with " + OFF.word(), verdicts);
             return;
         }

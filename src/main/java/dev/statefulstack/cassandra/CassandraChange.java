@@ -263,9 +263,9 @@ public final class CassandraChange implements SystemComparison {
         gone.forEach((ring, old) -> {
             Pair now = fresh.get(ring);
             if (now != null) {
-                verdicts.add(
-                        Effect.AT_RISK,
+                verdicts.addReplacement(
                         REPLACED,
+                        old,
                         now.spot("spec", "template"),
                         now.document() + " would start instead of " + old.document(),
                         "keep " + old.document()

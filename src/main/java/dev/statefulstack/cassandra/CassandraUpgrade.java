@@ -80,7 +80,7 @@ record CassandraUpgrade(StatefulSetPair set, Node before, Node after, Verdicts v
     }
 
     private Remedy steps(Version was, Version is) {
-        List<String> pods = set.before().pods();
+        List<String> pods = set.membersBefore();
         Remedy remedy = Remedy.steps()
                 .partOf(ProcedureKind.UPGRADE)
                 .excluding(

@@ -140,6 +140,7 @@ public final class Change {
         EnvironmentChange.reportAdopted(versions, verdicts);
         ExternalAddressChange.check(versions, systems, verdicts);
         LostClients.check(versions, verdicts);
+        LostToken.check(versions, verdicts);
         DevelopmentChange.check(versions, verdicts);
         SecurePhaseChange.check(versions, systems, verdicts);
         SecurityChange.check(versions, verdicts);
@@ -170,8 +171,9 @@ public final class Change {
         List<Document> both = new ArrayList<>(before.documents());
         both.addAll(after.documents());
         Redactor redactor = Document.redactor(both);
+        List<Verdict> found = verdicts.withoutSymptoms();
         return new Change(
-                types.over(cluster == null ? verdicts.all() : cluster.withLiveStatus(verdicts.all())),
+                types.over(cluster == null ? found : cluster.withLiveStatus(found)),
                 applied,
                 types.after(),
                 cluster == null ? List.of() : List.copyOf(cluster.leftAlone()),
@@ -289,6 +291,7 @@ public final class Change {
                 StatefulSetChange.class,
                 TemplateChange.class,
                 ServiceAccountKept.class,
+                LostToken.class,
                 DefaultKept.class,
                 Invalid.class,
                 WrongTypes.class,

@@ -22,7 +22,7 @@ public final class ImageChangeRules {
             "statefulstack");
     static final Rule IRREVERSIBLE = Rule.warning(
             "upgrade-irreversible",
-            "the old version does not start on a volume that the new one has used, so plan refuses the downgrade",
+            "the old version cannot read the data that the new one has written, so plan refuses the downgrade",
             "the systems' documentation");
 
     private ImageChangeRules() {}

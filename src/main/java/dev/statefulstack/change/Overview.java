@@ -6,6 +6,7 @@ import dev.statefulstack.internal.analysis.report.Headline;
 import dev.statefulstack.internal.analysis.report.ShortList;
 import dev.statefulstack.internal.analysis.report.StackLine;
 import dev.statefulstack.internal.model.action.Action;
+import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Groups;
 import java.util.ArrayList;
@@ -16,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Decides what the reports show after the {@link Summary}: whether a change can be applied, and what it restarts or deletes. */
 final class Overview {
@@ -62,7 +65,7 @@ final class Overview {
         // The steps of a change that must not be applied stop and restart nothing.
         if (change.isApplicable() && !steps.isEmpty()) {
             Collection<String> rollouts = rollouts();
-            List<String> disruptive = stepsWith(Action.Impact.DISRUPTS);
+            List<String> disruptive = disruptiveSteps();
             add(lines, "Downtime", downtime());
             add(lines, "Rolling restarts", rollouts.isEmpty() && disruptive.isEmpty() ? List.of("none") : rollouts);
             add(lines, "Stops, restarts or reconfigures members", disruptive);
@@ -86,7 +89,7 @@ final class Overview {
                 Groups.add(byReason, down.substring(reason), down.substring(0, reason));
             }
             byReason.forEach((reason, names) -> lines.add("Downtime: " + ShortList.of(names) + reason));
-            add(lines, "Stops, restarts or reconfigures members", stepsWith(Action.Impact.DISRUPTS));
+            add(lines, "Stops, restarts or reconfigures members", disruptiveSteps());
             add(lines, "Deletes objects", deletedFromRemainingStacks());
             add(lines, "Deletes data", stepsWith(Action.Impact.DELETES_DATA));
             add(lines, "No rollback after", stepsWith(Action.Impact.ENDS_ROLLBACK));
@@ -109,10 +112,35 @@ final class Overview {
                 .toList();
     }
 
+    /** Returns all steps that take members down; none if the manifests do all of that, which the stacks' lines show. */
+    private List<String> disruptiveSteps() {
+        if (stepsWith(Action.Impact.DISRUPTS).isEmpty()) {
+            return List.of();
+        }
+        Set<String> sets = change.verdicts().stream()
+                .filter(verdict -> verdict.effect() == Effect.ROLLS
+                        || verdict.procedure()
+                                .filter(kind -> kind == ProcedureKind.STOP || kind == ProcedureKind.SCALE_DOWN)
+                                .isPresent())
+                .map(verdict -> verdict.spot().object().document())
+                .filter(document -> document.kind().equals("StatefulSet"))
+                .map(Document::key)
+                .collect(Collectors.toSet());
+        return stepsWith(action -> switch (action.operation()) {
+            case Operation.Apply apply -> apply.documents().stream().anyMatch(each -> sets.contains(each.key()));
+            case Operation.MoveVolumes _ -> true;
+            default -> action.has(Action.Impact.DISRUPTS);
+        });
+    }
+
     private List<String> stepsWith(Action.Impact impact) {
+        return stepsWith(action -> action.has(impact));
+    }
+
+    private List<String> stepsWith(Predicate<Action> isWanted) {
         List<String> numbers = new ArrayList<>();
         for (int i = 0; i < steps.size(); i++) {
-            if (steps.get(i).actions().stream().anyMatch(action -> action.has(impact))) {
+            if (steps.get(i).actions().stream().anyMatch(isWanted)) {
                 numbers.add("step " + (i + 1));
             }
         }

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Orders the remedies of one {@link Turn}: preparations, then the manifests (one at a time for StatefulSets that must not restart
@@ -55,13 +56,16 @@ final class Procedure {
     /** The stacks whose new StatefulSets make a rollback impossible, by {@link Document#stackId}. */
     private final Set<String> withoutRollback = new HashSet<>();
 
-    /** The instance labels of the objects that later turns apply, by file; an empty one for none. */
-    private final Map<String, Set<String>> later;
+    /** The objects that later turns apply, by file. */
+    private final Map<String, List<Document>> later;
 
-    private Procedure(List<Verdict> verdicts, List<Document> manifests, Map<String, Set<String>> later) {
+    private final Set<String> filesWithNamesakes;
+
+    private Procedure(List<Verdict> verdicts, List<Document> manifests, Map<String, List<Document>> later) {
         this.later = later;
         this.verdicts = verdicts;
         withheld = new WithheldSettings(verdicts, manifests);
+        filesWithNamesakes = Namesakes.files(manifests);
     }
 
     /** The reasons not to apply the change, each with its fix. If there are any, they replace all other steps. */
@@ -85,7 +89,10 @@ final class Procedure {
      * @param applied the documents of the new version that are new or differ
      */
     static List<Step> steps(
-            List<Verdict> verdicts, List<Document> applied, List<Document> manifests, Map<String, Set<String>> later) {
+            List<Verdict> verdicts,
+            List<Document> applied,
+            List<Document> manifests,
+            Map<String, List<Document>> later) {
         return new Procedure(verdicts, manifests, later)
                 .steps(applied).stream()
                         .map(step -> new Step(step.key(), step.title(), Action.distinct(step.actions())))
@@ -173,30 +180,57 @@ final class Procedure {
         }
     }
 
-    private static List<Step> listed(Map<Heading, List<Action>> steps) {
+    private List<Step> listed(Map<Heading, List<Action>> steps) {
         List<Step> listed = new ArrayList<>();
-        steps.forEach((heading, commands) -> listed.add(new Step(heading.key(), heading.title(), commands)));
+        steps.forEach((heading, commands) -> listed.add(new Step(
+                heading.key(),
+                heading.title(),
+                commands.stream().map(this::withoutNamesakes).toList())));
         return listed;
+    }
+
+    /** The labels of an {@link #applyAlone} also match the object's namesakes. */
+    private Action withoutNamesakes(Action action) {
+        return action.operation() instanceof Operation.Apply apply
+                        && apply.documents().size() == 1
+                        && filesWithNamesakes.contains(apply.source())
+                ? action.withOperation(
+                        apply.inNamespace(apply.documents().getFirst().namespace()))
+                : action;
     }
 
     // ---- the manifests
 
+    /** A file, or one {@link Operation.Apply#namespace} of it. */
+    private record Source(String file, @Nullable String namespace) {
+        Operation.Apply apply(String selector, List<Document> documents) {
+            return new Operation.Apply(file, selector, documents).inNamespace(namespace);
+        }
+    }
+
+    /** Where steps select parts of a file by their labels, namesakes are taken one namespace at a time. */
+    private Source source(Document document, Map<String, Workload> inTurn) {
+        String file = file(document);
+        boolean selects = later.containsKey(file) || !inTurn.isEmpty() || !clients.isEmpty() || !withheld.isEmpty();
+        return new Source(file, selects && filesWithNamesakes.contains(file) ? document.namespace() : null);
+    }
+
     private void apply(List<Document> applied, Map<String, Workload> inTurn, List<Step> steps, Unit last) {
-        Map<String, List<Document>> files = new LinkedHashMap<>();
-        Map<String, List<Workload>> setsOfFiles = new HashMap<>();
+        Map<Source, List<Document>> files = new LinkedHashMap<>();
+        Map<Source, List<Workload>> setsOfFiles = new HashMap<>();
         for (Document document : applied) {
-            String file = file(document);
+            Source file = source(document, inTurn);
             files.computeIfAbsent(file, name -> new ArrayList<>()).add(document);
             if (inTurn.containsKey(document.key())) {
                 setsOfFiles.computeIfAbsent(file, name -> new ArrayList<>()).add(new Workload(document));
             }
         }
-        Map<String, Selection> selections = new HashMap<>();
+        Map<Source, Selection> selections = new HashMap<>();
         Unit common = new Unit();
-        for (Map.Entry<String, List<Document>> file : files.entrySet()) {
+        for (Map.Entry<Source, List<Document>> file : files.entrySet()) {
             DeferredClients deferred = DeferredClients.in(file.getValue(), clients, servers);
             if (!deferred.documents().isEmpty()) {
-                last.add(new Operation.Apply(file.getKey(), deferred.selector(), List.copyOf(deferred.documents())));
+                last.add(file.getKey().apply(deferred.selector(), List.copyOf(deferred.documents())));
             }
             List<Document> documents = file.getValue().stream()
                     .filter(document -> !deferred.has(document))
@@ -223,7 +257,7 @@ final class Procedure {
                                     + unsaved(files.keySet())));
         }
         for (Workload set : inTurn.values()) {
-            Selection selection = selections.get(file(set.document()));
+            Selection selection = selections.get(source(set.document(), inTurn));
             if (selection != null) {
                 Unit unit = new Unit();
                 unit.add(selection.of(set));
@@ -242,8 +276,8 @@ final class Procedure {
     }
 
     /** What was read from standard input cannot be read again. */
-    private static String unsaved(Set<String> files) {
-        return files.contains("")
+    private static String unsaved(Set<Source> files) {
+        return files.contains(new Source("", null))
                 ? " The manifests are not in a file: generate them again, and pipe them to kubectl apply."
                 : "";
     }
@@ -260,7 +294,10 @@ final class Procedure {
 
     /** Narrows a {@code kubectl apply} to this turn. If labels cannot do that, it has no command, and gets a note. */
     private Operation.Apply withoutLaterTurns(Operation.Apply file, Set<String> notes) {
-        Set<String> others = later.getOrDefault(file.source(), Collections.emptySet());
+        Set<String> others = later.getOrDefault(file.source(), List.of()).stream()
+                .filter(each -> file.namespace() == null || each.namespace().equals(file.namespace()))
+                .map(TurnOrder::instance)
+                .collect(Collectors.toCollection(TreeSet::new));
         if (others.isEmpty() || file.source().isEmpty()) {
             return file;
         }
@@ -273,7 +310,10 @@ final class Procedure {
         String stacks = Labels.INSTANCE
                 + (own.contains("") ? " notin (" + String.join(",", others) : " in (" + String.join(",", own)) + ")";
         return new Operation.Apply(
-                file.source(), file.selector().isEmpty() ? stacks : file.selector() + "," + stacks, file.documents());
+                        file.source(),
+                        file.selector().isEmpty() ? stacks : file.selector() + "," + stacks,
+                        file.documents())
+                .inNamespace(file.namespace());
     }
 
     private boolean endsRollback(Document applied) {
@@ -341,8 +381,8 @@ final class Procedure {
      * @param label by which the sets differ; empty where there is one set or none, or no such label
      * @param within a label selector that all parts have to match; empty for none
      */
-    private record Selection(String file, List<Document> documents, List<Workload> sets, String label, String within) {
-        static Selection of(String file, List<Document> documents, List<Workload> sets, String within) {
+    private record Selection(Source file, List<Document> documents, List<Workload> sets, String label, String within) {
+        static Selection of(Source file, List<Document> documents, List<Workload> sets, String within) {
             return new Selection(file, documents, sets, sets.size() < 2 ? "" : distinguishing(sets), within);
         }
 
@@ -402,30 +442,30 @@ final class Procedure {
 
         Operation.Apply common() {
             if (label.isEmpty()) {
-                return apply(sets.isEmpty() ? file : "", "", commonDocuments());
+                return apply(sets.isEmpty(), "", commonDocuments());
             }
             List<String> values = new ArrayList<>();
             sets.forEach(set -> values.add(value(set.document(), label)));
             // What has no such label belongs to the set without it.
             String labelled = values.remove("") ? label + "," : "";
-            return apply(file, labelled + label + " notin (" + String.join(",", values) + ")", commonDocuments());
+            return apply(true, labelled + label + " notin (" + String.join(",", values) + ")", commonDocuments());
         }
 
         /** Whether the set can be applied without the others. */
         boolean isApart(Workload set) {
-            return file.isEmpty() || !of(set).source().isEmpty();
+            return file.file().isEmpty() || !of(set).source().isEmpty();
         }
 
         Operation.Apply of(Workload set) {
             String value = value(set.document(), label);
             return label.isEmpty()
-                    ? apply(sets.size() == 1 ? file : "", "", documentsOf(set))
-                    : apply(file, value.isEmpty() ? "!" + label : label + "=" + value, documentsOf(set));
+                    ? apply(sets.size() == 1, "", documentsOf(set))
+                    : apply(true, value.isEmpty() ? "!" + label : label + "=" + value, documentsOf(set));
         }
 
-        private Operation.Apply apply(String source, String selector, List<Document> selected) {
+        private Operation.Apply apply(boolean isSelectable, String selector, List<Document> selected) {
             String both = selector + (selector.isEmpty() || within.isEmpty() ? "" : ",") + within;
-            return new Operation.Apply(source, both, selected);
+            return isSelectable ? file.apply(both, selected) : new Operation.Apply("", both, selected);
         }
     }
 }

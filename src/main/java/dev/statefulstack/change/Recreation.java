@@ -10,7 +10,6 @@ import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.action.Write.Deletion.Flag;
 import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.StoppedWorkloads;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.tree.MapNode;
@@ -109,9 +108,8 @@ final class Recreation {
     }
 
     private void grow(Remedy remedy, String claim, String size) {
-        // Skip the volumes of removed members.
-        List<String> staying = members(before, after);
-        staying.retainAll(members(after, before));
+        StatefulSetPair set = new StatefulSetPair(subject.pair(), before, after);
+        List<String> staying = set.keptMembers();
         List<String> claims = staying.stream().map(pod -> claim + "-" + pod).toList();
         FieldValue request = FieldValue.of(size, "spec", "resources", "requests", "storage");
         List<Action> commands = new ArrayList<>();
@@ -122,7 +120,7 @@ final class Recreation {
         }
         // A new member may get the PVC that a former one has left. The plan cannot know whether it exists, so it does
         // not print this.
-        List<Action> returning = members(after, before).stream()
+        List<Action> returning = set.startedAfter().pods().stream()
                 .filter(pod -> !staying.contains(pod))
                 .map(pod -> Actions.patch(
                                 before.document(), Selection.named(ResourceType.PVC, claim + "-" + pod), request)
@@ -139,12 +137,6 @@ final class Recreation {
         }
         remedy.before(
                 "expand-volumes", "Expand the PVCs. Their StorageClass needs allowVolumeExpansion: true.", commands);
-    }
-
-    /** Returns the pods that have volumes. One that was scaled to zero by hand has those of the other version. */
-    private static List<String> members(Workload set, Workload other) {
-        Workload started = new Workload(StoppedWorkloads.started(set.document()));
-        return (started.replicas() > 0 ? started : new Workload(StoppedWorkloads.started(other.document()))).pods();
     }
 
     private Action grown(List<String> claims, String size) {

@@ -65,6 +65,7 @@ public final class Remedy {
     private boolean deletesObject;
     private boolean keepsRisk;
     private boolean isFirst;
+    private boolean needsPodsAfter;
     private @Nullable StatefulSetPair leftUnready;
     private String downtime = "";
     private ShellLine shell = ShellLine.PLAIN;
@@ -104,6 +105,16 @@ public final class Remedy {
                 ? excluding(
                         new Exclusion(ProcedureKind.SECURE_PHASE, "the phase would wait for a member that has left"))
                 : this;
+    }
+
+    /** Declares that the change is complete only after work on the running pods, so that it is refused together with a stop. */
+    public Remedy needingPodsAfter() {
+        needsPodsAfter = true;
+        return this;
+    }
+
+    boolean needsPodsAfter() {
+        return needsPodsAfter || !awaited.isEmpty();
     }
 
     List<Exclusion> exclusions() {
@@ -264,6 +275,7 @@ public final class Remedy {
      */
     public Remedy secondRollout(String key, Function<Workload, String> title, Substitution off, List<Workload> sets) {
         withheld = off;
+        needsPodsAfter = true;
         for (Workload set : sets) {
             Action apply = Actions.of(set, Procedure.applyAlone(set.document()).operation())
                     .endingRollback()

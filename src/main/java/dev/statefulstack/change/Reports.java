@@ -1,7 +1,6 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.check.Severity;
 import dev.statefulstack.internal.analysis.report.ChangeReport;
 import dev.statefulstack.internal.analysis.report.ReportEntry;
 import dev.statefulstack.internal.analysis.report.ReportStep;
@@ -32,7 +31,7 @@ public final class Reports {
             }
             if (Effect.FAILING.contains(verdict.effect())) {
                 risks.add(risk(verdict, entry, verdict.label()));
-            } else if (verdict.severity() != Severity.INFO && verdict.effect() != Effect.LEFT_BEHIND) {
+            } else if (verdict.isFinding()) {
                 warnings.add(risk(verdict, entry, verdict.effect() == Effect.EDITED ? verdict.label() : "warning"));
             }
         }

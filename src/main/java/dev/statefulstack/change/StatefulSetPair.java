@@ -6,6 +6,7 @@ import dev.statefulstack.internal.analysis.diff.Difference;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.ServerContainer;
+import dev.statefulstack.internal.model.manifest.StoppedWorkloads;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.model.stack.Labels;
 import java.util.ArrayList;
@@ -22,6 +23,29 @@ public record StatefulSetPair(Pair pair, Workload before, Workload after) {
     /** The pods that scaling up creates, the lowest ordinal first. */
     public List<String> addedPods() {
         return without(after, before).reversed();
+    }
+
+    /** Returns the old version's members, also if they are stopped. */
+    public List<String> membersBefore() {
+        return started(before, after).pods();
+    }
+
+    /** Returns the new version as it runs, also if it is stopped. */
+    Workload startedAfter() {
+        return started(after, before);
+    }
+
+    /** Returns the members of both versions. Only they have volumes that a change of the templates does not reach. */
+    List<String> keptMembers() {
+        List<String> kept = new ArrayList<>(membersBefore());
+        kept.retainAll(startedAfter().pods());
+        return kept;
+    }
+
+    /** One that was scaled to zero by hand has the members of the other version. */
+    private static Workload started(Workload set, Workload other) {
+        Workload started = new Workload(StoppedWorkloads.started(set.document()));
+        return started.replicas() > 0 ? started : new Workload(StoppedWorkloads.started(other.document()));
     }
 
     /** Whether it is scaled to zero, which removes no member. */

@@ -242,7 +242,9 @@ record StopAndStart(StatefulSetPair set, Versions versions) {
                     "keep the number of replicas while it is stopped, and scale it when it runs");
             return;
         }
-        if (!set.starts() && !set.stops() && !isDeclared) {
+        boolean isReported = verdicts.of(set.after().document().stackId()).stream()
+                .anyMatch(verdict -> verdict.rule().equals(NEEDS_PODS));
+        if (isReported || !(set.starts() || set.stops() || isDeclared || isStackAtZero())) {
             return;
         }
         String conflict = conflict(others);
@@ -257,6 +259,12 @@ record StopAndStart(StatefulSetPair set, Versions versions) {
                             ? "make two changes: start it as it was, and change the rest when all pods are ready"
                             : "make two changes: change the rest first, and then stop it");
         }
+    }
+
+    /** An overlay can keep a whole stack stopped. A chart's StatefulSet without replicas may just be unused. */
+    private boolean isStackAtZero() {
+        return set.after().document().isGenerated()
+                && siblings().stream().allMatch(other -> other.after().replicas() == 0);
     }
 
     /** The part of the change that needs running pods; empty if there is none. */
@@ -286,7 +294,7 @@ record StopAndStart(StatefulSetPair set, Versions versions) {
         boolean needsThemBefore = (isOfStack && remedy.isFirst())
                 || (set.starts() && remedy.sequential().stream().anyMatch(each -> is(each.document())))
                 || needServers(remedy.before());
-        boolean needsThemAfter = (isOfStack && !remedy.awaited().isEmpty()) || needServers(remedy.after());
+        boolean needsThemAfter = (isOfStack && remedy.needsPodsAfter()) || needServers(remedy.after());
         return (needsThemBefore && !set.stops()) || (needsThemAfter && !set.starts());
     }
 

@@ -6,6 +6,7 @@ import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.manifest.Claims;
+import dev.statefulstack.internal.model.manifest.StoppedWorkloads;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.tree.MapNode;
@@ -57,13 +58,16 @@ final class StorageChange {
                 && (is.compareTo(was) < 0 || !Claims.storageClass(old).equals(Claims.storageClass(now)));
     }
 
+    /** Judges a stopped stack as if it ran. {@link StopAndStart} then refuses the move, and names the order. */
     private static Rebuild.@Nullable Obstacle obstacle(StatefulSetPair set, Versions versions) {
-        Workload after = set.after();
+        Workload after = set.startedAfter();
         if (after.replicas() == 0) {
             return new Rebuild.Obstacle("a stopped stack cannot copy its data", "start the stack", true);
         }
         List<Workload> sets = Workload.statefulSetsIn(
-                        versions.after().ofStack(after.document().stackId()))
+                        versions.after().ofStack(after.document().stackId()).stream()
+                                .map(StoppedWorkloads::started)
+                                .toList())
                 .stream()
                 .filter(other -> versions.administration(other) != null)
                 .toList();
@@ -92,16 +96,17 @@ final class StorageChange {
                             + relocation.copy() + ", and then remove this one");
             return;
         }
-        List<String> claims = after.pods().stream()
-                .flatMap(pod -> after.claimsOf(pod).stream())
-                .toList();
+        List<String> pods = set.keptMembers();
+        List<String> claims =
+                pods.stream().flatMap(pod -> after.claimsOf(pod).stream()).toList();
         subject.add(
                 Effect.AT_RISK,
                 MOVED,
                 spot,
-                Counts.of(after.replicas(), "member") + " move to new volumes, one at a time",
+                Counts.of(pods.size(), "member moves", "members move") + " to new volumes, one at a time",
                 Remedy.steps()
                         .partOf(ProcedureKind.VOLUME_MOVE)
+                        .needingPodsAfter()
                         .first(
                                 "check-volumes",
                                 "Check that the StorageClass exists, that the data fits, and that it is replicated.",
@@ -110,6 +115,6 @@ final class StorageChange {
                                 Operation.MoveVolumes.key(after),
                                 "One at a time, delete " + ScaleChange.shown(claims)
                                         + ", and rebuild each member from the others.",
-                                List.of(Actions.of(after, new Operation.MoveVolumes(after)))));
+                                List.of(Actions.of(after, new Operation.MoveVolumes(after, pods)))));
     }
 }

@@ -100,25 +100,30 @@ final class TurnOrder {
             Groups.add(remedies, isLast ? documents.lastKey() : turnOf.apply(object(verdict)), verdict);
         }
         applied.forEach(each -> Groups.add(documents, turnOf.apply(each), each));
+        boolean hasSeveralNamespaces = Workload.in(manifests).stream()
+                        .map(Workload::namespace)
+                        .filter(namespace -> !namespace.isEmpty())
+                        .distinct()
+                        .count()
+                > 1;
         // Backwards, because a turn's kubectl apply must leave out the stacks of later turns.
         List<Turn> turns = new ArrayList<>();
-        Map<String, Set<String>> later = new HashMap<>();
+        Map<String, List<Document>> later = new HashMap<>();
         documents.descendingMap().forEach((place, own) -> {
             Turn turn = turn(remedies.getOrDefault(place, List.of()), own, later);
             turns.add(turn.named(Counts.first(
                     ShortList.MAX_ITEMS,
                     turn.objects().stream()
                             .filter(each -> parents.containsKey(each.stackId()))
-                            .map(Document::stack)
+                            .map(hasSeveralNamespaces ? Document::stackId : Document::stack)
                             .distinct()
                             .toList())));
-            own.forEach(each -> later.computeIfAbsent(Procedure.file(each), file -> new TreeSet<>())
-                    .add(instance(each)));
+            own.forEach(each -> Groups.add(later, Procedure.file(each), each));
         });
         return List.copyOf(turns.reversed());
     }
 
-    private Turn turn(List<Verdict> verdicts, List<Document> applied, Map<String, Set<String>> later) {
+    private Turn turn(List<Verdict> verdicts, List<Document> applied, Map<String, List<Document>> later) {
         List<Step> steps = Procedure.steps(verdicts, applied, manifests, later);
         List<Document> objects = new ArrayList<>(applied);
         verdicts.stream().filter(each -> each.remedy().hasSteps()).forEach(each -> objects.add(object(each)));

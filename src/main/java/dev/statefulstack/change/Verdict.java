@@ -53,6 +53,11 @@ public record Verdict(Effect effect, Rule rule, Spot spot, String what, Remedy r
         return spot.object().document().stackId();
     }
 
+    /** Whether reports list it as a risk or a warning, unless it is allowed. */
+    boolean isFinding() {
+        return Effect.FAILING.contains(effect) || (severity() != Severity.INFO && effect != Effect.LEFT_BEHIND);
+    }
+
     /** Whether it is about a removed object that a step deletes. */
     boolean isDeletion() {
         return effect == Effect.LEFT_BEHIND && remedy.deletesObject();

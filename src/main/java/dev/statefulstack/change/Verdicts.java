@@ -3,6 +3,7 @@ package dev.statefulstack.change;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.manifest.Groups;
+import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +14,9 @@ import java.util.Map;
 public final class Verdicts {
     private final List<Verdict> all = new ArrayList<>();
     private final Map<String, List<Verdict>> byStack = new LinkedHashMap<>();
+
+    /** By {@link Verdict#stackId}. */
+    private final Map<String, Verdict> causes = new LinkedHashMap<>();
 
     public void add(Effect effect, Rule rule, Spot spot, String what) {
         add(effect, rule, spot, what, "");
@@ -29,6 +33,19 @@ public final class Verdicts {
 
     public void add(Effect effect, Rule rule, Spot spot, String what, Remedy remedy) {
         add(new Verdict(effect, rule, spot, what, remedy, 0));
+    }
+
+    /**
+     * Refuses new members that would replace a cluster. Within one stack, the general rules find many symptoms of that, such as a
+     * Service without pods, and their fixes mislead. So it is that stack's only finding.
+     */
+    public void addReplacement(Rule rule, Workload replaced, Spot spot, String what, String fix) {
+        Verdict verdict = new Verdict(Effect.AT_RISK, rule, spot, what, Remedy.fix(fix), 0);
+        add(verdict);
+        if (verdict.blocksApply()
+                && verdict.stackId().equals(replaced.document().stackId())) {
+            causes.putIfAbsent(verdict.stackId(), verdict);
+        }
     }
 
     void add(Verdict verdict) {
@@ -50,6 +67,14 @@ public final class Verdicts {
     /** Returns those about the objects of one stack. */
     List<Verdict> of(String stack) {
         return List.copyOf(byStack.getOrDefault(stack, List.of()));
+    }
+
+    /** Returns all but the findings that an {@link #addReplacement} explains. */
+    List<Verdict> withoutSymptoms() {
+        return all.stream()
+                .filter(verdict -> !verdict.isFinding()
+                        || causes.getOrDefault(verdict.stackId(), verdict).equals(verdict))
+                .toList();
     }
 
     List<Verdict> all() {

@@ -28,6 +28,10 @@ final class WithheldSettings {
         }
     }
 
+    boolean isEmpty() {
+        return byStack.isEmpty();
+    }
+
     /** Returns a separate apply for each such stack, after one for the rest: other stacks of the file must keep the setting. */
     List<Operation.Apply> split(Operation.Apply file, Set<String> notes) {
         List<Operation.Apply> parts = new ArrayList<>();
@@ -39,7 +43,7 @@ final class WithheldSettings {
             if (!Workload.statefulSetsIn(own).isEmpty()) {
                 String instance = TurnOrder.instance(own.getFirst());
                 instances.add(instance);
-                String source = hasNamesake(own.getFirst()) ? "" : file.source();
+                String source = file.namespace() == null && hasNamesake(own.getFirst()) ? "" : file.source();
                 notes.add("This rollout has " + substitution.replacement()
                         + (source.isEmpty() ? ", which statefulstack apply sets." : "."));
                 rest.removeAll(own);
@@ -47,7 +51,8 @@ final class WithheldSettings {
                         source,
                         narrowed(file, "=" + instance),
                         own.stream().map(substitution::in).toList(),
-                        substitution));
+                        substitution,
+                        file.namespace()));
             }
         });
         if (parts.isEmpty()) {
@@ -57,7 +62,8 @@ final class WithheldSettings {
             boolean isSelectable =
                     parts.stream().noneMatch(part -> part.source().isEmpty());
             parts.addFirst(new Operation.Apply(
-                    isSelectable ? file.source() : "", narrowed(file, " notin (" + instances + ")"), rest));
+                            isSelectable ? file.source() : "", narrowed(file, " notin (" + instances + ")"), rest)
+                    .inNamespace(file.namespace()));
         }
         return List.copyOf(parts);
     }

@@ -18,6 +18,7 @@ record ConfigKey(String name, String variable, String bitnamiVariable) {
     static final ConfigKey CONTROLLER_LISTENERS = of("controller.listener.names");
     static final ConfigKey INTER_BROKER_LISTENER = of("inter.broker.listener.name");
 
+    static final ConfigKey INTER_BROKER_PROTOCOL = of("security.inter.broker.protocol");
     static final ConfigKey LOG_DIRS = of("log.dirs");
 
     static final ConfigKey PARTITIONS = of("num.partitions");

@@ -66,12 +66,10 @@ record FactorChange(Spot spot, Server broker, Versions versions, Verdicts verdic
                 || !BrokerChange.areOfStack(brokers, versions)
                 || !topics.stream()
                         .allMatch(topic -> Names.isDecimal(topic.before(), 9) && Names.isDecimal(topic.after(), 9))) {
-            verdicts.add(
-                    Effect.IGNORED,
-                    FACTOR,
-                    spot,
-                    what,
+            Remedy remedy = Remedy.fix(
                     "keep the factor, or also run statefulstack rebalance with --factor while the brokers run");
+            verdicts.add(
+                    Effect.IGNORED, FACTOR, spot, what, broker.replicas() == 0 ? remedy.needingPodsAfter() : remedy);
             return;
         }
         int remaining = brokers.stream().mapToInt(Server::replicas).sum();

@@ -98,7 +98,7 @@ public final class Kafka {
             // Only the bootstrap gate reports empty members, and it rebuilds the cluster too.
             .recovery(loss -> List.of())
             .projectDefaults("", ".dedicatedControllers(3)", ".storage(\"200Gi\")", ".memory(\"8Gi\")")
-            .check(new ForProduct(Kafka::isNode, Kafka::rules))
+            .check(new ForProduct(Kafka::isNode, Kafka::rules).and(BitnamiImage::is, () -> List.of(new BitnamiCheck())))
             .clientServices(Kafka::clientServices)
             .changes(new KafkaChange());
 
@@ -139,7 +139,8 @@ public final class Kafka {
     }
 
     private static boolean isNode(MapNode container) {
-        return isKnownImage(container) && (hasRoles(container) || needsZooKeeper(container));
+        return isKnownImage(container)
+                && (hasVariable(container, ConfigKey.ROLES) || hasVariable(container, ConfigKey.ZOOKEEPER));
     }
 
     static boolean isKnownImage(MapNode container) {
@@ -147,13 +148,7 @@ public final class Kafka {
         return image != null && KafkaImage.recognise(image) != null;
     }
 
-    private static boolean hasRoles(MapNode container) {
-        return Nodes.named(Nodes.maps(container, "env"), ConfigKey.ROLES.variable()) != null;
-    }
-
-    /** Whether the container is a broker in ZooKeeper mode, which Kafka 4 removed. */
-    static boolean needsZooKeeper(MapNode container) {
-        return !hasRoles(container)
-                && Nodes.named(Nodes.maps(container, "env"), ConfigKey.ZOOKEEPER.variable()) != null;
+    private static boolean hasVariable(MapNode container, ConfigKey key) {
+        return Nodes.named(Nodes.maps(container, "env"), key.variable()) != null;
     }
 }

@@ -70,6 +70,12 @@ public final class KafkaChange implements SystemComparison {
                     + " brokers that use it cannot reach each other",
             "Apache Kafka documentation: listener.security.protocol.map");
 
+    private static final Rule INTER_BROKER = Rule.warning(
+            "kafka-inter-broker-listener-changed",
+            "a broker replicates only from leaders that advertise its inter-broker listener, so the ISR shrinks during the"
+                    + " rolling restart, and writes can fail until the last broker has restarted",
+            "tested on Kafka 4.4.0");
+
     private static final Rule INTERNAL_TOPICS = Rule.warning(
             "kafka-internal-topic-not-changed",
             "these settings apply only when Kafka creates __consumer_offsets or __transaction_state",
@@ -180,7 +186,9 @@ public final class KafkaChange implements SystemComparison {
                 }
                 nodes.voters(told);
                 nodes.internalTopics(told);
-                nodes.protocols();
+                if (!nodes.protocols()) {
+                    nodes.interBrokerListener(told);
+                }
                 nodes.image();
             }
         }
@@ -191,29 +199,54 @@ public final class KafkaChange implements SystemComparison {
         TopicChange.check(versions, verdicts);
     }
 
-    /** Reports new controllers that replace a removed StatefulSet under the same cluster id: they bootstrap an empty cluster. */
+    /** Reports new controllers that replace a removed StatefulSet of the same cluster: they bootstrap an empty one. */
     private static void replaced(Versions versions, Verdicts verdicts) {
         for (Pair gone : versions.pairs()) {
             Server old = gone.after() == null ? Server.nodeOf(gone.document()) : null;
-            if (old == null || !old.isController() || old.env(CLUSTER_VARIABLE).isEmpty()) {
+            if (old == null || !old.isController()) {
                 continue;
             }
             for (Pair fresh : versions.pairs()) {
                 Server now = fresh.before() == null ? Server.nodeOf(fresh.document()) : null;
-                if (now != null
-                        && now.isController()
-                        && now.env(CLUSTER_VARIABLE).equals(old.env(CLUSTER_VARIABLE))) {
-                    verdicts.add(
-                            Effect.AT_RISK,
+                if (now != null && now.isController() && isSameCluster(old, now)) {
+                    verdicts.addReplacement(
                             VOTERS,
+                            old.set(),
                             fresh.spot("spec", "template"),
                             now.set().document() + " would replace the controllers of "
-                                    + old.set().document() + ", and bootstrap an empty cluster with the same id",
-                            "give the new cluster a different name, mirror the topics to it with MirrorMaker 2, and"
-                                    + " switch the clients when it has caught up");
+                                    + old.set().document() + ", and bootstrap an empty cluster",
+                            migration(old, now));
                 }
             }
         }
+    }
+
+    /** A stack can take its cluster id from a Secret. */
+    private static boolean isSameCluster(Server old, Server now) {
+        String id = old.env(CLUSTER_VARIABLE);
+        return (!id.isEmpty() && id.equals(now.env(CLUSTER_VARIABLE))) || isSameStack(old, now);
+    }
+
+    private static boolean isSameStack(Server old, Server now) {
+        Document before = old.set().document();
+        Document after = now.set().document();
+        return before.isGenerated() && after.isGenerated() && before.stackId().equals(after.stackId());
+    }
+
+    private static String migration(Server old, Server now) {
+        if (!isSameStack(old, now)) {
+            return "give the new cluster a different name, mirror the topics to it with MirrorMaker 2, and"
+                    + " switch the clients when it has caught up";
+        }
+        String keep = old.isBroker() == now.isBroker()
+                ? "keep " + old.set().document()
+                : old.isBroker()
+                        ? "remove .dedicatedControllers"
+                        : "keep .dedicatedControllers(" + old.replicas() + ")";
+        return keep + ". Only a new cluster can have other controllers: add a Kafka stack with a new name, and copy the"
+                + " topics and offsets to it with StatefulStack.kafkaConnect(name).uses(newKafka).mirrors(oldKafka)."
+                + " All clients stop for the cutover, and their variables get the new name: see \"Cut over\" on the"
+                + " manual's page about Kafka Connect";
     }
 
     /** One StatefulSet in the old and the new manifests. */
@@ -303,8 +336,56 @@ public final class KafkaChange implements SystemComparison {
             }
         }
 
-        /** Reports listeners whose security protocol changes. */
-        void protocols() {
+        /** Reports, once for each stack, a switch to a listener that old and new brokers do not both advertise. */
+        void interBrokerListener(Set<String> told) {
+            String old = before.interBrokerListener();
+            String now = after.interBrokerListener();
+            // The rules for secure() know which of its switches are safe.
+            if (old.isEmpty()
+                    || now.isEmpty()
+                    || old.equals(now)
+                    || set.before().document().secureState()
+                            != set.after().document().secureState()
+                    || !mixesBrokers()) {
+                return;
+            }
+            boolean isNew = before.lacksListener(now);
+            boolean isRemoved = after.lacksListener(old);
+            if (!(isNew || isRemoved) || !told.add(set.after().document().stackId() + " " + INTER_BROKER.id())) {
+                return;
+            }
+            List<String> changes = new ArrayList<>();
+            if (isNew) {
+                changes.add("add and advertise the listener " + now + " on a port of its own");
+            }
+            changes.add("set " + ConfigKey.INTER_BROKER_LISTENER + " to " + now);
+            if (isRemoved) {
+                changes.add("remove the listener " + old);
+            }
+            verdicts.add(
+                    Effect.AT_RISK,
+                    INTER_BROKER,
+                    set.variable(
+                            KafkaModeler.CONTAINER, after.variableOf(ConfigKey.INTER_BROKER_LISTENER), before, after),
+                    old + " -> " + now + ", but "
+                            + (isNew ? "the running brokers lack " + now : "the restarted brokers lack " + old),
+                    Remedy.fix("make " + (changes.size() == 2 ? "two" : "three")
+                                    + " changes, and let each rollout finish: " + String.join("; ", changes))
+                            .withDowntime("writes can fail during the rollout"));
+        }
+
+        /** Whether brokers of both versions run at the same time. */
+        private boolean mixesBrokers() {
+            return before.isBroker()
+                    && after.isBroker()
+                    && before.replicas() > 0
+                    && after.replicas() > 0
+                    && (after.replicas() > 1
+                            || Server.brokersIn(BrokerChange.brokersOfCluster(after, versions.after())) > 1);
+        }
+
+        /** Reports listeners whose security protocol changes, and returns whether all members stop for that. */
+        boolean protocols() {
             String between = after.setting(ConfigKey.INTER_BROKER_LISTENER);
             boolean clients = false;
             boolean members = false;
@@ -324,7 +405,7 @@ public final class KafkaChange implements SystemComparison {
                 }
             }
             if (changes.length() == 0) {
-                return;
+                return false;
             }
             Remedy remedy = Remedy.steps();
             if (clients) {
@@ -345,6 +426,7 @@ public final class KafkaChange implements SystemComparison {
                     set.variable(KafkaModeler.CONTAINER, after.variableOf(ConfigKey.PROTOCOLS), before, after),
                     changes.toString(),
                     remedy);
+            return members;
         }
 
         /** Uses a broker, because the tools fail against a controller. Source: apache/kafka issue 19198. */

@@ -88,7 +88,10 @@ final class ListenerCheck implements ManifestCheck {
 
         void check() {
             roles();
-            controllerAdvertised();
+            // Only the start scripts of the other images refuse it in every version.
+            if (!server.isBitnami()) {
+                controllerAdvertised();
+            }
             emptyOfImage();
             unmapped();
             Set<String> ports = new HashSet<>();

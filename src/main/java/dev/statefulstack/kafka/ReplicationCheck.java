@@ -114,22 +114,23 @@ final class ReplicationCheck implements ManifestCheck {
                     topics.replicasKey(),
                     topics.replicasKey() + " is " + replicas + ", and the cluster has " + Counts.of(brokers, "broker"),
                     (mayBeUnused ? "if clients use " + feature + ", set " : "set ")
-                            + topics.replicasKey().variable() + " to " + brokers + " or less, or run more brokers");
+                            + server.variableOf(topics.replicasKey()) + " to " + brokers
+                            + " or less, or run more brokers");
         }
         if (inSync > replicas) {
             server.reportSetting(
                     OVER_REPLICAS,
                     topics.inSyncKey(),
                     topics.inSyncKey() + " is " + inSync + ", and " + topics.replicasKey() + " is " + replicas,
-                    "set " + topics.inSyncKey().variable() + " to " + Math.max(1, replicas - 1));
+                    "set " + server.variableOf(topics.inSyncKey()) + " to " + Math.max(1, replicas - 1));
         } else if (inSync == replicas && brokers > 1) {
             server.reportSetting(
                     NO_SPARE,
                     topics.inSyncKey(),
                     topics.inSyncKey() + " and " + topics.replicasKey() + " are both " + replicas,
                     replicas < brokers
-                            ? "set " + topics.replicasKey().variable() + " to " + (replicas + 1)
-                            : "set " + topics.inSyncKey().variable() + " to " + (replicas - 1));
+                            ? "set " + server.variableOf(topics.replicasKey()) + " to " + (replicas + 1)
+                            : "set " + server.variableOf(topics.inSyncKey()) + " to " + (replicas - 1));
         } else if (inSync == 1
                 && replicas > 2
                 && topics.replicasKey().equals(ConfigKey.FACTOR)
@@ -138,7 +139,7 @@ final class ReplicationCheck implements ManifestCheck {
                     ONE_COPY,
                     topics.inSyncKey(),
                     topics.inSyncKey() + " is 1, and " + topics.replicasKey() + " is " + replicas,
-                    "set " + topics.inSyncKey().variable() + " to " + (replicas - 1));
+                    "set " + server.variableOf(topics.inSyncKey()) + " to " + (replicas - 1));
         }
     }
 }

@@ -11,6 +11,7 @@ import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.StringTokenizer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ final class Server extends ServerContainer {
         }
     };
 
+    private final boolean isBitnami;
     private final boolean needsZooKeeper;
     private final List<String> roles;
     private @Nullable List<ListenerAddress> listeners;
@@ -33,7 +35,9 @@ final class Server extends ServerContainer {
 
     private Server(Workload set, MapNode container) {
         super(set, container);
-        needsZooKeeper = Kafka.needsZooKeeper(container);
+        isBitnami = !set.document().isGenerated() && BitnamiImage.is(container);
+        needsZooKeeper =
+                variable(variableOf(ConfigKey.ROLES)) == null && variable(variableOf(ConfigKey.ZOOKEEPER)) != null;
         roles = needsZooKeeper ? List.of("broker") : items(ConfigKey.ROLES);
     }
 
@@ -43,7 +47,7 @@ final class Server extends ServerContainer {
             for (MapNode container : set.serverCandidates()) {
                 if (Nodes.text(container, "name").equals(KafkaModeler.CONTAINER)
                         || (set.document().isFromFile()
-                                && Kafka.isKnownImage(container)
+                                && (Kafka.isKnownImage(container) || BitnamiImage.is(container))
                                 && !Kafka.CONNECT.equals(set.document().system()))) {
                     servers.add(new Server(set, container));
                 }
@@ -77,11 +81,14 @@ final class Server extends ServerContainer {
     }
 
     boolean isUnseenSetting(ConfigKey key) {
-        return mayBeSetElsewhere(variableOf(key));
+        return mayBeSetElsewhere(variableOf(key)) || (isBitnami && BitnamiImage.isUnseen(this, key));
     }
 
     /** The key's variable name in this container's image. */
     String variableOf(ConfigKey key) {
+        if (isBitnami) {
+            return BitnamiImage.variableOf(this, key);
+        }
         return variable(key.bitnamiVariable()) != null ? key.bitnamiVariable() : key.variable();
     }
 
@@ -111,6 +118,30 @@ final class Server extends ServerContainer {
             advertised = ListenerAddress.in(items(ConfigKey.ADVERTISED));
         }
         return advertised;
+    }
+
+    /** Returns the name of the listener on which the broker replicates; empty if it is unknown. */
+    String interBrokerListener() {
+        for (ConfigKey key : List.of(ConfigKey.INTER_BROKER_LISTENER, ConfigKey.INTER_BROKER_PROTOCOL)) {
+            if (isUnseenSetting(key)) {
+                return "";
+            }
+            if (!setting(key).isEmpty()) {
+                return setting(key).toUpperCase(Locale.ROOT);
+            }
+        }
+        // Without listeners in its variables, the broker probably has its settings in a file.
+        return listeners().isEmpty() ? "" : "PLAINTEXT";
+    }
+
+    /** Whether the broker is known not to advertise a listener with this name. */
+    boolean lacksListener(String name) {
+        List<ListenerAddress> known = advertised().isEmpty() ? listeners() : advertised();
+        return !known.isEmpty() && known.stream().noneMatch(each -> each.name().equals(name));
+    }
+
+    boolean isBitnami() {
+        return isBitnami;
     }
 
     /** A listener's security protocol; the listener name if the protocol map has no entry. */

@@ -2,6 +2,7 @@ package dev.statefulstack.postgresql;
 
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.rules.OpenShift;
+import dev.statefulstack.internal.model.manifest.ApiAccess;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -87,7 +88,7 @@ final class PatroniCheck implements ManifestCheck {
         if (servers.isEmpty()) {
             return;
         }
-        PatroniAccess access = new PatroniAccess(all);
+        ApiAccess access = new ApiAccess(all.documents());
         boolean isOnOpenShift = OpenShift.isTarget(all);
         for (Server server : servers) {
             int grace = server.podInteger(30, "terminationGracePeriodSeconds");
@@ -128,7 +129,7 @@ final class PatroniCheck implements ManifestCheck {
         }
     }
 
-    private static void kubernetes(Server server, PatroniAccess access, boolean isOnOpenShift, Inventory all) {
+    private static void kubernetes(Server server, ApiAccess access, boolean isOnOpenShift, Inventory all) {
         if (access.lacksToken(server.set())) {
             server.reportSet(
                     TOKEN,
@@ -140,7 +141,7 @@ final class PatroniCheck implements ManifestCheck {
             server.reportSet(
                     ROLE,
                     "spec.template.spec.serviceAccountName",
-                    "these manifests grant no Role to the ServiceAccount " + PatroniAccess.accountName(server.set()),
+                    "these manifests grant no Role to the ServiceAccount " + ApiAccess.accountName(server.set()),
                     "bind it to a Role that can get, list, watch and patch pods, and also create ConfigMaps or Endpoints");
         }
         boolean isSpilo = isSpilo(server);

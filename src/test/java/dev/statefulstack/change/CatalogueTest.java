@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.Changes;
 import dev.statefulstack.Samples;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.analysis.report.PlanText;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
@@ -142,6 +143,16 @@ class CatalogueTest {
             Path file = FOLDER.resolve(row.name()).resolve(version);
             assertThat(Changes.between(file, file).summary()).isEqualTo("nothing changes");
         }
+    }
+
+    @Test
+    void aPlanWithoutRisksHasNoListOfThem() throws IOException {
+        List<String> routine = rows().stream()
+                .map(row -> new PlanText(Reports.of(row.change()), false).forPlan(""))
+                .filter(plan -> plan.contains("No risks were found."))
+                .toList();
+
+        assertThat(routine).noneMatch(plan -> plan.contains("Risks:")).anyMatch(plan -> plan.contains("Impact:"));
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.statefulstack.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Changes;
+import dev.statefulstack.Samples;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Operation;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class CombinationsTest {
     /** The steps of each pair of edits, or the rules that refuse it. Update it with {@code -Dpairs=accept}, and review the order. */
@@ -48,6 +50,9 @@ class CombinationsTest {
             postgresql | location    | image          | change-second-procedure         | the new backup location first
             kafka      | disk:class  | factor:minimum | change-second-procedure         | the move to new volumes first
             etcd       | location    | state:stop     | sts-change-needs-running-pods   | and then stop it
+            postgresql | disk:class  | state:stop     | sts-change-needs-running-pods   | and then stop it
+            cassandra  | image       | state:stop     | sts-change-needs-running-pods   | and then stop it
+            kafka      | factor:up   | state:stop     | sts-change-needs-running-pods   | and then stop it
             """)
     void aRefusedPairIsAcceptedInTheAdvisedOrder(
             String system, String first, String second, String rule, String advice) {
@@ -58,6 +63,42 @@ class CombinationsTest {
         assertThat(refusals(plan(system, first))).isEmpty();
         assertThat(refusals(Edits.SYSTEMS.get(system).plan(List.of(first), List.of(second))))
                 .isEmpty();
+    }
+
+    static List<String> systems() {
+        return Samples.of(List.copyOf(Edits.SYSTEMS.keySet()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("systems")
+    void aStopLosesNoStepOfAnotherProcedure(String system) {
+        // A suspended Job runs at the start, and the Jobs that a change replaces depend on the state.
+        List<String> optional = List.of("await-users", "delete-removed");
+        for (List<String> pair : Edits.SYSTEMS.get(system).pairs()) {
+            List<String> other =
+                    pair.stream().filter(edit -> !edit.startsWith("state:stop")).toList();
+            Change both = other.size() == 1 ? Edits.SYSTEMS.get(system).plan(List.of(), pair) : null;
+            if (both != null && both.isApplicable()) {
+                assertThat(plan(system, other.getFirst()).steps().stream()
+                                .map(Step::key)
+                                .filter(key -> !optional.contains(key) && !key.startsWith("apply")))
+                        .as("%s %s", system, pair)
+                        .isSubsetOf(both.steps().stream().map(Step::key).toList());
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"size:up, 3 members move, db-2 db-1 db-0", "size:down, 2 members move, db-1 db-0"})
+    void onlyTheMembersOfBothVersionsMove(String size, String count, String pods) {
+        Change change = plan("postgresql", "disk:class", size);
+
+        assertThat(change.text()).contains(count).doesNotContain("data-db-3");
+        assertThat(Pattern.compile("replace (db-\\d)")
+                        .matcher(change.procedure())
+                        .results()
+                        .map(each -> each.group(1)))
+                .containsExactly(pods.split(" ", -1));
     }
 
     @Test

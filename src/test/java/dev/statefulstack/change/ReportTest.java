@@ -118,6 +118,25 @@ class ReportTest {
     }
 
     @Test
+    void theStepsThatTakeMembersDownIncludeTheRollout() {
+        var etcd = StatefulStack.etcd("etcd").namespace("prod").bootstrapped().withoutBackup();
+        Change change =
+                between(etcd.replicas(4).yaml(), etcd.replicas(3).memory("3Gi").yaml());
+        int apply = change.steps().stream().map(Step::key).toList().indexOf("apply") + 1;
+
+        assertThat(overview(change)).containsPattern("reconfigures members: step \\d.*, step " + apply);
+    }
+
+    @Test
+    void anIrreversibleUpgradeNamesItsProduct() {
+        var redis = StatefulStack.redis("cache").namespace("prod").withoutBackup();
+
+        assertThat(between(redis.version("7.4").yaml(), redis.version("8.2").yaml())
+                        .text())
+                .containsPattern("redis 7\\S+ -> 8\\S+ is irreversible");
+    }
+
+    @Test
     void aFullStopIsDowntimeAndNoRollingRestart() {
         var queue = StatefulStack.rabbitmq("mq").namespace("prod").replicas(3).admin("admin", "mq", "password");
         Change change = between(

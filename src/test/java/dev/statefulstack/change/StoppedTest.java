@@ -212,6 +212,8 @@ class StoppedTest {
     static Stream<Arguments> refusals() {
         ServerBase<?> db = StopAndStartTest.stack("postgresql");
         ServerBase<?> mq = StopAndStartTest.stack("rabbitmq").stopped();
+        ServerBase<?> ring =
+                StatefulStack.cassandra("db").namespace("shop").withoutBackup().stopped();
         return Stream.of(
                 Arguments.of("sts-stop-deletes-volumes", deletingVolumes(db), db.stopped()),
                 Arguments.of("sts-resized-while-stopped", db, db.replicas(2).stopped()),
@@ -220,6 +222,10 @@ class StoppedTest {
                         db.stopped(),
                         db.replicas(2).stopped()),
                 Arguments.of("sts-resized-while-stopped", db.stopped(), db.replicas(2)),
+                Arguments.of("sts-change-needs-running-pods", ring.image("cassandra:4.1.12"), ring),
+                Arguments.of(
+                        "sts-change-needs-running-pods", ring.image("cassandra:4.1.12"), ring.image("cassandra:5.0.5")),
+                Arguments.of("sts-change-needs-running-pods", mq, mq.storage("1Gi", "fast")),
                 Arguments.of("sts-change-needs-running-pods", mq.image("rabbitmq:4.2.9-management"), mq));
     }
 

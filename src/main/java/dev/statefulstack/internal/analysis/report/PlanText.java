@@ -151,7 +151,8 @@ public final class PlanText {
             out.append("  and ").append(risks.size() - ShortList.MAX_ITEMS).append(" more\n");
         }
         report.losses().forEach(line -> out.append(Wrapping.lines("  ", 4, line)));
-        return out.length() == 0 ? "" : "Risks:\n" + out;
+        // The headline of a routine change says that it has no risks.
+        return out.length() == 0 ? "" : (report.headline().isRoutine() ? "Impact:\n" : "Risks:\n") + out;
     }
 
     /** @param isExplained whether it is the first of its rule; the others are shorter */

@@ -38,6 +38,22 @@ public final class ForProduct implements ManifestCheck {
         this.checks = checks;
     }
 
+    /** Returns a check that also runs other checks, on the images of another family. */
+    public ManifestCheck and(Predicate<MapNode> family, Supplier<List<ManifestCheck>> ofFamily) {
+        List<ManifestCheck> both = List.of(this, new ForProduct(family, ofFamily));
+        return new ManifestCheck() {
+            @Override
+            public List<Rule> rules() {
+                return both.stream().flatMap(each -> each.rules().stream()).toList();
+            }
+
+            @Override
+            public void check(Inventory all) {
+                both.forEach(each -> each.check(all));
+            }
+        };
+    }
+
     @Override
     public List<Rule> rules() {
         List<Rule> rules = new ArrayList<>();

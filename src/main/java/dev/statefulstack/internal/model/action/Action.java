@@ -80,6 +80,11 @@ public final class Action {
         return copy;
     }
 
+    /** Returns a copy that does this instead, with the same impact and conditions. */
+    public Action withOperation(Operation other) {
+        return with(other, _ -> {});
+    }
+
     public Action disrupting() {
         return with(operation, copy -> copy.impact = Impact.DISRUPTS);
     }

@@ -80,14 +80,21 @@ public sealed interface Operation {
      * @param selector of labels; empty for the whole source
      * @param documents those that are new or differ
      * @param substitution how the documents differ from the source; null if they do not
+     * @param namespace the only one to take from the source, and empty for objects without one; null for all
      */
     record Apply(
             String source,
             String selector,
             List<Document> documents,
-            @Nullable Substitution substitution) implements Operation {
+            @Nullable Substitution substitution,
+            @Nullable String namespace)
+            implements Operation {
         public Apply(String source, String selector, List<Document> documents) {
-            this(source, selector, documents, null);
+            this(source, selector, documents, null, null);
+        }
+
+        public Apply inNamespace(@Nullable String only) {
+            return new Apply(source, selector, documents, substitution, only);
         }
 
         public Apply {
@@ -258,8 +265,16 @@ public sealed interface Operation {
         }
     }
 
-    /** Rebuilds each member whose PVCs differ from the StatefulSet's templates. It checks the system's health itself. */
-    record MoveVolumes(Workload set) implements Operation {
+    /**
+     * Rebuilds each member whose PVCs differ from the StatefulSet's templates. It checks the system's health itself.
+     *
+     * @param pods those that the printed command rebuilds, which cannot look at the PVCs
+     */
+    record MoveVolumes(Workload set, List<String> pods) implements Operation {
+        public MoveVolumes {
+            pods = List.copyOf(pods);
+        }
+
         /** Returns the key of its step. */
         public static String key(Workload set) {
             return "move-volumes:" + set.name();
@@ -284,7 +299,7 @@ public sealed interface Operation {
     record ReplaceMember(Workload set, String pod) implements Operation {
         @Override
         public List<Permission> permissions(String namespace) {
-            return new MoveVolumes(set).permissions(namespace);
+            return new MoveVolumes(set, List.of(pod)).permissions(namespace);
         }
 
         @Override

@@ -83,7 +83,7 @@ public record ShellLine(String context, UnaryOperator<String> redaction) {
             case Operation.Routine routine -> statefulstack(namespace, routine.command());
             case Operation.CheckVolumes _ -> kubectl("", List.of("get", "storageclasses"));
             case Operation.MoveVolumes move ->
-                move.set().pods().stream()
+                move.pods().stream()
                         .map(pod -> line(new Operation.ReplaceMember(move.set(), pod), namespace))
                         .collect(Collectors.joining(" && "));
             case Operation.ReplaceMember replace ->
@@ -125,15 +125,23 @@ public record ShellLine(String context, UnaryOperator<String> redaction) {
                 ? null
                 : apply.documents().getFirst().kustomized();
         Substitution substitution = apply.substitution();
-        String filter = substitution == null ? "" : substitution.filter() + " | ";
+        String filter = (apply.namespace() == null ? "" : onlyNamespace(apply.namespace()) + " | ")
+                + (substitution == null ? "" : substitution.filter() + " | ");
         if (kustomized != null) {
             return kustomization(kustomized, filter, only);
         }
         // A revision's files are in no folder; their names have a colon, behind more than a drive's letter.
         boolean isRevision = apply.source().indexOf(':') > 1;
-        return isRevision || substitution != null
+        return isRevision || !filter.isEmpty()
                 ? (isRevision ? "git show " : "cat ") + source + " | " + filter + program() + " apply -f -" + only
                 : program() + " apply -f " + source + only;
+    }
+
+    /** kubectl cannot select by namespace. The filter reads YAML in block style, with two spaces of indentation. */
+    private static String onlyNamespace(String namespace) {
+        return "awk -v ns=" + KubectlText.word(namespace)
+                + " 'function out() { if (n \"\" == ns \"\") printf \"%s\", d; d = n = \"\" } /^---/ { out() } { d = d $0 \"\\n\" }"
+                + " /^[a-z]/ { m = /^metadata:/ } m && /^  namespace:/ { n = $2; gsub(/[^a-z0-9-]/, \"\", n) } END { out() }'";
     }
 
     /** Kustomize cannot read a git revision, so that is unpacked first. */

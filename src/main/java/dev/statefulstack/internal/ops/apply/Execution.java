@@ -359,7 +359,7 @@ final class Execution {
         switch (action.operation()) {
             case Operation.Routine routine -> SessionConsole.run(session, action, routine);
             case Operation.CheckVolumes(var set) -> volumeMove(set).check();
-            case Operation.MoveVolumes(var set) -> volumeMove(set).run();
+            case Operation.MoveVolumes(var set, _) -> volumeMove(set).run();
             default -> runner.run(action, step.command(action));
         }
     }

@@ -793,7 +793,9 @@ public final class SystemSpec implements ServerFacts {
             return;
         }
         Spot spot = set.pair().spot("spec", "template");
-        String what = name + " " + was + " -> " + is;
+        // A spec can cover several products, such as Valkey and Redis.
+        String product = officialName(set.after());
+        String what = (titles.stream().anyMatch(product::equalsIgnoreCase) ? product : name) + " " + was + " -> " + is;
         if (!remedy.fix().isEmpty()) {
             verdicts.add(Effect.AT_RISK, VERSION_REFUSED, spot, what, remedy);
             return;

@@ -1,10 +1,6 @@
-package dev.statefulstack.postgresql;
+package dev.statefulstack.internal.model.manifest;
 
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Groups;
-import dev.statefulstack.internal.model.manifest.Inventory;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.tree.MapNode;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,14 +9,15 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What the manifests allow Patroni's pods to do in the Kubernetes API. */
-final class PatroniAccess {
+/** What the manifests allow pods to do in the Kubernetes API. */
+@Internal
+public final class ApiAccess {
     private final Map<String, Document> objects = new HashMap<>();
     private final Map<String, List<Document>> bindingsByAccount = new HashMap<>();
     private final Set<String> createdByAnyRole = new HashSet<>();
 
-    PatroniAccess(Inventory all) {
-        for (Document document : all.documents()) {
+    public ApiAccess(List<Document> documents) {
+        for (Document document : documents) {
             switch (document.kind()) {
                 case "ServiceAccount" ->
                     objects.put(key(document.kind(), document.namespace(), document.name()), document);
@@ -47,12 +44,12 @@ final class PatroniAccess {
     }
 
     /** Whether any Role or ClusterRole allows creating the resource. */
-    boolean mayCreate(String resource) {
+    public boolean mayCreate(String resource) {
         return createdByAnyRole.contains(resource) || createdByAnyRole.contains("*");
     }
 
     /** The pod's setting overrides that of its ServiceAccount. */
-    boolean lacksToken(Workload set) {
+    public boolean lacksToken(Workload set) {
         String field = "automountServiceAccountToken";
         Document account = account(set);
         String mounts = set.pod(field) == null && account != null
@@ -63,11 +60,31 @@ final class PatroniAccess {
     }
 
     /** False for a ServiceAccount that is defined elsewhere, since its bindings will be there too. */
-    boolean lacksRole(Workload set) {
+    public boolean lacksRole(Workload set) {
         String name = accountName(set);
         return (name.equals("default") || account(set) != null)
                 && bindingsByAccount.getOrDefault(name, List.of()).stream()
                         .noneMatch(binding -> grantsRole(binding, set));
+    }
+
+    /** Returns the roles that the manifests bind to the pods' ServiceAccount, such as {@code Role reader}. */
+    public List<String> roles(Workload set) {
+        String account = accountName(set);
+        return bindingsByAccount.getOrDefault(account, List.of()).stream()
+                .filter(binding -> Nodes.maps(binding.root(), "subjects").stream()
+                        .anyMatch(subject -> isAccountOf(set, subject, binding)))
+                .map(binding -> Nodes.text(binding.root(), "roleRef", "kind") + " "
+                        + Nodes.text(binding.root(), "roleRef", "name"))
+                .distinct()
+                .toList();
+    }
+
+    private static boolean isAccountOf(Workload set, MapNode subject, Document binding) {
+        String named = Nodes.text(subject, "namespace");
+        String namespace = named.isEmpty() ? binding.namespace() : named;
+        return Nodes.text(subject, "kind").equals("ServiceAccount")
+                && Nodes.text(subject, "name").equals(accountName(set))
+                && (namespace.isEmpty() || set.namespace().isEmpty() || namespace.equals(set.namespace()));
     }
 
     private boolean grantsRole(Document binding, Workload set) {
@@ -75,7 +92,7 @@ final class PatroniAccess {
                 || objects.containsKey(key("Role", set.namespace(), Nodes.text(binding.root(), "roleRef", "name")));
     }
 
-    static String accountName(Workload set) {
+    public static String accountName(Workload set) {
         String name =
                 Nodes.text(set.pod(set.pod("serviceAccountName") == null ? "serviceAccount" : "serviceAccountName"));
         return name.isEmpty() ? "default" : name;
