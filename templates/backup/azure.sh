@@ -15,6 +15,8 @@ connect_restic() {
     # Without one, restic would take the identity of the Kubernetes node.
     [ -n "${AZURE_FEDERATED_TOKEN_FILE:+${AZURE_CLIENT_ID-}}" ] ||
       fail 'the pod has no workload identity: annotate the ServiceAccount of .serviceAccount(name) with azure.workload.identity/client-id, and restart the pod'
+    # restic's request for the token ignores RESTIC_CACERT, and the server's image may have no CAs.
+    export SSL_CERT_FILE="$public_cas" SSL_CERT_DIR="${ca_file%/*}"
   elif ! grep -q '[A-Za-z0-9]' "$key_file"; then
     misconfigured "the key ${key_file##*/} of the Secret $secret is empty"
   elif [ "$key_type" = sas ]; then

@@ -2,7 +2,9 @@
 # Google Cloud Storage. catalog.sh describes what a store defines.
 # Sources: restic/restic internal/backend/gs/gs.go, pgbackrest/pgbackrest src/storage/gcs/storage.c.
 no_bucket_error="bucket does(n't| not) exist"
-denied_error='Error 40[13]|oauth2: cannot fetch token|invalid_grant|error getting credentials|private key should be'
+# Google answers 412 to a principal:// member if the bucket lacks uniform bucket-level access.
+denied_error='Error 4(01|03|12)|oauth2: cannot fetch token|invalid_grant|error getting credentials|private key should be'
+identity_hint=', and that the bucket has uniform bucket-level access'
 no_bucket_fix="there is no bucket $bucket at $endpoint: create it, or correct the URL of Backup.toGcs"
 
 connect_restic() {

@@ -15,8 +15,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
  * not change, each run stores the target's list of topics, and reads the first records of new ones.
  */
 record MirrorTopics(Mirror mirror, Map<String, TopicSettings> sources) {
-    /** MirrorMaker's own list, and a limit that would refuse records because they are copied late. */
-    private static final String NOT_COPIED = ".*throttled[.]replicas,message[.]timestamp[.](type|difference.*),unclean.*,min[.]insync[.]replicas";
+    /** This limit would refuse records because they are copied late. */
     private static final String AGE = "message.timestamp.before.max.ms";
 
     private static final String DECOMPRESSED = "max.decompressed.message.bytes";
@@ -130,7 +129,7 @@ record MirrorTopics(Mirror mirror, Map<String, TopicSettings> sources) {
             String key = entry.name();
             boolean isWanted = source.isOwn(key) || TopicSettings.LIMITS.contains(key) || key.equals(TopicSettings.POLICY);
             if (isWanted && entry.value() != null && supported.config().get(key) != null && !key.equals(AGE)
-                    && !Mirror.matches(excluded.isEmpty() ? NOT_COPIED : excluded, key)) {
+                    && !Mirror.matches(excluded, key)) {
                 settings.put(key, entry.value());
             }
         }

@@ -27,6 +27,11 @@ record Mirror() implements Purpose {
     private static final String INTERNAL = MirrorAccess.LEDGER
             + ",__.*,[.].*,mm2.*[.]internal,.*[.]checkpoints[.]internal,(.*[.])?connect-(configs|offsets|status)";
 
+    /** MirrorMaker's own list of topic settings, and those of tiered storage: a target without it would refuse the topic. */
+    private static final String NOT_COPIED =
+            ".*throttled[.]replicas,message[.]timestamp[.](type|difference.*),unclean.*,"
+                    + "min[.]insync[.]replicas,remote[.].*";
+
     @Override
     public List<Demand<?>> demands(Settings worker) {
         return List.of(new Demand<>(MirrorAccess.OPTION, new MirrorAccess(worker.name(), false)));
@@ -75,6 +80,7 @@ record Mirror() implements Purpose {
         // The target's Job maintains both. Connect's Job gives a new topic the source's settings.
         all.put("sync.topic.acls.enabled", "false");
         all.put("sync.topic.configs.enabled", "false");
+        all.put("config.properties.exclude", NOT_COPIED);
         for (String part : List.of("key", "value", "header")) {
             all.put(part + ".converter", "org.apache.kafka.connect.converters.ByteArrayConverter");
         }

@@ -1,6 +1,7 @@
 package dev.statefulstack.elasticsearch;
 
 import dev.statefulstack.internal.model.stack.AdminClient;
+import dev.statefulstack.internal.model.stack.AzureStore;
 import dev.statefulstack.internal.model.stack.BackupMethod;
 import dev.statefulstack.internal.model.stack.BackupSettings;
 import dev.statefulstack.internal.model.stack.BackupStore;
@@ -12,7 +13,9 @@ import dev.statefulstack.internal.model.stack.SecurePaths;
 import dev.statefulstack.internal.model.stack.Security;
 import dev.statefulstack.internal.model.stack.StackModel;
 import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Template;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.stack.BackupGap;
 import dev.statefulstack.stack.Settings;
@@ -39,6 +42,9 @@ final class ElasticsearchBackup {
             "api://AzureADTokenExchange",
             "azure-identity-token");
 
+    /** Source: elastic/elasticsearch pull request 111344. */
+    private static final Version AZURE_IDENTITY = Version.of(8, 16, 0);
+
     private final List<SnapshotClient> clients = new ArrayList<>();
 
     ElasticsearchBackup(Settings settings) {
@@ -52,8 +58,16 @@ final class ElasticsearchBackup {
         }
     }
 
-    /** Source: GoogleCloudStorageService.java in Elasticsearch's module repository-gcs. */
-    static @Nullable BackupGap gap(BackupStore store) {
+    static @Nullable BackupGap gap(Settings settings, BackupStore store) {
+        ImageReference image = settings.imageReference();
+        Version version = image == null ? null : image.version();
+        if (store instanceof AzureStore && !store.hasKeys() && version != null && !version.isAtLeast(AZURE_IDENTITY)) {
+            return new BackupGap(
+                    true,
+                    "Elasticsearch " + version + " cannot use workload identity on Azure",
+                    "upgrade to 8.16 or later, or call .sasToken() on this stack's store instead");
+        }
+        // Source: GoogleCloudStorageService.java in Elasticsearch's module repository-gcs.
         return store instanceof GcsStore && store.options().ca() != null
                 ? new BackupGap(
                         true,

@@ -448,8 +448,8 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
     }
 
     @Override
-    protected @Nullable BackupGap storeGap(BackupStore store) {
-        return ElasticsearchBackup.gap(store);
+    protected @Nullable BackupGap storeGap(Settings settings, BackupStore store) {
+        return ElasticsearchBackup.gap(settings, store);
     }
 
     /** The nodes write their snapshots themselves, and have no client-side encryption. */

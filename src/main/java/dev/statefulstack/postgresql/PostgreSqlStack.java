@@ -494,7 +494,7 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
     }
 
     @Override
-    protected @Nullable BackupGap storeGap(BackupStore store) {
+    protected @Nullable BackupGap storeGap(Settings settings, BackupStore store) {
         return PostgreSqlBackup.gap(store);
     }
 

@@ -2,6 +2,7 @@ package dev.statefulstack.stack;
 
 import static dev.statefulstack.internal.model.stack.BackupMethod.setting;
 
+import dev.statefulstack.internal.model.stack.AzureStore;
 import dev.statefulstack.internal.model.stack.BackupMethod;
 import dev.statefulstack.internal.model.stack.BackupPaths;
 import dev.statefulstack.internal.model.stack.BackupSettings;
@@ -175,10 +176,20 @@ record BackupFiles(BackupMethod method, Settings settings, String option) {
                 + setting("secret", store.options().secret())
                 + setting("passphrase_file", file(store, store.passphrase(), directory))
                 + setting("ca_file", ca == null ? PUBLIC_CAS + "/" + BUNDLE : file(store, ca, directory))
-                + (store.hasKeys() ? "" : setting("key_file", "")));
+                + (store.hasKeys() ? "" : setting("key_file", ""))
+                + (requestsAzureToken(store) ? setting("public_cas", PUBLIC_CAS + "/" + BUNDLE) : ""));
         store.keys().forEach(key -> body.append(setting(key.variable, file(store, store.inSecret(key), directory))));
         store.variables().forEach((variable, value) -> body.append(setting(variable, value)));
         return name + "_settings() {\n" + body.toString().indent(2) + "}\n";
+    }
+
+    private static boolean needsPublicCas(BackupStore store) {
+        return store.options().ca() == null || requestsAzureToken(store);
+    }
+
+    /** Microsoft Entra ID has a public certificate, whichever CA the store has. */
+    private static boolean requestsAzureToken(BackupStore store) {
+        return store instanceof AzureStore && !store.hasKeys();
     }
 
     private static String nameOf(BackupStore store, Env.SecretKey key) {
@@ -207,11 +218,11 @@ record BackupFiles(BackupMethod method, Settings settings, String option) {
         boolean usesPublicCas = false;
         if (backup != null) {
             files.addAll(secrets(backup.store(), BackupPaths.VOLUME, BackupPaths.STORE, keys));
-            usesPublicCas = backup.store().options().ca() == null;
+            usesPublicCas = needsPublicCas(backup.store());
         }
         if (restore != null) {
             files.addAll(secrets(restore.store(), BackupPaths.RESTORE + "-", BackupPaths.SOURCE, keys));
-            usesPublicCas |= restore.store().options().ca() == null;
+            usesPublicCas |= needsPublicCas(restore.store());
         }
         List<Storage.Copy> copies = new ArrayList<>();
         copies.add(Storage.Copy.ofShell(BackupPaths.VOLUME + "shell", BackupPaths.TOOLS + "shell"));

@@ -170,7 +170,7 @@ final class BackupValidator extends ChecksBase {
         for (BackupStore.Remark remark : store.check()) {
             add(remark.isError() ? BACKUP_ILLEGAL : STORE, call, remark.what(), remark.fix());
         }
-        BackupGap unusable = server.storeGap(store);
+        BackupGap unusable = server.storeGap(settings, store);
         if (unusable != null) {
             add(BACKUP_ILLEGAL, call, unusable.what(), unusable.fix());
         }

@@ -124,7 +124,7 @@ public abstract class ServerBase<S extends ServerBase<S>> extends BuiltInBase<S>
     }
 
     /** Returns why the system's tools cannot use this store; null if they can. */
-    protected @Nullable BackupGap storeGap(BackupStore store) {
+    protected @Nullable BackupGap storeGap(Settings settings, BackupStore store) {
         return null;
     }
 

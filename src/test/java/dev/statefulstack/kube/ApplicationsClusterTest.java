@@ -123,10 +123,13 @@ class ApplicationsClusterTest {
                         envFrom: [{configMapRef: {name: own, optional: true}}]
                         env: [{name: OWN, value: $(DB_HOST)}, {name: SPRING_DATASOURCE_PASSWORD, value: former}]
                 """);
-        write(
-                "kustomization.yaml",
-                "{resources: [base.yaml], patches: [{path: patch.yaml, target: {name: storefront}}]}");
-        type(APPLY + "shop.jsh; statefulstack patch shop.jsh --container main >patch.yaml; kubectl apply -k .");
+        type(APPLY + "shop.jsh; statefulstack patch shop.jsh --container main >connections.yaml");
+        // The entry comes from the patch's header.
+        type("""
+                { echo 'resources: [base.yaml]'; sed -n 's/^#   //p' connections.yaml; } >kustomization.yaml
+                sed -i 's/name: ".*"/name: storefront/' kustomization.yaml
+                kubectl apply -k .
+                """);
 
         assertThat(type("kubectl -n patched get deployment storefront -o 'jsonpath={..envFrom..name} {..env[*].name}'")
                         .split(" "))

@@ -93,6 +93,12 @@ class BackupOptionsTest {
                 new Object[] {ETCD.backup(AZURE.endpoint("https://host")), "takes no endpoint"},
                 new Object[] {DB.serviceAccount("db").backup(AZURE.workloadIdentity()), "call .sasToken()"},
                 new Object[] {SEARCH.backup(GCS.ca("ca", "ca.crt")), "trusts only the CAs"},
+                new Object[] {
+                    SEARCH.image("docker.elastic.co/elasticsearch/elasticsearch:8.15.5")
+                            .serviceAccount("search")
+                            .backup(AZURE.workloadIdentity()),
+                    "8.15.5 cannot use workload identity"
+                },
                 new Object[] {ETCD.backup(STORE.atHour(24)), "no hour of the day"},
                 new Object[] {ETCD.backup(STORE.workloadIdentity()), "needs a ServiceAccount"},
                 new Object[] {ETCD.restoredFrom(source), "has no time"},

@@ -6,6 +6,7 @@ import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.model.stack.BackupPaths;
 import dev.statefulstack.plan.Backup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What real nodes cannot show: Amazon's services, and the passing of weeks. Scripts stand in for restic and pgBackRest. */
 @EnabledOnOs(OS.LINUX)
@@ -146,7 +148,8 @@ class BackupScriptsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             gcs   | 10 | Error 404: The specified bucket does not exist., notFound | 78 | error: there is no bucket backups at https://storage.googleapis.com: .*toGcs
-            gcs   | 1  | googleapi: Error 403: no storage.objects.get access       | 78 | error: .* denies access to gs://backups/shop/db: check the permissions of the workload identity
+            gcs   | 1  | googleapi: Error 403: no storage.objects.get access       | 78 | error: .* denies access to gs://backups/shop/db: check the permissions of the workload identity, .*
+            gcs   | 1  | googleapi: Error 412: The type of authentication token    | 78 | error: .* denies access .*, and that the bucket has uniform bucket-level access
             azure | 1  | RESPONSE 403: AuthorizationPermissionMismatch             | 78 | error: .* denies access to https://shop.blob.core.windows.net/backups/shop/db: .*
             azure | 1  | Head https://host/config?se=1&sig=hunter2&sp=r: timeout   | 1  | error: cannot reach .*se=1&sig=\\.\\.\\.&sp=r: timeout
             """)
@@ -169,6 +172,26 @@ class BackupScriptsTest {
                 """);
 
         assertThat(said).matches(outcome + " *\n" + exitCode);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void azuresTokenRequestTrustsThePublicCas(boolean hasOwnCa) throws IOException, InterruptedException {
+        Backup store = Backup.toAzure("https://shop.blob.core.windows.net/backups", "keys")
+                .workloadIdentity();
+        String yaml = StatefulStack.valkey("db")
+                .namespace("shop")
+                .serviceAccount("db")
+                .backup(hasOwnCa ? store.ca("ca", "ca.crt") : store)
+                .yaml();
+
+        String bundle = run(
+                yaml,
+                "echo $SSL_CERT_FILE",
+                "AZURE_FEDERATED_TOKEN_FILE=/token AZURE_CLIENT_ID=id; use store; catalog version");
+
+        assertThat(bundle).endsWith("/ca-certificates.crt");
+        assertThat(yaml).contains("mountPath: " + BackupPaths.TOOLS + "cas");
     }
 
     @Test
