@@ -211,7 +211,7 @@ class ArchitectureTest {
     static final ArchRule recordsKnowNoCommand = operates("record");
 
     @ArchTest
-    static final ArchRule theEngineKnowsNoCommand = operates("engine", "record", "drift", "gitops");
+    static final ArchRule theEngineKnowsNoCommand = operates("engine", "record", "drift", "gitops", "doctor");
 
     @ArchTest
     static final ArchRule thePreflightKnowsNoCommand = operates("preflight", "record", "engine");

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -28,6 +29,9 @@ public final class Waiter {
 
     /** A measurement runs programs in pods, so it is rarer than a poll. */
     private static final Duration MEASURING = Duration.ofSeconds(20);
+
+    /** How long a wait stands still before the first look at its pods. Later looks are as rare as measurements. */
+    private static final Duration STALLED = Duration.ofSeconds(6);
 
     /** The status omits the error: one with a time in it would count as progress. */
     private static final String NO_ANSWER = "no answer yet";
@@ -48,6 +52,7 @@ public final class Waiter {
     private final Consumer<String> doctor;
     private List<Document> subjects = List.of();
     private Supplier<String> meter = () -> "";
+    private Function<List<Document>, List<String>> obstacles = _ -> List.of();
 
     /** @param doctor prints the diagnosis of a namespace */
     public Waiter(Kube kube, Timer timer, ProgressLog log, Consumer<String> doctor) {
@@ -56,6 +61,11 @@ public final class Waiter {
         this.log = log;
         this.doctor = doctor;
         jobs = new JobWatch(kube, timer);
+    }
+
+    /** From now on, a wait that stands still prints the lines that this function has about its {@linkplain #workOn objects}. */
+    public void explainWith(Function<List<Document>, List<String>> explanation) {
+        obstacles = explanation;
     }
 
     /**
@@ -83,6 +93,7 @@ public final class Waiter {
         Set<String> seen = new HashSet<>();
         Duration since = timer.now();
         Duration measured = since;
+        Duration nextLook = since.plus(STALLED);
         Duration period = Collections.min(List.of(MEASURING, timeout.dividedBy(3)));
         String reading = "";
         boolean isDiagnosed = false;
@@ -105,8 +116,13 @@ public final class Waiter {
                 log.endStatus();
                 return;
             }
+            if (!isProgress && timer.now().compareTo(nextLook) >= 0) {
+                obstacles.apply(subjects).forEach(log::line);
+                nextLook = timer.now().plus(MEASURING);
+            }
             if (isProgress) {
                 since = timer.now();
+                nextLook = since.plus(STALLED);
             } else if (timer.hasPassed(timeout, since)) {
                 throw StoppedException.failedIn(
                         namespaces, "no progress for " + timeout.toSeconds() + " s: " + poll.status());

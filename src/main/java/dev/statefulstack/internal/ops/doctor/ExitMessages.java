@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.ops.doctor;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.health.FatalMessage;
 import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.List;
@@ -8,7 +9,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the cause of an exit in the end of a container's log, or in its termination message. */
-final class ExitMessages {
+@Internal
+public final class ExitMessages {
+    /** How many of a log's last lines are searched. */
+    public static final int LOG_LINES = 500;
+
     private static final Pattern COLOUR = Pattern.compile("\u001B\\[[0-9;]*m");
 
     /** Stack frames, and lines that report an error without its cause. */
@@ -21,6 +26,12 @@ final class ExitMessages {
     private static final Pattern HARMLESS = Pattern.compile(
             "^(?:(?!ERROR|FATAL).){0,100}?(?:\\b(?:TRACE|DEBUG|INFO|WARN|WARNING)\\b"
                     + "|\\[(?:debug|info|notice|warning)]|<(?:Information|Warning)>|\"level\": ?\"(?:debug|info|warn)\")");
+
+    /** The errors after such a line come from the shutdown. The level FATAL is not enough: PostgreSQL gives it to each failed login. */
+    private static final Pattern FATAL = Pattern.compile(
+            "(?i:\\bfatal (?:error|exception|fault)\\b)|Exception encountered during startup|\"level\": ?\"(?:fatal|panic)\"");
+
+    private static final Pattern EXCEPTION = Pattern.compile("(?:Caused by: )?[\\w.$]+(?:Exception|Error): .+");
 
     private static final Pattern JSON =
             Pattern.compile("\"(?:msg|message|err|error|error\\.message)\"\\s*:\\s*\"((?:[^\"\\\\]++|\\\\.)*+)\"");
@@ -43,22 +54,35 @@ final class ExitMessages {
      */
     record Known(String line, FatalMessage message) {}
 
-    /** The last error line, or else the last informative line; empty if there is none. */
+    /** Returns the cause of an exit, short enough for a line of progress; empty if the log has none. */
+    public static String quote(String log) {
+        return shortened(TRACE.matcher(of(log)).replaceFirst(""));
+    }
+
+    /** The first fatal error, or else the last error line, or else the last informative line; empty if there is none. */
     static String of(String message) {
         String last = "";
         String harmless = "";
-        for (String each : lines(message)) {
-            String line = each.strip();
-            if (NOISE.matcher(line).matches()) {
-                continue;
-            }
+        List<String> lines = lines(message).stream()
+                .map(String::strip)
+                .filter(line -> !NOISE.matcher(line).matches())
+                .toList();
+        for (int i = 0; i < lines.size(); i++) {
+            String line = lines.get(i);
             if (HARMLESS.matcher(line).find()) {
                 harmless = line;
+            } else if (FATAL.matcher(line).find()) {
+                return withoutJson(rootCause(line, lines.subList(i + 1, lines.size())));
             } else {
                 last = line;
             }
         }
         return withoutJson(last.isEmpty() ? harmless : last);
+    }
+
+    /** Returns the last of the exceptions that directly follow an error, or the error if it has none. */
+    private static String rootCause(String error, List<String> following) {
+        return following.stream().takeWhile(EXCEPTION.asMatchPredicate()).reduce(error, (_, cause) -> cause);
     }
 
     /**
@@ -113,6 +137,10 @@ final class ExitMessages {
         if (found.find() && found.end() > AFTER_PREFIX) {
             text = "... " + text.substring(Math.min(found.start(), found.end() - AFTER_PREFIX));
         }
+        return shortened(text);
+    }
+
+    private static String shortened(String text) {
         return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + " ...";
     }
 

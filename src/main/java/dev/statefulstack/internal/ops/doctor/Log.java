@@ -12,7 +12,6 @@ import java.util.regex.Pattern;
 /** The end of one container's log, to read with {@code kubectl logs}. */
 @Internal
 public final class Log {
-    private static final int MAX_LINES = 500;
     private static final int MAX_BYTES = 2_000_000;
 
     /** For a ready pod, only this many seconds are read: a server that cannot write keeps logging the error. */
@@ -86,7 +85,7 @@ public final class Log {
                         ? List.of()
                         : List.of("-n", pod.document().namespace()));
         words.addAll(List.of("logs", pod(), "-c", container(), "--timestamps"));
-        words.addAll(List.of("--tail=" + MAX_LINES, "--limit-bytes=" + MAX_BYTES));
+        words.addAll(List.of("--tail=" + ExitMessages.LOG_LINES, "--limit-bytes=" + MAX_BYTES));
         if (isPrevious) {
             words.add("--previous");
         } else if (pod.isReady()) {

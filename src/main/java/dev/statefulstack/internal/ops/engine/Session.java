@@ -45,6 +45,7 @@ public final class Session {
         lock = new Lock(kube, cluster.timer(), holder(), options.timeout(), log);
         records = new RecordStore(kube, lock);
         waiter = new Waiter(kube, cluster.timer(), log, this::diagnose);
+        waiter.explainWith(new Obstacles(kube)::newIn);
         servers = new ServerHealth(kube, diagnostics);
         gate = new HealthGate(cluster, waiter, log, options, diagnostics);
     }

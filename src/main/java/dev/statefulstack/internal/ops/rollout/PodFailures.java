@@ -33,6 +33,14 @@ final class PodFailures {
         return "";
     }
 
+    /** That is no failure, because an autoscaler may add a node. */
+    static boolean isUnschedulable(LiveStack.Member member) {
+        Document pod = member.pod();
+        return pod != null
+                && Nodes.maps(pod.root(), "status", "conditions").stream()
+                        .anyMatch(condition -> Nodes.text(condition, "reason").equals("Unschedulable"));
+    }
+
     /** Returns a line for each container that has restarted since the last call. */
     List<String> newRestarts(LiveStack stack) {
         List<String> lines = new ArrayList<>();

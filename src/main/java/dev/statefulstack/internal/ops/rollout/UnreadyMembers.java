@@ -85,11 +85,15 @@ final class UnreadyMembers {
     String status() {
         return unready.stream()
                 .filter(member -> !isGivenUp(member))
-                .map(member -> fails(member)
-                        ? PodFailures.cause(member)
-                        : member.name() + " is "
-                                + (member.exists() && !member.isRunning() ? "starting" : member.state()))
+                .map(member -> fails(member) ? PodFailures.cause(member) : member.name() + " is " + state(member))
                 .collect(Collectors.joining(", "));
+    }
+
+    private static String state(Member member) {
+        if (!member.exists() || member.isRunning()) {
+            return member.state();
+        }
+        return PodFailures.isUnschedulable(member) ? "unschedulable" : "starting";
     }
 
     /** Whether members are unready, and each of them is for a later step to repair. */

@@ -34,6 +34,23 @@ class LastWordsTest {
                 """)).isEqualTo("Caused by: java.io.IOException: Permission denied");
     }
 
+    /** Shortened from Kafka 4.4 with a missing class in {@code metric.reporters}. */
+    @Test
+    void theFirstFatalErrorIsTheCause() {
+        assertThat(ExitMessages.of("""
+                [2027-01-09 05:28:55,000] ERROR an error that the server survives
+                [2027-01-09 05:28:56,156] ERROR [BrokerServer id=2] Fatal error during broker startup. Prepare to shutdown (kafka.server.BrokerServer)
+                org.apache.kafka.common.KafkaException: Class com.example.Missing cannot be found
+                \tat kafka.Kafka.main(Kafka.scala)
+                Caused by: java.lang.ClassNotFoundException: com.example.Missing
+                \t... 13 more
+                [2027-01-09 05:28:56,160] INFO [BrokerServer id=2] shutting down (kafka.server.BrokerServer)
+                [2027-01-09 05:28:56,187] ERROR Encountered fatal fault: Attempted to remove publisher MetadataVersionPublisher(id=2), which is not installed.
+                """)).isEqualTo("Caused by: java.lang.ClassNotFoundException: com.example.Missing");
+        assertThat(ExitMessages.of("FATAL:  the database system is starting up\nPANIC:  could not write\n"))
+                .isEqualTo("PANIC:  could not write");
+    }
+
     @Test
     void aCheckThatFailedSaysMoreThanThatThereWasOne() {
         assertThat(ExitMessages.of("""
