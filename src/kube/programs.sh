@@ -8,13 +8,20 @@
 #   programs.sh pin VERSION FILE   writes FILE.mod and FILE.sum anew for another version of Kubernetes, with the same Go. FILE is go or oldest
 #
 # PROGRAM is check (the newest version of Kubernetes), check-oldest, cluster, kubectl, helm, state-metrics, or flux. They lie in the user's cache, so that every
-# checkout with the same sources finds them.
+# checkout with the same sources finds them. kubectl-oldest comes from conda-forge instead, and needs micromamba.
 # Only release tests need git-server and the controllers: argocd, kustomize-controller, source-controller, cert-manager and prometheus-operator.
 set -euo pipefail
 
 folder=${XDG_CACHE_HOME:-$HOME/.cache}/statefulstack/kube
 
+# Older than the oldest supported kubectl, because mirrors of conda-forge lack 1.26 to 1.28.
+oldest_kubectl=1.25.3
+
 path() {
+  if [ "$1" = kubectl-oldest ]; then
+    echo "$folder/conda-$oldest_kubectl/bin/kubectl"
+    return
+  fi
   echo "$folder/$1-$(find "$(modules "$1")".{mod,sum} "${1%-oldest}"/*.go -exec cat {} + 2>/dev/null | sha256sum | cut -c1-16)"
 }
 
@@ -58,6 +65,9 @@ build() {
   exec 9>"$folder/lock"
   for program; do
     binary=$(path "$program")
+    if [ "$program" = kubectl-oldest ] && [ ! -x "$binary" ]; then
+      micromamba create --quiet --yes --no-deps --prefix "${binary%/bin/*}" --channel conda-forge "kubernetes-client=$oldest_kubectl" >&2
+    fi
     until [ -x "$binary" ] || has_lock; do sleep 2; done
     if [ -x "$binary" ]; then continue; fi
     echo "building $program from its sources; the first time takes some minutes" >&2

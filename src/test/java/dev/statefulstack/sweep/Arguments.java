@@ -43,7 +43,7 @@ final class Arguments {
 
     /** Whether the call has nothing but its output as a result. */
     boolean onlyReads() {
-        return verb.matches("get|describe|logs|version|auth") || options.containsKey("--dry-run");
+        return verb.matches("get|describe|logs|version|config|auth") || options.containsKey("--dry-run");
     }
 
     /** Returns the keys of the {@link Store} that it names. They need not exist. */

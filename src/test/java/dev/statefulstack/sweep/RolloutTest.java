@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,6 +125,73 @@ class RolloutTest {
         run(REVERT, cluster, true);
         assertThat(cluster.witness.stopped).containsExactly("db-2", "db-2");
         assertReleased();
+    }
+
+    /** The API server has the path only once, whether or not kubectl adds it. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "/k8s/clusters/c-1"})
+    void evictionsReachAServerWithAPath(String addedByKubectl) {
+        Kube proxied = intercepting(line -> {
+            if (line.startsWith("config view")) {
+                return SimulatedCluster.ok("https://rancher.example.com/k8s/clusters/c-1/");
+            }
+            if (!line.contains("--raw=")) {
+                return null;
+            }
+            String path = addedByKubectl + line.replaceFirst(".*--raw=(\\S+).*", "$1");
+            assertThat(path).startsWith("/k8s/clusters/c-1/");
+            if (path.equals("/k8s/clusters/c-1/version")) {
+                return SimulatedCluster.ok("{\"gitVersion\": \"v1.27.0\"}");
+            }
+            return path.startsWith("/k8s/clusters/c-1/api/") ? null : SimulatedCluster.error("(NotFound)");
+        });
+
+        run(UPDATE, proxied, true);
+
+        assertThat(cluster.witness.stopped).containsExactly("db-2", "db-0", "db-1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable, message: 3 Insufficient memory}]} | db-2 cannot be scheduled: 3 Insufficient memory
+            {containerStatuses: [{name: db, state: {waiting: {reason: ErrImagePull, message: not found}}}]}              | the container db of db-2 cannot start: ErrImagePull: not found
+            {containerStatuses: [{name: db, state: {terminated: {exitCode: 1, message: ERROR in the shutdown}}}]}        | the container db of db-2 has exited with code 1; its log says: ERROR Fatal error: no class
+            """)
+    void aPodThatDoesNotStartIsExplainedAtOnce(String status, String cause) {
+        List<String> lines = run(UPDATE, afterTheFirstEviction(pod -> pod.set("status", parse(status))), false)
+                .lines()
+                .toList();
+
+        assertThat(lines)
+                .filteredOn(line -> line.endsWith("warning: " + cause))
+                .singleElement()
+                .asString()
+                .matches(" +0:[01]\\d .*");
+    }
+
+    @Test
+    void aPodThatAQuotaRejectsIsExplained() {
+        cluster.store.create(
+                parse(
+                        "{apiVersion: v1, kind: Event, metadata: {name: e}, lastTimestamp: '2030-01-01T00:00:00Z', message: exceeded quota}"));
+
+        assertThat(run(UPDATE, afterTheFirstEviction(pod -> cluster.store.objects.remove(Store.key(pod))), false))
+                .containsOnlyOnce("warning: exceeded quota");
+    }
+
+    private static ObjectNode parse(String yaml) {
+        return Store.parse("---\n" + yaml).getFirst();
+    }
+
+    /** Returns a kubectl that changes the new pod before each call. */
+    private Kube afterTheFirstEviction(Consumer<ObjectNode> change) {
+        return intercepting(line -> {
+            ObjectNode pod = cluster.store.objects.get("pod/db-2");
+            if (pod != null && !cluster.witness.stopped.isEmpty()) {
+                change.accept(pod);
+            }
+            return line.contains("logs db-2") ? SimulatedCluster.ok("ERROR Fatal error: no class") : null;
+        });
     }
 
     @Test

@@ -88,6 +88,7 @@ final class SimulatedCluster implements Kube, Timer {
         }
         return switch (call.verb) {
             case "version" -> ok("Server Version: v" + controllers.rollouts().kubernetes + ".0");
+            case "config" -> ok("https://simulated.example.com");
             case "get", "describe" -> JobPods.areSelected(call) ? ok(JobPods.printed(store)) : get(call, input);
             case "logs" ->
                 store.objects.containsKey(call.words.getFirst())
@@ -160,12 +161,17 @@ final class SimulatedCluster implements Kube, Timer {
                 err.append("The ").append(Store.key(manifest)).append(" is invalid: field is immutable\n");
                 continue;
             }
+            boolean isServerSide = !call.option("--server-side").isEmpty();
+            if (!isServerSide && manifest.toString().length() > Store.ANNOTATION_BYTES) {
+                err.append("The ").append(Store.key(manifest)).append(" is invalid: metadata.annotations: Too long\n");
+                continue;
+            }
             if (call.words.contains("set-last-applied")) {
                 ObjectNode now = old.deepCopy();
                 now.withObject("/metadata/annotations").put(Store.LAST_APPLIED, manifest.toString());
                 store.update(old, now);
             } else if (!call.onlyReads()) {
-                write(old, Store.applied(old, manifest));
+                write(old, isServerSide ? Store.appliedOnServer(manifest) : Store.applied(old, manifest));
             }
             out.append(printed(manifest, "name")).append('\n');
         }

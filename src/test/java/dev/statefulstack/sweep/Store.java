@@ -13,6 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class Store {
     static final String NAMESPACE = "shop";
     static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
+    static final int ANNOTATION_BYTES = 262_144;
     static final JsonMapper JSON = new JsonMapper();
 
     private static final String RESTARTED_AT = "kubectl.kubernetes.io/restartedAt";
@@ -105,12 +106,43 @@ final class Store {
                 && !lastApplied(old).path("spec").has("replicas")) {
             now.withObject("/spec").set("replicas", old.at("/spec/replicas"));
         }
+        if (old != null && old.has("data") && !old.at("/metadata/annotations").has(LAST_APPLIED)) {
+            // Without the annotation, kubectl removes nothing.
+            old.get("data")
+                    .properties()
+                    .forEach(key -> now.withObject("/data").putIfAbsent(key.getKey(), key.getValue()));
+        }
         return now;
     }
 
+    /** Returns the object that {@code kubectl apply --server-side} stores, if no other manager has any of its fields. */
+    static ObjectNode appliedOnServer(ObjectNode manifest) {
+        ObjectNode now = manifest.deepCopy();
+        ObjectNode fields = fields(manifest);
+        if (fields.withObjectProperty("f:metadata")
+                .remove(List.of("f:name", "f:namespace"))
+                .isEmpty()) {
+            fields.remove("f:metadata");
+        }
+        now.withArray("/metadata/managedFields")
+                .addObject()
+                .put("manager", "kubectl")
+                .put("operation", "Apply")
+                .set("fieldsV1", fields);
+        return now;
+    }
+
+    private static ObjectNode fields(JsonNode node) {
+        ObjectNode fields = JSON.createObjectNode();
+        node.properties().forEach(field -> fields.set("f:" + field.getKey(), fields(field.getValue())));
+        return fields;
+    }
+
     private static JsonNode lastApplied(ObjectNode object) {
-        return JSON.readTree(
-                object.at("/metadata/annotations").path(LAST_APPLIED).asString("{}"));
+        JsonNode annotation = object.at("/metadata/annotations").path(LAST_APPLIED);
+        return annotation.isMissingNode() && object.at("/metadata").has("managedFields")
+                ? object
+                : JSON.readTree(annotation.asString("{}"));
     }
 
     static boolean changesImmutableField(ObjectNode old, ObjectNode now) {

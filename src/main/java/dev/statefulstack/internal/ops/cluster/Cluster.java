@@ -50,7 +50,8 @@ public final class Cluster {
     /** Lists of a whole namespace can be large. */
     static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-    private static final Pattern SERVER_VERSION = Pattern.compile("Server Version: v([0-9]+\\.[0-9]+)");
+    /** Before 1.28, kubectl prints a Go struct with the version in it. */
+    private static final Pattern SERVER_VERSION = Pattern.compile("Server Version: .*?\\bv([0-9]+\\.[0-9]+)");
 
     private final Kube kube;
     private final Timer timer;

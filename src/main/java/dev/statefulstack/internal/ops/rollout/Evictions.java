@@ -7,6 +7,7 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.LabelSelectors;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.ops.cluster.RawPaths;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.ops.engine.Members;
@@ -27,10 +28,12 @@ public final class Evictions {
     public static final String LACKING = "you lack create on pods/eviction, or delete on pods";
 
     private final Session session;
+    private final RawPaths paths;
     private final Map<String, Boolean> permitted = new HashMap<>();
 
     public Evictions(Session session) {
         this.session = session;
+        paths = new RawPaths(session.kube);
     }
 
     /**
@@ -90,14 +93,9 @@ public final class Evictions {
                 Json.object("name", member.name()),
                 "deleteOptions",
                 Json.object("preconditions", Json.object("uid", member.uid())));
+        String path = paths.option("/api/v1/namespaces/" + namespace + "/pods/" + member.name() + "/eviction");
         session.lock.check();
-        return session.kube.call(
-                namespace,
-                Json.write(eviction),
-                "create",
-                "--raw=/api/v1/namespaces/" + namespace + "/pods/" + member.name() + "/eviction",
-                "-f",
-                "-");
+        return session.kube.call(namespace, Json.write(eviction), "create", path, "-f", "-");
     }
 
     private boolean delete(LiveStack.Member member) {
