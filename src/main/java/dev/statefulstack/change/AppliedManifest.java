@@ -5,6 +5,7 @@ import dev.statefulstack.internal.analysis.diff.Comparison;
 import dev.statefulstack.internal.analysis.diff.StoredObject;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.ServerSideApply;
 import dev.statefulstack.internal.model.manifest.TrackingMarks;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.tree.MapNode;
@@ -34,15 +35,16 @@ public final class AppliedManifest {
 
     /** It compares what kubectl has recorded, because admission webhooks may change any field. Scaling records nothing. */
     private static boolean has(Document live, Document manifest) {
-        Document applied = StoredObject.hasLastApplied(live)
+        boolean isRecorded = StoredObject.hasLastApplied(live);
+        MapNode wanted = isRecorded ? manifest.root() : ServerSideApply.asStored(manifest.root());
+        Document applied = isRecorded
                 ? new Document(TrackingMarks.without(of(live)), "")
-                : new StoredObject(live, manifest.root()).over(null);
+                : new StoredObject(live, StoredObject.isServerSideByKubectl(live) ? of(live) : wanted).over(wanted);
         String replicas = manifest.kind().equals("StatefulSet") ? Nodes.text(manifest.root(), "spec", "replicas") : "";
         return (replicas.isEmpty() || replicas.equals(Nodes.text(live.root(), "spec", "replicas")))
                 && areEqual(
                         applied,
-                        new Document(
-                                TrackingMarks.without(RolloutHold.removed(manifest.root())), "", manifest.namespace()));
+                        new Document(TrackingMarks.without(RolloutHold.removed(wanted)), "", manifest.namespace()));
     }
 
     /** Whether two manifests of one object differ at most in spelling, defaults, or a namespace that is left out. */
@@ -71,7 +73,7 @@ public final class AppliedManifest {
         MapNode root = live.root().withAt(value, "spec", field);
         if (StoredObject.hasLastApplied(live)) {
             String applied = YamlWriter.write(List.of(of(live).withAt(value, "spec", field)));
-            root = root.withAt(ScalarNode.string(applied), "metadata", "annotations", StoredObject.LAST_APPLIED);
+            root = root.withAt(ScalarNode.string(applied), "metadata", "annotations", ServerSideApply.LAST_APPLIED);
         }
         return new Document(root, "", live.namespace());
     }
@@ -79,6 +81,16 @@ public final class AppliedManifest {
     /** Whether only server-side apply knows the object's last manifest, so that a client-side one would remove no field. */
     public static boolean isServerSide(Document live) {
         return !StoredObject.hasLastApplied(live) && Nodes.find(of(live), "metadata", "uid") == null;
+    }
+
+    /** Whether the last server-side apply of the object was kubectl's, as in a printed step. */
+    public static boolean isServerSideByKubectl(Document live) {
+        return StoredObject.isServerSideByKubectl(live);
+    }
+
+    /** Whether the live object's last manifest is too large for client-side apply. */
+    public static boolean isLarge(Document live) {
+        return ServerSideApply.isNeeded(asManifest(live));
     }
 
     /** Whether the next client-side apply removes this field, unless its manifest has it. */

@@ -86,9 +86,10 @@ final class Procedure {
      */
     static List<Step> steps(
             List<Verdict> verdicts, List<Document> applied, List<Document> manifests, Map<String, Set<String>> later) {
+        LargeObjects large = new LargeObjects(verdicts, manifests);
         return new Procedure(verdicts, manifests, later)
                 .steps(applied).stream()
-                        .map(step -> new Step(step.key(), step.title(), Action.distinct(step.actions())))
+                        .map(step -> new Step(step.key(), step.title(), large.in(Action.distinct(step.actions()))))
                         .toList();
     }
 

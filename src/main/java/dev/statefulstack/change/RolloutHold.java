@@ -8,6 +8,7 @@ import dev.statefulstack.internal.model.action.Selection;
 import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.ServerSideApply;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
@@ -78,7 +79,7 @@ public final class RolloutHold {
         MapNode root = isOn(live) ? rolling(live.root()) : live.root();
         if (StoredObject.hasLastApplied(live)) {
             String applied = YamlWriter.write(List.of(removed(AppliedManifest.of(live))));
-            root = root.withAt(ScalarNode.string(applied), "metadata", "annotations", StoredObject.LAST_APPLIED);
+            root = root.withAt(ScalarNode.string(applied), "metadata", "annotations", ServerSideApply.LAST_APPLIED);
         }
         return new Document(root, "", live.namespace());
     }

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code apply} as a process, against a real control plane. No container runs, so each {@code kubectl exec} is only logged. */
 class ApplyClusterTest {
@@ -324,6 +326,87 @@ class ApplyClusterTest {
         assertThat(get("rotate", "secret db-login-orders -o yaml"))
                 .doesNotContain("spare-", "statefulstack.dev/rotation");
         nothingIsLeft("rotate");
+    }
+
+    /** Like Rancher, {@code kubectl proxy} serves the API below a path. {@code -Dkubectl.oldest=FILE} selects another old kubectl. */
+    @Test
+    void aRolloutWorksBehindAProxyWithAPath() throws IOException {
+        ZooKeeperStack stack = StatefulStack.zookeeper("zk").namespace("apply-proxy");
+        running("apply-proxy", stack.yaml());
+        String oldest = System.getProperty("kubectl.oldest", "");
+        if (oldest.isEmpty()) {
+            expect(0, CLUSTER.run("bash src/kube/programs.sh build kubectl-oldest"));
+            oldest = String.valueOf(ApiServer.path("kubectl-oldest"));
+        }
+
+        for (String kubectl : List.of("'" + oldest + "'", "$(command -v kubectl)")) {
+            stack = stack.podAnnotation("example.com/round", kubectl.startsWith("$") ? "newest" : "oldest");
+            write(stack.yaml());
+            String printed = expect(0, run("""
+                    : >proxy.log
+                    kubectl proxy --port=0 --api-prefix=/k8s/clusters/c-1/ >proxy.log 2>&1 &
+                    proxy=$!
+                    trap 'kill $proxy' EXIT
+                    until grep -q 'Starting to serve' proxy.log; do kill -0 $proxy; sleep 0.2; done
+                    export KUBECONFIG=$PWD/proxied KUBECACHEDIR=$PWD/cache REAL_KUBECTL=%s
+                    kubectl config set-cluster proxied --server="http://$(sed -n 's/^Starting to serve on //p' proxy.log)/k8s/clusters/c-1"
+                    kubectl config set-context proxied --cluster=proxied
+                    kubectl config use-context proxied
+                    : >calls
+                    export PATH=$PWD/bin:$PATH
+                    statefulstack apply --skip-health-checks --yes m.yaml
+                    """.formatted(kubectl)));
+
+            assertThat(printed).contains("replacing zk-0", "replacing zk-1", "replacing zk-2");
+            assertThat(calls()).anyMatch(call -> call.contains("/pods/zk-2/eviction"));
+            nothingIsLeft("apply-proxy");
+        }
+    }
+
+    /** Each change removes a key, which kubectl does only if it knows the last manifest. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anObjectOutgrowsClientSideApplyAndShrinksAgain(boolean isByHand) throws IOException {
+        String namespace = "apply-large-" + isByHand;
+        expect(0, run("kubectl create namespace " + namespace));
+        String keys = "configmap files -o go-template='{{range $key, $_ := .data}}{{$key}}{{end}}'";
+
+        for (String change : List.of("ab 10", "bcd 200000", "cd 200000", "de 10", "e 10", "fg 500000")) {
+            String[] words = change.split(" ", 2);
+            write(words[0].chars()
+                    .mapToObj(key -> "  " + (char) key + ": " + "x".repeat(Integer.parseInt(words[1])) + "\n")
+                    .collect(Collectors.joining(
+                            "",
+                            "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: files, namespace: " + namespace
+                                    + "}\ndata:\n",
+                            "")));
+
+            expect(
+                    0,
+                    isByHand
+                            ? run(new Procedure(expect(0, run("statefulstack plan --live --details m.yaml")))
+                                    .commands())
+                            : apply("--yes m.yaml"));
+
+            assertThat(get(namespace, keys)).as(change).isEqualTo(words[0]);
+            assertThat(expect(0, run("statefulstack plan --live m.yaml"))).endsWith("nothing changes\n");
+        }
+    }
+
+    @Test
+    void aLargeWorkloadIsCreatedAndChanged() throws IOException {
+        ZooKeeperStack stack = StatefulStack.zookeeper("zk").namespace("apply-large-set");
+        for (String name : List.of("A", "B", "C")) {
+            stack = stack.env(name, "x".repeat(100_000));
+        }
+
+        for (ZooKeeperStack version : List.of(stack, stack.cpu("3"))) {
+            write(version.yaml());
+
+            assertThat(expect(0, apply("--yes m.yaml"))).contains("ready: zk 3/3");
+            assertThat(expect(0, apply("m.yaml"))).contains("nothing changes");
+        }
+        nothingIsLeft("apply-large-set");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.statefulstack.internal.analysis.diff;
 
+import static dev.statefulstack.internal.model.manifest.ServerSideApply.LAST_APPLIED;
+
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -16,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +28,11 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public record StoredObject(Document document, MapNode applied) {
-    /** Source: Kubernetes documentation, declarative management of objects, how apply calculates differences. */
-    public static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
+    /** The field manager of kubectl's server-side apply. */
+    private static final String KUBECTL = "kubectl";
+
+    /** Owns only the annotation. Source: kubernetes/kubectl pkg/cmd/apply/apply.go, saveLastApplyAnnotationIfNecessary. */
+    private static final String ANNOTATION_KEEPER = "kubectl-last-applied";
 
     private static final ParseCache APPLIED = new ParseCache(json -> {
         ParsedFile parsed = YamlReader.read(LAST_APPLIED, json.getBytes(StandardCharsets.UTF_8));
@@ -41,15 +47,29 @@ public record StoredObject(Document document, MapNode applied) {
         if (!last.isEmpty()) {
             return new StoredObject(document, last.getFirst());
         }
-        MapNode applied = root;
-        for (MapNode manager : Nodes.maps(root, "metadata", "managedFields")) {
-            if (Nodes.text(manager, "operation").equals("Apply")
-                    && Nodes.text(manager, "subresource").isEmpty()
-                    && manager.get("fieldsV1") instanceof MapNode fields) {
-                applied = withIdentity(root, (MapNode) owned(root, fields));
-            }
-        }
-        return new StoredObject(document, applied);
+        return new StoredObject(
+                document,
+                lastServerSideApply(document)
+                        .map(manager -> manager.get("fieldsV1") instanceof MapNode fields
+                                ? withIdentity(root, (MapNode) owned(root, fields))
+                                : root)
+                        .orElse(root));
+    }
+
+    /** The API server sorts the managers by the time of their last change. */
+    private static Optional<MapNode> lastServerSideApply(Document document) {
+        return Nodes.maps(document.root(), "metadata", "managedFields").reversed().stream()
+                .filter(manager -> Nodes.text(manager, "operation").equals("Apply")
+                        && Nodes.text(manager, "subresource").isEmpty()
+                        && !Nodes.text(manager, "manager").equals(ANNOTATION_KEEPER))
+                .findFirst();
+    }
+
+    /** Whether the last server-side apply of the object was kubectl's. */
+    public static boolean isServerSideByKubectl(Document document) {
+        return lastServerSideApply(document)
+                .filter(manager -> Nodes.text(manager, "manager").equals(KUBECTL))
+                .isPresent();
     }
 
     /** Whether {@code kubectl apply} finds what it applied last, and so removes fields that a new manifest leaves out. */

@@ -7,8 +7,8 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.tree.MapNode;
-import java.util.List;
+import dev.statefulstack.internal.model.manifest.ServerSideApply;
+import java.util.stream.Stream;
 
 /** Checks for objects that are too large for the API server, or for client-side apply. */
 @Internal
@@ -19,38 +19,35 @@ public final class Sizes implements ManifestCheck {
                     + " server rejects more than 1 MiB of values",
             "kubernetes/kubernetes pkg/apis/core/validation/validation.go ValidateConfigMap; apimachinery kubernetes/kubernetes pkg/api/validation/objectmeta.go");
 
-    private static final int ANNOTATIONS = 1 << 18;
-
     @Override
     public void check(Inventory all) {
-        for (Document document : all.documents()) {
-            if (document.kind().equals("ConfigMap") || document.kind().equals("Secret")) {
-                long bytes = 0;
-                for (String field : List.of("data", "stringData", "binaryData")) {
-                    if (document.root().get(field) instanceof MapNode map) {
-                        for (MapNode.Entry entry : map.entries()) {
-                            bytes += SizeRules.bytes(Nodes.text(entry.value()));
-                        }
-                    }
-                }
-                check(document, bytes);
-            }
-        }
+        all.documents().forEach(Sizes::check);
     }
 
-    private static void check(Document document, long bytes) {
+    private static void check(Document document) {
+        boolean hasValues =
+                document.kind().equals("ConfigMap") || document.kind().equals("Secret");
+        long bytes = hasValues ? valueBytes(document) : 0;
         if (bytes > SizeRules.MAX_BYTES) {
             document.report(
                     LARGE.as(Severity.ERROR),
                     "data",
                     "the values have " + bytes + " bytes, and the limit is " + SizeRules.MAX_BYTES,
                     "split it, or put large files into the image");
-        } else if (bytes > ANNOTATIONS) {
+        } else if (ServerSideApply.isNeeded(document)) {
             document.report(
                     LARGE,
-                    "data",
-                    "the values of the ConfigMap have " + bytes + " bytes",
-                    "apply it with --server-side, or split it");
+                    hasValues ? "data" : "spec",
+                    "client-side apply would write " + ServerSideApply.annotationBytes(document)
+                            + " bytes of annotations",
+                    "use statefulstack apply, Flux, kubectl apply --server-side, or Argo CD's ServerSideApply=true");
         }
+    }
+
+    private static long valueBytes(Document document) {
+        return Stream.of("data", "stringData", "binaryData")
+                .flatMap(field -> Nodes.strings(document.root(), field).values().stream())
+                .mapToLong(SizeRules::bytes)
+                .sum();
     }
 }

@@ -59,6 +59,14 @@ public final class Action {
         impact = operation.impact();
     }
 
+    /** Returns a copy of an apply whose printed command works on this side. */
+    public Action onSide(Operation.Apply.Side side) {
+        Operation.Apply apply = (Operation.Apply) operation;
+        return with(
+                new Operation.Apply(apply.source(), apply.selector(), apply.documents(), apply.substitution(), side),
+                _ -> {});
+    }
+
     private Action with(Operation other, Consumer<Action> change) {
         Action copy = new Action(other, target);
         copy.impact = impact;

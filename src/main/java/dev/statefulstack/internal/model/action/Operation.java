@@ -80,12 +80,26 @@ public sealed interface Operation {
      * @param selector of labels; empty for the whole source
      * @param documents those that are new or differ
      * @param substitution how the documents differ from the source; null if they do not
+     * @param side of the printed command, which applies the source's unchanged objects too
      */
     record Apply(
             String source,
             String selector,
             List<Document> documents,
-            @Nullable Substitution substitution) implements Operation {
+            @Nullable Substitution substitution,
+            Side side) implements Operation {
+        /** Where kubectl merges the manifests into the live objects. */
+        public enum Side {
+            CLIENT,
+            SERVER,
+            /** Server-side apply removes the former fields. Client-side apply then records the manifests for the next change. */
+            BACK_TO_CLIENT
+        }
+
+        public Apply(String source, String selector, List<Document> documents, @Nullable Substitution substitution) {
+            this(source, selector, documents, substitution, Side.CLIENT);
+        }
+
         public Apply(String source, String selector, List<Document> documents) {
             this(source, selector, documents, null);
         }

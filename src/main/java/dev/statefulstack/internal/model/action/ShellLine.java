@@ -2,6 +2,7 @@ package dev.statefulstack.internal.model.action;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.manifest.Kustomized;
+import dev.statefulstack.internal.model.manifest.ServerSideApply;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.StringJoiner;
@@ -119,8 +120,17 @@ public record ShellLine(String context, UnaryOperator<String> redaction) {
         if (apply.source().isEmpty()) {
             return "";
         }
+        String serverSide = " " + words(ServerSideApply.OPTIONS);
+        return switch (apply.side()) {
+            case CLIENT -> apply(apply, "");
+            case SERVER -> apply(apply, serverSide);
+            case BACK_TO_CLIENT -> apply(apply, serverSide) + " && " + apply(apply, "");
+        };
+    }
+
+    private String apply(Operation.Apply apply, String options) {
         String source = KubectlText.word(apply.source());
-        String only = apply.selector().isEmpty() ? "" : " -l " + KubectlText.word(apply.selector());
+        String only = (apply.selector().isEmpty() ? "" : " -l " + KubectlText.word(apply.selector())) + options;
         Kustomized kustomized = apply.documents().isEmpty()
                 ? null
                 : apply.documents().getFirst().kustomized();

@@ -73,11 +73,11 @@ final class Execution {
         boolean isLast = schedule.equals(proposal.schedules().getLast());
         List<Document> awaited = awaited(isLast && awaitsAll);
         int last = schedule.steps().size();
-        LastApplied.record(
+        runner.keepServerSide(LastApplied.record(
                 session.cluster,
                 proposal.survey().managedObjects().stream()
                         .filter(this::isOwnOrShared)
-                        .toList());
+                        .toList()));
         runner.watch(servers(awaited));
         StoppedException.within(
                 "stopped before the steps: ",

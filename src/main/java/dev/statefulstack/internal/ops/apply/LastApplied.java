@@ -7,19 +7,23 @@ import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.gitops.GitOps;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
- * Prepares objects that were applied on the server side, as by Flux, for {@code kubectl apply}. Without the annotation of the last manifest,
+ * Prepares objects that were applied on the server side, by Flux or kubectl, for {@code kubectl apply}. Without the annotation of the last manifest,
  * kubectl would keep each field that the new manifest leaves out. Flux removes the annotation at its next sync.
  */
 final class LastApplied {
     private LastApplied() {}
 
-    static void record(Cluster cluster, List<Document> live) {
-        List<Document> lacking = live.stream()
+    /** Returns the objects whose last manifest does not fit into the annotation. */
+    static List<Document> record(Cluster cluster, List<Document> live) {
+        Map<Boolean, List<Document>> bySize = live.stream()
                 .filter(AppliedManifest::isServerSide)
-                .filter(object -> GitOps.manager(object) != null)
-                .toList();
+                .filter(object -> GitOps.manager(object) != null || AppliedManifest.isServerSideByKubectl(object))
+                .collect(Collectors.partitioningBy(AppliedManifest::isLarge));
+        List<Document> lacking = bySize.getOrDefault(false, List.of());
         if (!lacking.isEmpty()) {
             cluster.kube()
                     .write(
@@ -36,5 +40,6 @@ final class LastApplied {
                             "-f",
                             "-");
         }
+        return bySize.getOrDefault(true, List.of());
     }
 }

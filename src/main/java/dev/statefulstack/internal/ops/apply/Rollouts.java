@@ -12,6 +12,7 @@ import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Groups;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.ServerSideApply;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
@@ -159,6 +160,11 @@ final class Rollouts {
                 || stackOf(manifest).isEmpty()
                 || !RolloutHold.hasDefaultStrategy(manifest)
                 || !keepsMembers(new Workload(former), new Workload(manifest))) {
+            return false;
+        }
+        // The hold relies on the last applied manifest, and on client-side apply's removal of fields that are null.
+        if (ServerSideApply.isNeeded(manifest) || AppliedManifest.isLarge(former)) {
+            session.log.line(Roller.warning(manifest, "it is too large for client-side apply"));
             return false;
         }
         if (!evictions.arePermitted(manifest.namespace())) {

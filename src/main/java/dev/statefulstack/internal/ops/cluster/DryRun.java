@@ -5,7 +5,6 @@ import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.text.redact.Redactor;
-import dev.statefulstack.internal.text.yaml.YamlWriter;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -43,10 +42,21 @@ final class DryRun {
                 .filter(document -> !document.kind().equals("Secret"))
                 .toList();
         Map<Document, String> answers = new LinkedHashMap<>();
-        if (asked.isEmpty()) {
-            return answers;
+        boolean mayAsk = true;
+        for (ApplyCall call : ApplyCall.of(asked, _ -> false)) {
+            mayAsk &= ask(call, answers);
         }
-        Kube.Result all = tryApply(asked);
+        if (!mayAsk) {
+            err.println(
+                    "note: the server-side dry run skipped objects that you have no permission to apply. A dry run changes"
+                            + " nothing, but needs the same RBAC permissions.");
+        }
+        return answers;
+    }
+
+    /** Adds the answers for one call's objects, and returns whether the user may apply all of them. */
+    private boolean ask(ApplyCall call, Map<Document, String> answers) {
+        Kube.Result all = tryApply(call);
         all.err()
                 .lines()
                 // Other tools than kubectl apply leave that annotation out.
@@ -55,24 +65,21 @@ final class DryRun {
                 .forEach(line -> err.println(Printable.line("the API server: " + Redactor.text(line))));
         List<String> taken = new ArrayList<>(all.out().lines().toList());
         boolean mayAsk = true;
-        for (Document document : asked) {
+        for (Document document : call.manifests()) {
             // kubectl prints the errors for several objects in no fixed order.
             String noNamespace = "namespaces \"" + document.namespace() + "\" not found";
             String answer = taken.remove(resource(document))
                     ? ""
-                    : all.err().contains(noNamespace) ? noNamespace : refusal(document);
+                    : all.err().contains(noNamespace)
+                            ? noNamespace
+                            : refusal(new ApplyCall(List.of(document), call.isServerSide()));
             if (NOT_ALLOWED.matcher(answer).find()) {
                 mayAsk = false;
             } else if (answer.isEmpty() || !awaitsPrerequisite(document, answer)) {
                 answers.put(document, PREAMBLE.matcher(answer).replaceFirst(""));
             }
         }
-        if (!mayAsk) {
-            err.println(
-                    "note: the server-side dry run skipped objects that you have no permission to apply. A dry run changes"
-                            + " nothing, but needs the same RBAC permissions.");
-        }
-        return answers;
+        return mayAsk;
     }
 
     /** Whether applying the manifests can remove the error's cause. A prerequisite that the cluster already has changes nothing. */
@@ -91,16 +98,14 @@ final class DryRun {
         return false;
     }
 
-    private String refusal(Document document) {
-        Kube.Result result = tryApply(List.of(document));
+    private String refusal(ApplyCall call) {
+        Kube.Result result = tryApply(call);
         return result.isSuccess() ? "" : result.err();
     }
 
     /** A failure without a message is neither an acceptance nor a rejection. */
-    private Kube.Result tryApply(List<Document> documents) {
-        String yaml = YamlWriter.write(documents.stream().map(Document::root).toList());
-        Kube.Result result = cluster.kube()
-                .run(Cluster.TIMEOUT, yaml, List.of("apply", "--dry-run=server", "-o", "name", "-f", "-"));
+    private Kube.Result tryApply(ApplyCall call) {
+        Kube.Result result = call.run(cluster.kube(), Cluster.TIMEOUT, "--dry-run=server", "-o", "name");
         if (!result.isSuccess()
                 && (result.exitCode() != 1 || result.err().lines().allMatch(line -> line.startsWith(WARNING)))) {
             throw new UnusableInputException("kubectl cannot run the server-side dry run: " + result.problem());

@@ -21,6 +21,8 @@ public interface Kube {
     /** For a call that the API server answers at once. */
     Duration QUICK = Duration.ofMinutes(2);
 
+    String NO_EFFECT = "it reported success, but the cluster does not show the change";
+
     /** The exit code and the output of one call. */
     record Result(int exitCode, String out, String err) {
         private static final int NO_EXIT = -1;
@@ -148,6 +150,6 @@ public interface Kube {
 
     /** Returns why a write has had no effect. */
     static String withoutEffect(Result result) {
-        return result.isSuccess() ? "it reported success, but the cluster does not show the change" : result.problem();
+        return result.isSuccess() ? NO_EFFECT : result.problem();
     }
 }

@@ -10,6 +10,7 @@ import dev.statefulstack.internal.model.action.Wait;
 import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.ops.cluster.ApplyCall;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.Prerequisites;
@@ -21,7 +22,6 @@ import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.internal.text.values.Quantities;
-import dev.statefulstack.internal.text.yaml.YamlWriter;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
@@ -52,6 +52,7 @@ public final class ActionRunner {
     private final Outcomes outcomes;
     private final ExecRunner execs;
     private List<Document> watched = List.of();
+    private List<Document> unrecorded = List.of();
 
     /** @param redaction hides secrets in what kubectl and the servers print */
     public ActionRunner(
@@ -71,6 +72,11 @@ public final class ActionRunner {
     public void watch(List<Document> workloads) {
         watched = workloads;
         waiter.measure(CopiedBytes.ofUnready(kube, workloads));
+    }
+
+    /** From now on, applies these live objects on the server side, because client-side apply would remove none of their fields. */
+    public void keepServerSide(List<Document> live) {
+        unrecorded = live;
     }
 
     /** Runs a kubectl call that only reads, without a line in the progress. */
@@ -124,25 +130,28 @@ public final class ActionRunner {
             return;
         }
         log.line("applying " + Counts.of(documents.size(), "object"));
-        String yaml = YamlWriter.write(
-                Prerequisites.first(documents).stream().map(Document::root).toList());
+        ApplyCall.of(
+                        Prerequisites.first(documents),
+                        manifest -> unrecorded.stream().anyMatch(live -> AppliedManifest.isSame(live, manifest)))
+                .forEach(call -> send(call, documents));
+        List<Document> lacking = notApplied(documents).stream()
+                .filter(document -> !WorkloadStatus.hasTtl(document))
+                .toList();
+        if (!lacking.isEmpty()) {
+            throw StoppedException.failed("kubectl cannot apply " + lacking.getFirst() + ": " + Kube.NO_EFFECT);
+        }
+    }
+
+    private void send(ApplyCall call, List<Document> all) {
         // A short timeout is meant for waits. Killing kubectl here would leave a part of the objects applied.
         Duration limit = timeout.compareTo(Kube.QUICK) < 0 ? Kube.QUICK : timeout;
-        Kube.Result result =
-                Prerequisites.retrying(documents, timer, () -> kube.run(limit, yaml, List.of("apply", "-f", "-")));
+        Kube.Result result = Prerequisites.retrying(all, timer, () -> call.run(kube, limit));
         // After a failure, an object that had the manifest before may still have edits that the apply was to overwrite.
         if (!result.isSuccess()) {
             throw StoppedException.failed("kubectl apply failed:"
                     + outcomes.quoted(result.err().isBlank() ? result.problem() : result.err()));
         }
         redaction.apply(result.err()).lines().forEach(log::line);
-        List<Document> lacking = notApplied(documents).stream()
-                .filter(document -> !WorkloadStatus.hasTtl(document))
-                .toList();
-        if (!lacking.isEmpty()) {
-            throw StoppedException.failed(
-                    "kubectl cannot apply " + lacking.getFirst() + ": " + Kube.withoutEffect(result));
-        }
     }
 
     /** Reads the cluster, and returns those of the manifests that it does not have. */

@@ -8,6 +8,7 @@ import dev.statefulstack.internal.model.action.Selection;
 import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.ServerSideApply;
 import dev.statefulstack.internal.ops.cluster.Read;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.internal.text.yaml.YamlDocument;
@@ -64,6 +65,9 @@ record AccessCheck(Preflight preflight) {
                             preflight.former(manifest).isPresent() && !deleted.contains(Selection.of(manifest));
                     needed.addAll(ResourceType.of(manifest)
                             .permissions(manifest.namespace(), "get", exists ? "patch" : "create"));
+                    if (ServerSideApply.isNeeded(manifest)) {
+                        needed.addAll(ResourceType.of(manifest).permissions(manifest.namespace(), "patch"));
+                    }
                 }
             } else {
                 needed.addAll(action.permissions());
