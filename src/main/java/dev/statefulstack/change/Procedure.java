@@ -93,9 +93,10 @@ final class Procedure {
             List<Document> applied,
             List<Document> manifests,
             Map<String, List<Document>> later) {
+        LargeObjects large = new LargeObjects(verdicts, manifests);
         return new Procedure(verdicts, manifests, later)
                 .steps(applied).stream()
-                        .map(step -> new Step(step.key(), step.title(), Action.distinct(step.actions())))
+                        .map(step -> new Step(step.key(), step.title(), large.in(Action.distinct(step.actions()))))
                         .toList();
     }
 

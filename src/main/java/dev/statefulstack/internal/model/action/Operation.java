@@ -81,20 +81,33 @@ public sealed interface Operation {
      * @param documents those that are new or differ
      * @param substitution how the documents differ from the source; null if they do not
      * @param namespace the only one to take from the source, and empty for objects without one; null for all
+     * @param side of the printed command, which applies the source's unchanged objects too
      */
     record Apply(
             String source,
             String selector,
             List<Document> documents,
             @Nullable Substitution substitution,
-            @Nullable String namespace)
-            implements Operation {
+            @Nullable String namespace,
+            Side side) implements Operation {
+        /** Where kubectl merges the manifests into the live objects. */
+        public enum Side {
+            CLIENT,
+            SERVER,
+            /** Server-side apply removes the former fields. Client-side apply then records the manifests for the next change. */
+            BACK_TO_CLIENT
+        }
+
+        public Apply(String source, String selector, List<Document> documents, @Nullable Substitution substitution) {
+            this(source, selector, documents, substitution, null, Side.CLIENT);
+        }
+
         public Apply(String source, String selector, List<Document> documents) {
-            this(source, selector, documents, null, null);
+            this(source, selector, documents, null);
         }
 
         public Apply inNamespace(@Nullable String only) {
-            return new Apply(source, selector, documents, substitution, only);
+            return new Apply(source, selector, documents, substitution, only, side);
         }
 
         public Apply {
