@@ -51,8 +51,7 @@ final class WithheldSettings {
                         source,
                         narrowed(file, "=" + instance),
                         own.stream().map(substitution::in).toList(),
-                        substitution,
-                        file.namespace()));
+                        substitution).inNamespace(file.namespace()));
             }
         });
         if (parts.isEmpty()) {
