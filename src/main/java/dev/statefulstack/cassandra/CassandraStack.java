@@ -20,6 +20,7 @@ import dev.statefulstack.plan.BitnamiRelease;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
+import dev.statefulstack.stack.GrantTargets;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.JvmOptions;
 import dev.statefulstack.stack.Options;
@@ -397,6 +398,12 @@ public final class CassandraStack extends ServerBase<CassandraStack>
     @Override
     protected ConfigContract configContract(Settings settings) {
         return CassandraContract.of(settings);
+    }
+
+    @Override
+    protected GrantTargets grantTargets(Settings settings, Set<String> logins) {
+        return GrantTargets.of(
+                "login", logins.stream().map(CassandraLogins::keyspace).toList(), ".login(\"%s\")");
     }
 
     @Override

@@ -19,7 +19,8 @@ final class ElasticsearchOptions {
     static final Option<Integer> MASTERS = Option.of("dedicatedMasters");
     static final Option<String> MASTER_MEMORY = Option.of("masterMemory");
     static final Option<String> MASTER_CPU = Option.of("masterCpu");
-    static final Option<Disk> MASTER_STORAGE = Option.of("masterStorage");
+    static final Option<Disk> MASTER_STORAGE = Option.withOptionalArgument(
+            "masterStorage", disk -> disk.storageClass() == null ? null : "the StorageClass");
     static final Option<NodeConstraints> MASTER_NODES = Option.of("masterNodes");
     static final Option<List<String>> DATA_ROLES = Option.holding("dataRoles", "roles", roles -> roles);
     static final Option<String> HEAP = Option.of("heap");

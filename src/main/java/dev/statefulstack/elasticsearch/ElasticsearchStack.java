@@ -64,10 +64,11 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
 
     private ElasticsearchStack(Options options) {
         super(withPreparation(
-                isTakenOver(options)
-                        ? options.withDefault(ElasticsearchOptions.CLUSTER_NAME, "elastic")
-                                .withDefault(ElasticsearchOptions.FOUNDED, true)
-                        : options,
+                (isTakenOver(options) ? options.withDefault(ElasticsearchOptions.CLUSTER_NAME, "elastic") : options)
+                        .withDefault(
+                                ElasticsearchOptions.FOUNDED,
+                                isTakenOver(options)
+                                        && options.setting(ElasticsearchOptions.FOUNDING_REPLICAS) == null),
                 Preparation.ONLY_WITH_TLS));
     }
 
@@ -75,8 +76,7 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
     public static ElasticsearchStack named(String name) {
         return new ElasticsearchStack(
                 options(name, ElasticsearchImage.RELEASES.defaultImage(), "30Gi", "1", DEFAULT_MEMORY)
-                        .orElse(ElasticsearchOptions.MEMORY_MAP, true)
-                        .orElse(ElasticsearchOptions.FOUNDED, false));
+                        .orElse(ElasticsearchOptions.MEMORY_MAP, true));
     }
 
     /**
@@ -99,7 +99,7 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
      */
     @Override
     public ElasticsearchStack tls(String secret) {
-        return super.tls(secret).withoutInsecure();
+        return super.tls(secret).cancelInsecure("tls(...)");
     }
 
     /**
@@ -116,7 +116,7 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
     /** Disables TLS and authentication. Overrides {@link #tls}, {@link #certificateFrom} and {@link #adminPassword}. */
     @Override
     public ElasticsearchStack insecure() {
-        return super.insecure().withoutTls().withoutAdminPassword();
+        return super.insecure().cancelCredentials("insecure()");
     }
 
     /**
@@ -161,19 +161,23 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
      * {@link #bootstrapped}.
      *
      * <p>With {@code replicas(1)}, it gives a node that others can join later, instead of {@code discovery.type=single-node}. It
-     * cancels an earlier {@link #bootstrapped}, so that a new cluster can be derived from the same base stack.
+     * cancels an earlier {@link #bootstrapped}, with a warning.
      *
      * @param masters from 1 to the number of masters
      */
     public ElasticsearchStack initialReplicas(int masters) {
-        return record(ElasticsearchOptions.FOUNDED, false).set(ElasticsearchOptions.FOUNDING_REPLICAS, masters);
+        return bootstrapWith("initialReplicas", masters);
     }
 
     /** @deprecated use {@link #initialReplicas(int)}, which generates the same manifests */
     @Deprecated
     public ElasticsearchStack foundingReplicas(int masters) {
-        return record(ElasticsearchOptions.FOUNDED, false)
-                .set(ElasticsearchOptions.FOUNDING_REPLICAS.called("foundingReplicas"), masters);
+        return bootstrapWith("foundingReplicas", masters);
+    }
+
+    private ElasticsearchStack bootstrapWith(String method, int masters) {
+        return cancel(ElasticsearchOptions.FOUNDED, method + "(...)")
+                .set(ElasticsearchOptions.FOUNDING_REPLICAS.called(method), masters);
     }
 
     /**
@@ -427,8 +431,8 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
     }
 
     @Override
-    protected boolean grantsNameLogins() {
-        return false;
+    protected boolean forbidsBootstrap(Settings settings) {
+        return Boolean.TRUE.equals(settings.options().find(ElasticsearchOptions.FOUNDED));
     }
 
     /** The other built-in users have an underscore in their names. */

@@ -184,6 +184,11 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
     }
 
     @Override
+    protected boolean forbidsBootstrap(Settings settings) {
+        return Boolean.TRUE.equals(settings.options().find(BOOTSTRAPPED));
+    }
+
+    @Override
     protected Set<String> reservedLogins() {
         return Collections.singleton(EtcdSecurity.ROOT);
     }
@@ -301,7 +306,7 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
                 .readiness(Probe.http("etcd-metrics", "/readyz"))
                 .liveness(Probe.http("etcd-metrics", "/livez").failures(6));
         List<String> flags = new ArrayList<>();
-        if (Boolean.TRUE.equals(settings.options().find(BOOTSTRAPPED))) {
+        if (forbidsBootstrap(settings)) {
             flags.add(EtcdGate.STATE + "=existing");
         }
         flags.addAll(EtcdConfig.flags(settings));

@@ -50,7 +50,8 @@ final class KafkaOptions {
     static final Option<String> CONTROLLER_STORAGE_CLASS = Option.of("controllerStorageClass");
     static final Option<Boolean> CONSUMER_LAG = Option.of("consumerLag");
 
-    static final Option<ExtraListener> LISTENER = Option.of("listener");
+    static final Option<ExtraListener> LISTENER = Option.withOptionalArgument(
+            "listener", listener -> listener.secret() == null ? null : "the TLS Secret of " + listener.name());
 
     static final Option<String> INTERNAL_TLS = Option.of("internalTls");
     static final Option<Boolean> CLIENT_CERTIFICATES = Option.of("clientCertificates");
@@ -63,7 +64,8 @@ final class KafkaOptions {
     static final Option<Integer> FACTOR = Option.of("defaultReplicationFactor");
     static final Option<Integer> MIN_IN_SYNC = Option.of("minInSyncReplicas");
     static final Option<String> JDK_IMAGE = Option.of("jdkImage");
-    static final Option<Topic> TOPIC = Option.of("topic");
+    static final Option<Topic> TOPIC = Option.withOptionalArgument(
+            "topic", topic -> topic.factor() == null ? null : "the replication factor of " + topic.name());
     static final Option<TopicConfig> TOPIC_CONFIG = Option.of("topicConfig");
     static final Option<Quota> QUOTA = Option.of("userQuota");
     static final Option<Quota> CLIENT_QUOTA = QUOTA.called("clientQuota");

@@ -25,6 +25,7 @@ import dev.statefulstack.plan.Port;
 import dev.statefulstack.stack.BackupGap;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
+import dev.statefulstack.stack.GrantTargets;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.JvmOptions;
 import dev.statefulstack.stack.Option;
@@ -37,6 +38,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -771,8 +773,8 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
     }
 
     @Override
-    protected boolean grantsNameLogins() {
-        return false;
+    protected GrantTargets grantTargets(Settings settings, Set<String> logins) {
+        return TopicValidator.grantTargets(settings, logins);
     }
 
     @Override
@@ -794,6 +796,7 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
                         KafkaOptions.CONTROLLER_NODES,
                         KafkaOptions.CONTROLLER_STORAGE_CLASS,
                         KafkaOptions.MORE_BROKERS,
+                        KafkaOptions.MORE_NODE_PORT,
                         KafkaOptions.RACKS,
                         KafkaOptions.FACTOR,
                         KafkaOptions.MIN_IN_SYNC,

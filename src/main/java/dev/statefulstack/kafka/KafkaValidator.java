@@ -227,6 +227,16 @@ final class KafkaValidator extends ChecksBase {
                     "the stack has no external access",
                     "call .external(...), or remove the call");
         }
+        ExternalAccess access = settings.options().find(KafkaOptions.EXTERNAL);
+        if (access == null
+                || access.firstPort() == null
+                || settings.options().setting(KafkaOptions.MORE_BROKERS) == null
+                || settings.options().setting(KafkaOptions.CONTROLLERS) != null) {
+            reportNoEffect(
+                    settings.options().explicit(KafkaOptions.MORE_NODE_PORT),
+                    "it needs combined nodes, .moreBrokers(n) and ExternalAccess.nodePorts(...)",
+                    "remove the call");
+        }
     }
 
     private void image() {

@@ -10,6 +10,7 @@ import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.OptionValues;
 import dev.statefulstack.stack.ChecksBase;
+import dev.statefulstack.stack.GrantTargets;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
 import java.util.HashMap;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -99,8 +99,8 @@ final class TopicValidator extends ChecksBase {
                 }
                 if (grant.isPrefix()) {
                     checkPrefix(setting, grant, logins);
-                } else {
-                    grant(setting, grant, logins);
+                } else if (grant.name().equals(KafkaState.LEDGER)) {
+                    add(ILLEGAL, setting, "the topic '" + grant.name() + "' is reserved", "remove " + grant);
                 }
             }
         }
@@ -200,7 +200,7 @@ final class TopicValidator extends ChecksBase {
                             setting,
                             grant + " covers names of the login " + other,
                             "use another prefix, or share topics with Grant.readPrefix and Grant.writePrefix"));
-        } else if (!isMirrorTarget()
+        } else if (!isMirrorTarget(settings)
                 && declared.topics().keySet().stream().noneMatch(topic -> topic.startsWith(prefix))
                 && logins.stream().noneMatch(login -> login.startsWith(prefix) || prefix.startsWith(login + "."))) {
             add(
@@ -211,34 +211,18 @@ final class TopicValidator extends ChecksBase {
         }
     }
 
-    /** The owner of a topic may create it, so an undeclared name of a login is suspect only if it resembles a declared topic. */
-    private void grant(Setting<?> setting, Grant grant, Set<String> logins) {
-        String name = grant.name();
-        if (declared.topics().containsKey(name) || logins.contains(name)) {
-            return;
-        }
-        if (name.equals(KafkaState.LEDGER)) {
-            add(ILLEGAL, setting, "the topic '" + name + "' is reserved", "remove " + grant);
-            return;
-        }
-        boolean isOwned = logins.contains(name.split("\\.", -1)[0]);
-        String meant = Nearest.to(name, declared.topics().keySet());
-        if (meant.isEmpty() && !isOwned) {
-            meant = Nearest.to(name, new TreeSet<>(logins));
-        }
-        if ((!isOwned && !isMirrorTarget()) || !meant.isEmpty()) {
-            add(
-                    GRANT,
-                    setting,
-                    grant + " names no declared topic",
-                    meant.isEmpty()
-                            ? declaration(name)
-                            : "did you mean \"" + meant + "\"? If not, " + declaration(name));
-        }
+    /** The owner of a topic may create it, and so may a mirror. */
+    static GrantTargets grantTargets(Settings settings, Set<String> logins) {
+        return new GrantTargets(
+                GRANT,
+                "topic",
+                Declarations.of(settings).topics().keySet(),
+                ".topic(\"%s\", partitions)",
+                name -> logins.contains(name.split("\\.", -1)[0]) || isMirrorTarget(settings));
     }
 
     /** A mirror creates its topics with the source's settings, which a bare declaration would prevent. */
-    private boolean isMirrorTarget() {
+    private static boolean isMirrorTarget(Settings settings) {
         return settings.options().values(MirrorAccess.OPTION).stream().anyMatch(MirrorAccess::isTarget);
     }
 

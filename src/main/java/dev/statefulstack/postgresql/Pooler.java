@@ -29,7 +29,8 @@ record Pooler(Settings settings) {
     static final int PORT = 6432;
     static final String POOL_SIZE = "default_pool_size";
 
-    static final Option<Amount> CPU = Option.of("poolerCpu");
+    static final Option<Amount> CPU =
+            Option.withOptionalArgument("poolerCpu", cpu -> cpu.limit() == null ? null : "the limit");
     static final Option<Amount> MEMORY = Option.of("poolerMemory");
 
     /** @param limit null for the default: none for CPU, and the request for memory */

@@ -28,6 +28,7 @@ import dev.statefulstack.plan.Port;
 import dev.statefulstack.stack.BackupGap;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
+import dev.statefulstack.stack.GrantTargets;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.LoadBalancer;
@@ -334,7 +335,7 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
      */
     @Override
     public PostgreSqlStack mayLoseWrites() {
-        return unset(SYNCHRONOUS_REPLICATION).record(WriteLoss.ACCEPTED, true);
+        return cancel(SYNCHRONOUS_REPLICATION, "mayLoseWrites()").record(WriteLoss.ACCEPTED, true);
     }
 
     /** Undoes {@link #mayLoseWrites}, also that of the environment. */
@@ -448,6 +449,14 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
     @Override
     protected ConfigContract configContract(Settings settings) {
         return PostgreSqlContract.of(settings);
+    }
+
+    @Override
+    protected GrantTargets grantTargets(Settings settings, Set<String> logins) {
+        return GrantTargets.of(
+                "database",
+                settings.options().values(DATABASE).stream().map(Database::name).toList(),
+                ".login(\"%s\") or .database(...)");
     }
 
     @Override

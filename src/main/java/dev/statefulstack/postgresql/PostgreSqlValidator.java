@@ -15,6 +15,7 @@ import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
+import dev.statefulstack.stack.WriteLoss;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
@@ -85,6 +86,12 @@ final class PostgreSqlValidator extends ChecksBase {
                             ? "with two members, writes stop whenever one of them restarts"
                             : "there is no standby",
                     "call .replicas(3), or remove the call: by default, commits wait for a standby whenever one is running");
+        }
+        if (Replication.of(options) == Replication.STRICT) {
+            reportNoEffect(
+                    WriteLoss.ownCall(options),
+                    ".synchronousReplication() overrides it",
+                    "remove one of the two calls");
         }
         if (memory() < 256L << 20) {
             add(

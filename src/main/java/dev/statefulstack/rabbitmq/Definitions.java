@@ -154,18 +154,31 @@ record Definitions(Document source, List<MapNode> files) {
             for (Map.Entry<String, String> file :
                     Nodes.strings(document.root(), "data").entrySet()) {
                 if (file.getKey().endsWith(".json")) {
-                    // JSON may be indented with tabs, and YAML may not. A JSON string has no literal tab.
-                    ParsedFile parsed =
-                            YamlReader.read(file.getKey(), file.getValue().replace('\t', ' '));
-                    if (!parsed.problems().isEmpty() || parsed.documents().isEmpty()) {
+                    MapNode root = parse(file.getValue());
+                    if (root == null) {
                         return null;
                     }
-                    files.add(parsed.documents().getFirst().root());
+                    files.add(root);
                     source = source == null ? document : source;
                 }
             }
         }
         return source == null ? null : new Definitions(source, files);
+    }
+
+    /** Returns the names of the virtual hosts in a file; empty if it cannot be read. */
+    static List<String> virtualHosts(String json) {
+        return Nodes.maps(parse(json), Kind.VHOSTS.key()).stream()
+                .map(host -> Nodes.text(host, "name"))
+                .toList();
+    }
+
+    private static @Nullable MapNode parse(String json) {
+        // JSON may be indented with tabs, and YAML may not. A JSON string has no literal tab.
+        ParsedFile parsed = YamlReader.read("definitions.json", json.replace('\t', ' '));
+        return !parsed.problems().isEmpty() || parsed.documents().isEmpty()
+                ? null
+                : parsed.documents().getFirst().root();
     }
 
     /** Whether the StatefulSet is that of a stack without {@code definitions}. */

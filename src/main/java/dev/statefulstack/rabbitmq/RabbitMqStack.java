@@ -35,6 +35,7 @@ import dev.statefulstack.plan.Probe;
 import dev.statefulstack.stack.BackupGap;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
+import dev.statefulstack.stack.GrantTargets;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.LoadBalancer;
@@ -283,6 +284,15 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     @Override
     protected ConfigContract configContract(Settings settings) {
         return RabbitMqContract.of(settings);
+    }
+
+    @Override
+    protected GrantTargets grantTargets(Settings settings, Set<String> logins) {
+        String definitions = settings.options().find(DEFINITIONS);
+        return GrantTargets.of(
+                "virtual host",
+                definitions == null ? List.of() : Definitions.virtualHosts(definitions),
+                ".login(\"%s\") or .definitions(...)");
     }
 
     @Override

@@ -28,7 +28,7 @@ public abstract class ApplicationBase<S extends ApplicationBase<S>> extends Proc
      * {@linkplain ServerBase#login login} with these grants, and admits the application's pods. Calls add up.
      *
      * @param server identifies the stack of the same system, namespace and name in the application's environment. If it has no namespace
-     *     yet, that of the application applies
+     *     yet, that of the application applies. Options that only this copy has take no effect, and get a warning
      */
     public S uses(ServerBase<?> server, Grant... grants) {
         List<@Nullable Object> arguments =

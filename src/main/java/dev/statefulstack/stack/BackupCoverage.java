@@ -40,6 +40,8 @@ final class BackupCoverage {
                                         + " both back up to " + location,
                                 "give each environment its own prefix in Backup.toS3(url, secret)"));
                     }
+                } else if (links.stack() instanceof StackBase<?> custom) {
+                    coverageOfCustom(links, new Settings(custom.options()), findings);
                 }
             }
         });
@@ -62,6 +64,16 @@ final class BackupCoverage {
                             + "environment, or .withoutBackup() if this is intended"));
         } else if (call != null && call.isShared() && gap != null && !links.allows(PARTIAL)) {
             findings.add(links.finding(PARTIAL, gap.what(), gap.fix()));
+        }
+    }
+
+    private static void coverageOfCustom(Links links, Settings settings, List<Finding> findings) {
+        if (settings.backup() != null && settings.storageSetting() != null && !links.allows(PARTIAL)) {
+            findings.add(links.finding(
+                    PARTIAL,
+                    "the volumes of a custom system are not backed up",
+                    "back them up with the system's own tools, and then call .allow(\"" + PARTIAL.id()
+                            + "\", reason) on the stack"));
         }
     }
 

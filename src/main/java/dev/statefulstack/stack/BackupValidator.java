@@ -58,7 +58,18 @@ final class BackupValidator extends ChecksBase {
 
     private void checkStartsEmpty() {
         Setting<?> call = settings.options().setting(CommonOptions.STARTS_EMPTY);
-        if (call == null || call.isShared() || !settings.startsEmpty() || settings.isDevelopment()) {
+        if (call == null || !settings.startsEmpty() || settings.isDevelopment()) {
+            return;
+        }
+        if (server.forbidsBootstrap(settings) && settings.restore() == null) {
+            add(
+                    NO_EFFECT,
+                    call,
+                    "members without data never form a cluster after .bootstrapped() or .takesOver(...)",
+                    "remove that call until the new cluster runs. If it does, remove .startsEmpty()");
+            return;
+        }
+        if (call.isShared()) {
             return;
         }
         BackupGap gap = server.backupGap(settings);

@@ -31,7 +31,8 @@ public abstract class BuiltInBase<S extends BuiltInBase<S>> extends StackBase<S>
 
     /**
      * Sets the image's tag from a server version. A series, such as {@code "17"} for PostgreSQL or {@code "4.3"} for Kafka, selects the
-     * latest patch release that this library knows. An exact release, such as Kafka's {@code "4.3.2"}, stays fixed.
+     * latest patch release that this library knows. An exact release, such as Kafka's {@code "4.3.2"}, stays fixed. The repository
+     * and the variant of an earlier {@link #image}, such as {@code -alpine}, stay.
      */
     public S version(String version) {
         return record(VersionOption.OPTION, version == null ? null : VersionOption.image(this, version), version);

@@ -1,6 +1,7 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.internal.model.stack.BackupSettings;
+import dev.statefulstack.internal.model.stack.BackupStore;
 import dev.statefulstack.internal.model.stack.Client;
 import dev.statefulstack.internal.model.stack.Login;
 import dev.statefulstack.internal.model.stack.NodeLabel;
@@ -37,8 +38,9 @@ final class CommonOptions {
     static final Option<Boolean> STOPPED = Option.of("stopped");
     static final Option<Integer> FIRST_ORDINAL = Option.of("firstOrdinal");
     static final Option<String> IMAGE = Option.of("image");
-    static final Option<Disk> STORAGE = Option.of("storage");
-    static final Option<Cpu> CPU = Option.of("cpu");
+    static final Option<Disk> STORAGE =
+            Option.withOptionalArgument("storage", disk -> disk.storageClass() == null ? null : "the StorageClass");
+    static final Option<Cpu> CPU = Option.withOptionalArgument("cpu", cpu -> cpu.limit() == null ? null : "the limit");
     static final Option<String> MEMORY = Option.of("memory");
     static final Option<String> MEMORY_REQUEST = Option.of("memory");
     static final Option<String> DEFAULT_CPU_LIMIT = Option.of("defaultCpuLimit");
@@ -94,7 +96,10 @@ final class CommonOptions {
             Option.holding("monitoring", "settings", CommonOptions::namesOf);
 
     /** Empty if the stack opts out of its environment's backup. */
-    static final Option<Optional<BackupSettings>> BACKUP = Option.of("backup");
+    static final Option<Optional<BackupSettings>> BACKUP = Option.holding(
+            "backup",
+            "stores",
+            backup -> backup.map(CommonOptions::storeOf).stream().toList());
 
     static final Option<RestoreSettings> RESTORE = Option.of("restoredFrom");
     static final Option<Boolean> STARTS_EMPTY = Option.of("startsEmpty");
@@ -149,6 +154,15 @@ final class CommonOptions {
     static @Nullable Optional<BackupSettings> backup(@Nullable Backup backup) {
         BackupSettings settings = OptionValues.backup(backup);
         return settings == null ? null : Optional.of(settings);
+    }
+
+    /** An invalid URL is not printed, because it can contain a credential. */
+    private static String storeOf(BackupSettings backup) {
+        BackupStore store = backup.store();
+        if (store.check().stream().anyMatch(BackupStore.Remark::isError)) {
+            return "an invalid store";
+        }
+        return store.options().url() + (store.options().endpoint() == null ? "" : " at " + store.endpointUrl());
     }
 
     private static List<String> namesOf(Optional<PrometheusSettings> monitoring) {

@@ -52,7 +52,7 @@ public final class Connections {
 
     /** Returns the rules that {@link #check} reports. */
     public static List<Rule> rules() {
-        return Rule.in(Connections.class, Wiring.class);
+        return Rule.in(Connections.class, Wiring.class, ServerCopies.class);
     }
 
     /** Returns what a worker uses its servers for, even before the environment resolves them. */

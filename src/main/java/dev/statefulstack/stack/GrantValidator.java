@@ -1,5 +1,7 @@
 package dev.statefulstack.stack;
 
+import dev.statefulstack.check.Finding;
+import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.stack.GrantKind;
@@ -7,17 +9,13 @@ import dev.statefulstack.internal.model.stack.Login;
 import dev.statefulstack.internal.model.stack.PermissionBase;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.OptionValues;
-import java.util.Locale;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** Validates the grants of a server's logins. */
 final class GrantValidator extends ChecksBase {
-    private static final Rule GRANT_CASE = Rule.warning(
-            "grant-case-differs",
-            "login names are lower-case, so the grant may not cover that login's data",
-            "statefulstack");
     private static final Rule ADMINISTERS = Rule.warning(
             "grant-makes-administrator",
             "whoever has this login can take over the server, and the data of all other logins",
@@ -25,6 +23,8 @@ final class GrantValidator extends ChecksBase {
 
     /** What Kafka allows in a topic name, which is the most that any system does. It needs no quoting in a line of a file. */
     private static final Pattern DATA = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._-]{0,248}");
+
+    private static final List<GrantKind> NAMING = List.of(GrantKind.READ, GrantKind.WRITE, GrantKind.RETRY_TOPICS);
 
     private final ServerBase<?> server;
 
@@ -39,9 +39,6 @@ final class GrantValidator extends ChecksBase {
                     .filter(grant -> OptionValues.kind(grant) != GrantKind.PERMISSION)
                     .forEach(grant -> checkGrant(login, grant));
             login.get().permissions().forEach(text -> checkPermission(login, text));
-        }
-        if (server.grantsNameLogins()) {
-            checkCase();
         }
     }
 
@@ -95,22 +92,49 @@ final class GrantValidator extends ChecksBase {
                 + (server.permission("") == null ? "" : ". Grant.permission(...) takes the server's own form");
     }
 
-    private void checkCase() {
+    /** Reports grants that name nothing. It runs after the system's checks, so that a name which they refuse gets no second finding. */
+    static void checkNames(StackBase<?> stack, Settings settings, Report report) {
+        if (stack instanceof ServerBase<?> server) {
+            new GrantValidator(server, settings, report).checkNames();
+        }
+    }
+
+    private void checkNames() {
         Set<String> logins = new TreeSet<>();
-        settings.options()
-                .given(CommonOptions.LOGIN)
-                .forEach(login -> logins.add(login.get().name()));
-        for (Setting<Login> login : settings.options().given(CommonOptions.LOGIN)) {
+        settings.loginSettings().forEach(login -> logins.add(login.get().name()));
+        GrantTargets targets = server.grantTargets(settings, logins);
+        Set<String> known = new TreeSet<>(logins);
+        known.addAll(targets.declared());
+        List<Finding> errors = InvalidStackException.errors(report.findings());
+        for (Setting<Login> login : settings.loginSettings()) {
             for (Grant grant : login.get().grants()) {
-                String lower = grant.name().toLowerCase(Locale.ROOT);
-                if (!logins.contains(grant.name()) && logins.contains(lower)) {
-                    add(
-                            GRANT_CASE,
-                            login,
-                            grant + " differs from the login '" + lower + "' only in case",
-                            "write \"" + lower + "\"");
+                // A worker checks the grants that it derives from its own arguments.
+                if (NAMING.contains(OptionValues.kind(grant))
+                        && !known.contains(grant.name())
+                        && login.arguments().contains(grant)
+                        && errors.stream().noneMatch(error -> error.where().endsWith(login.toString()))) {
+                    reportUnknown(login, grant, targets, logins);
                 }
             }
+        }
+    }
+
+    private void reportUnknown(Setting<Login> login, Grant grant, GrantTargets targets, Set<String> logins) {
+        String name = grant.name();
+        String meant = Nearest.to(name, targets.declared());
+        // A name such as orders.v2 resembles the login that owns it.
+        if (meant.isEmpty() && !(targets.mayExist().test(name) && logins.contains(name.split("\\.", -1)[0]))) {
+            meant = Nearest.to(name, logins);
+        }
+        boolean mayExist = targets.mayExist().test(name) || settings.release() != null || settings.restore() != null;
+        if (!mayExist || !meant.isEmpty()) {
+            add(
+                    targets.rule(),
+                    login,
+                    grant + " names no declared " + targets.noun(),
+                    (meant.isEmpty() ? "" : "did you mean \"" + meant + "\"? If not, ") + "declare it with "
+                            + targets.declaration().replace("%s", name) + ", or call .allow(\""
+                            + targets.rule().id() + "\", reason) on the server if you create the data yourself");
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Report;
+import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.stack.BackupPaths;
 import dev.statefulstack.internal.model.stack.Container;
 import dev.statefulstack.internal.model.stack.DesiredState;
@@ -10,18 +11,26 @@ import dev.statefulstack.internal.model.stack.Resources;
 import dev.statefulstack.internal.model.stack.Sidecar;
 import dev.statefulstack.internal.model.stack.StackModel;
 import dev.statefulstack.internal.model.stack.Task;
+import dev.statefulstack.internal.text.values.Quantities;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Applies {@code helperResources} to the sidecars, exporters, Jobs and helper pods of a finished model. */
 final class HelperResources extends ChecksBase {
     static final Option<Size> OPTION = Option.of("helperResources");
 
+    private static final Rule TOO_SMALL = Rule.warning(
+            "helper-memory-low",
+            "an OOM-killed helper does not do its work: without a passed restore test, for example, no backup expires",
+            "statefulstack");
+
     record Size(String helper, String cpu, String memory) {}
 
-    private final Set<String> helpers = new TreeSet<>();
+    /** The default resources of each helper that the model has. */
+    private final Map<String, Resources> helpers = new TreeMap<>();
 
     HelperResources(Settings settings, Report report) {
         super(settings, report);
@@ -38,14 +47,40 @@ final class HelperResources extends ChecksBase {
                 .withTasks(model.parts().tasks().stream().map(this::sized).toList())
                 .withExporters(this::sized);
         for (Setting<Size> call : calls) {
-            if (!helpers.contains(call.get().helper())) {
+            Resources byDefault = helpers.get(call.get().helper());
+            if (byDefault != null) {
+                checkMemory(call, byDefault, stack);
+            } else {
                 reportNoEffect(
                         call,
                         "the stack has no such helper",
-                        helpers.isEmpty() ? "remove the call" : "use one of " + String.join(", ", helpers));
+                        helpers.isEmpty() ? "remove the call" : "use one of " + String.join(", ", helpers.keySet()));
             }
         }
         return sized;
+    }
+
+    /** The defaults have room to spare, so only less than half is suspect, unless the helper starts a server that is sized like a member. */
+    private void checkMemory(Setting<Size> call, Resources byDefault, BuiltInBase<?> stack) {
+        long given = bytes(call.get().memory());
+        MemoryUse server = stack.sizing(settings).resident();
+        boolean startsServer =
+                call.get().helper().equals(BackupPaths.TEST) && bytes(byDefault.memory()) >= MemoryUse.limit(settings);
+        String fix = "use the default of " + byDefault.memory() + ", or call .allow(\"" + TOO_SMALL.id()
+                + "\", reason) if you have measured that it needs less";
+        if (startsServer && given <= server.bytes()) {
+            add(
+                    TOO_SMALL,
+                    call,
+                    "the Job starts a server, which may use " + server.bytes() / Sizing.MIB + "Mi for " + server.what(),
+                    fix);
+        } else if (given < bytes(byDefault.memoryRequest()) / 2) {
+            add(TOO_SMALL, call, "the helper gets less than half of the memory that it is sized for", fix);
+        }
+    }
+
+    private static long bytes(String memory) {
+        return Objects.requireNonNull(Quantities.parseBytes(memory));
     }
 
     private Group sized(Group group, @Nullable String helper) {
@@ -75,7 +110,7 @@ final class HelperResources extends ChecksBase {
     }
 
     private Resources resources(String helper, Resources byDefault) {
-        helpers.add(helper);
+        helpers.putIfAbsent(helper, byDefault);
         return settings.helperResources(helper).orElse(byDefault);
     }
 }

@@ -19,10 +19,18 @@ final class ImageListValidator {
             "a pin holds for one tag, so a new version or a new helper is pulled by a tag that can change",
             "statefulstack");
 
+    private static final Rule UNFIT = Rule.error(
+            "image-list-unfit",
+            "the generated variables, paths, commands and user ID are those of the replaced image",
+            "statefulstack");
+
     private ImageListValidator() {}
 
-    /** Reports invalid lines, and a replacement that changes the server's version. */
+    /** Reports invalid lines, and a replacement of the server's image that has another version or that the stack refuses. */
     static void checkLines(StackBase<?> stack, Settings settings, Report report) {
+        ImageReference image = stack instanceof BuiltInBase ? settings.imageReference() : null;
+        Setting<String> winner = null;
+        ImageReference replacement = null;
         for (Setting<String> call : settings.options().given(ImageList.OPTION)) {
             ImageLine line = ImageLine.parse(call.get());
             if (line == null) {
@@ -32,25 +40,44 @@ final class ImageListValidator {
                                 "environment",
                                 "the line neither pins nor replaces an image",
                                 "write NAME:TAG@sha256:DIGEST, or OLD NEW; a digest needs a tag. For a file, pass Files.readString(path)"));
-            } else if (stack instanceof BuiltInBase) {
-                checkVersionStays(call, line, settings, report);
+            } else if (image != null && line.target() != null && line.matches(image)) {
+                winner = call;
+                replacement = line.applyTo(image);
             }
         }
-    }
-
-    private static void checkVersionStays(Setting<String> call, ImageLine line, Settings settings, Report report) {
-        ImageReference image = settings.imageReference();
-        if (image != null
-                && image.version() != null
-                && line.matches(image)
-                && !Objects.equals(image.version(), line.applyTo(image).version())) {
+        if (image == null || winner == null || replacement == null) {
+            return;
+        }
+        if (image.version() != null && !Objects.equals(image.version(), replacement.version())) {
             report.add(settings.finding(
                     VERSION,
-                    call,
+                    winner,
                     "the replacement's tag does not name the server's version " + image.version(),
                     "keep the version in the tag, as in " + image.tag()
                             + "-1, and change it with the stack's .version(...) or .image(...)"));
+        } else if (!settings.hasContract(settings.image())) {
+            checkAccepted(stack, winner, replacement, report);
         }
+    }
+
+    /** Runs the system's checks as if the stack had named the replacement itself. */
+    private static void checkAccepted(
+            StackBase<?> stack, Setting<String> line, ImageReference replacement, Report report) {
+        Settings settings = new Settings(stack.options());
+        String text = replacement.text();
+        Report original = new Report();
+        Report replaced = new Report();
+        stack.check(settings, original);
+        stack.check(new Settings(stack.options().set(CommonOptions.IMAGE, text, line.origin(), text)), replaced);
+        InvalidStackException.errors(replaced.findings()).stream()
+                .filter(error -> !original.has(error.rule()))
+                .findFirst()
+                .ifPresent(error -> report.add(settings.finding(
+                        UNFIT,
+                        line,
+                        error.what(),
+                        "use a copy of " + settings.image() + " that keeps the last part of its name. If this is a copy"
+                                + " or a rebuild of it, call .allow(\"" + UNFIT.id() + "\", reason) on the stack")));
     }
 
     /** Reports the images without a digest, if the list pins any. */

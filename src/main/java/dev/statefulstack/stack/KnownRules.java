@@ -32,6 +32,7 @@ public final class KnownRules {
                 IssuerValidator.class,
                 SecurityValidator.class,
                 GrantValidator.class,
+                GrantTargets.class,
                 LoadBalancerValidator.class,
                 LoadBalancerRules.class,
                 ConfigContractValidator.class,
@@ -61,7 +62,7 @@ public final class KnownRules {
                 PeerRules.class,
                 PortRules.class));
         if (stack instanceof BuiltInBase) {
-            rules.addAll(Rule.in(ProbeValidator.class, VersionOption.class));
+            rules.addAll(Rule.in(ProbeValidator.class, VersionOption.class, HelperResources.class));
         }
         rules.addAll(stack.rules());
         for (ManifestCheck check : stack.checks()) {

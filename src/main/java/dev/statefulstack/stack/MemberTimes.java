@@ -9,11 +9,15 @@ import dev.statefulstack.plan.Probe;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Applies {@code startup} and {@code grace} to the members of a built-in system. */
 final class MemberTimes extends ChecksBase {
     static final Option<Probe> STARTUP = Option.of("startup");
     static final Option<Integer> GRACE = Option.of("grace");
+
+    /** Most defaults allow a day. A shorter limit can be a choice, but not one below the time after which a start counts as slow. */
+    private static final long SLOW_START_SECONDS = 30 * 60;
 
     MemberTimes(Settings settings, Report report) {
         super(settings, report);
@@ -30,6 +34,7 @@ final class MemberTimes extends ChecksBase {
                 .toList();
         if (startup != null) {
             new ProbeValidator(settings, report, commonPorts(members)).probe(startup, startup.get());
+            checkStartup(startup, members);
         }
         if (grace != null) {
             checkGrace(grace, members);
@@ -47,6 +52,28 @@ final class MemberTimes extends ChecksBase {
                     port -> group.ports().stream().noneMatch(own -> own.name().equals(port.name())));
         }
         return ports;
+    }
+
+    private void checkStartup(Setting<Probe> startup, List<Group> members) {
+        Probe probe = startup.get();
+        long byDefault = members.stream()
+                .mapToLong(group -> seconds(group.lifecycle().probes().startup()))
+                .max()
+                .orElse(0);
+        long needed = Math.min(byDefault, SLOW_START_SECONDS);
+        if (probe.period() > 0 && probe.failures() > 0 && seconds(probe) < needed) {
+            add(
+                    ConfigContractValidator.IMPAIRS,
+                    startup,
+                    "a member that needs more than " + seconds(probe)
+                            + " seconds to recover its data is restarted, and never starts; the default allows "
+                            + byDefault,
+                    "add .failures(" + Math.ceilDiv(needed, probe.period()) + ") or more to the probe");
+        }
+    }
+
+    private static long seconds(@Nullable Probe probe) {
+        return probe == null ? 0 : (long) probe.period() * probe.failures();
     }
 
     private void checkGrace(Setting<Integer> grace, List<Group> members) {

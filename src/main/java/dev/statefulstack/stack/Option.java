@@ -3,6 +3,7 @@ package dev.statefulstack.stack;
 import dev.statefulstack.annotation.Internal;
 import java.util.Collection;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +37,7 @@ public final class Option<T> {
 
     /**
      * Creates an option whose value contains named items, such as users. If a later call replaces the value and omits some of them, the
-     * stack gets a warning that lists them. A call under {@linkplain #called another name}, such as {@code withoutPlain}, drops them
+     * stack gets a warning that lists them. An {@linkplain #called alias} that undoes it, such as {@code withoutPlain}, drops them
      * without a warning.
      *
      * @param noun the items' plural
@@ -46,9 +47,21 @@ public final class Option<T> {
         return new Option<>(method, null, new Items<>(noun, names));
     }
 
+    /**
+     * Creates an option whose method has a shorter overload. If that replaces a call with the argument, the stack gets a warning.
+     *
+     * @param given describes the optional argument of a value, such as {@code the StorageClass}; null if the value has none
+     */
+    public static <T> Option<T> withOptionalArgument(String method, Function<T, @Nullable String> given) {
+        return holding(
+                method,
+                "arguments",
+                value -> Stream.ofNullable(given.apply(value)).toList());
+    }
+
     /** Returns an alias of this option for another method, whose name findings then quote. */
     public Option<T> called(String method) {
-        return new Option<>(method, this, null);
+        return new Option<>(method, this, method.startsWith("without") ? null : items);
     }
 
     String method() {

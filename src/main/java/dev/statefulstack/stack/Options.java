@@ -17,6 +17,7 @@ public final class Options {
     private final String stack;
     private final CallSite creationSite;
     private final List<Entry> entries;
+    private final @Nullable History history;
 
     /**
      * The settings of one option. A stack has only a few dozen entries, so a list is faster to copy and search than a hash map.
@@ -25,7 +26,11 @@ public final class Options {
      */
     private record Entry(Option<?> option, List<Setting<?>> settings, List<Setting<?>> replaced) {}
 
-    private Options(String stack, CallSite made, List<Entry> entries) {
+    /** A call and those before it. Copies share the list, so a call costs one node. */
+    private record History(Setting<?> call, @Nullable History earlier) {}
+
+    private Options(String stack, CallSite made, List<Entry> entries, @Nullable History history) {
+        this.history = history;
         this.stack = stack;
         this.creationSite = made;
         this.entries = entries;
@@ -33,18 +38,18 @@ public final class Options {
 
     /** The options of a new stack, called by the stack's constructor. */
     public static Options named(@Nullable String stack) {
-        Options options = new Options(String.valueOf(stack), CallSite.ofUser(), List.of());
+        Options options = new Options(String.valueOf(stack), CallSite.ofUser(), List.of(), null);
         return options.set(CommonOptions.NAME, stack, options.creationSite, stack);
     }
 
     /** Returns a copy with another name, for additional pods of the stack. */
     public Options called(String name) {
-        return new Options(name, creationSite, entries).set(CommonOptions.NAME, name, creationSite, name);
+        return new Options(name, creationSite, entries, history).set(CommonOptions.NAME, name, creationSite, name);
     }
 
     /** Returns empty options for an environment. */
     static Options shared() {
-        return new Options("", CallSite.ofUser(), List.of());
+        return new Options("", CallSite.ofUser(), List.of(), null);
     }
 
     /** Returns a copy with the environment's options applied. The stack's explicit settings take precedence. */
@@ -106,10 +111,35 @@ public final class Options {
     }
 
     <T> Options set(Option<T> option, @Nullable T value, CallSite line, @Nullable Object... arguments) {
-        return with(
-                option,
-                List.of(new Setting<>(option, value, listOf(arguments), line, true)),
-                replacing(option, explicit(option)));
+        Setting<T> call = new Setting<>(option, value, listOf(arguments), line, true);
+        return after(call).with(option, List.of(call), replacing(option, explicit(option)));
+    }
+
+    private Options after(Setting<?> call) {
+        return new Options(stack, creationSite, entries, new History(call, history));
+    }
+
+    /** Returns every call that led to these options, oldest first, including those that were replaced or undone. */
+    List<Setting<?>> history() {
+        List<Setting<?>> calls = new ArrayList<>();
+        for (History each = history; each != null; each = each.earlier()) {
+            calls.add(each.call());
+        }
+        return calls.reversed();
+    }
+
+    /** Returns the calls of one option in {@link #history()}. */
+    @SuppressWarnings("unchecked") // a setting has the type of its option
+    <T> List<Setting<T>> history(Option<T> option) {
+        return history().stream()
+                .filter(call -> call.key() == option.key())
+                .map(call -> (Setting<T>) call)
+                .toList();
+    }
+
+    /** Appends a value that no call of the user sets, but that a check needs. */
+    <T> Options note(Option<T> option, T value) {
+        return addAll(option, List.of(new Setting<>(option, value, List.of(), creationSite, false)));
     }
 
     private List<Setting<?>> replacing(Option<?> option, @Nullable Setting<?> earlier) {
@@ -123,8 +153,9 @@ public final class Options {
 
     <T> Options add(Option<T> option, @Nullable T value, CallSite line, @Nullable Object... arguments) {
         List<Setting<?>> all = new ArrayList<>(all0(option));
-        all.add(new Setting<>(option, value, listOf(arguments), line, true));
-        return with(option, all);
+        Setting<T> call = new Setting<>(option, value, listOf(arguments), line, true);
+        all.add(call);
+        return after(call).with(option, all);
     }
 
     <T> Options addAll(Option<T> option, List<Setting<T>> settings) {
@@ -138,8 +169,9 @@ public final class Options {
         List<Setting<?>> all = new ArrayList<>(all0(option));
         for (int i = 0; i < all.size(); i++) {
             if (Objects.equals(all.get(i).argument(0), arguments[0])) {
-                Setting<?> earlier = all.set(i, new Setting<>(option, value, listOf(arguments), line, true));
-                return with(option, all, replacing(option, earlier));
+                Setting<T> call = new Setting<>(option, value, listOf(arguments), line, true);
+                Setting<?> earlier = all.set(i, call);
+                return after(call).with(option, all, replacing(option, earlier));
             }
         }
         return add(option, value, line, arguments);
@@ -166,7 +198,7 @@ public final class Options {
         }
         List<Entry> changed = new ArrayList<>(entries);
         changed.remove(index);
-        return new Options(stack, creationSite, changed);
+        return new Options(stack, creationSite, changed, history);
     }
 
     /** The last value, or null where there is none. */
@@ -284,7 +316,7 @@ public final class Options {
         } else {
             changed.set(index, entry);
         }
-        return new Options(stack, creationSite, changed);
+        return new Options(stack, creationSite, changed, history);
     }
 
     private static List<@Nullable Object> listOf(@Nullable Object... arguments) {

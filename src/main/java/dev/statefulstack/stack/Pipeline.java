@@ -42,11 +42,13 @@ record Pipeline(
         VersionOption.check(stack, settings, report);
         ImageListValidator.checkLines(stack, settings, report);
         RepeatedCalls.check(settings, report);
+        CancelledCalls.check(settings, report);
         ReleaseValidator.check(settings, report);
         SecurityValidator.check(stack, settings, report);
         LoadBalancerValidator.check(settings, report);
         BackupValidator.check(stack, settings, report);
         stack.check(settings, report);
+        GrantValidator.checkNames(stack, settings, report);
         if (Allow.isUsed(settings)) {
             Allow.check(settings, KnownRules.allowableOn(stack), report);
         }

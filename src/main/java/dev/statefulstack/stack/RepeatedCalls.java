@@ -15,7 +15,7 @@ import java.util.Set;
  * use that to override a shared stack.
  */
 final class RepeatedCalls extends ChecksBase {
-    private static final Rule DROPS = Rule.warning(
+    static final Rule DROPS = Rule.warning(
             "option-drops-earlier",
             "calls of this option do not add up: the last one replaces the earlier ones",
             "statefulstack");
@@ -56,7 +56,7 @@ final class RepeatedCalls extends ChecksBase {
         dropped.forEach((call, names) -> add(
                 DROPS,
                 call,
-                "this call replaces an earlier ." + option.method() + "(...), and drops these " + items.noun() + ": "
+                "this call replaces an earlier ." + call.methodName() + "(...), and drops these " + items.noun() + ": "
                         + String.join(", ", names),
                 "call it once, with all " + items.noun() + " that you want; to drop them on purpose, add .allow(\""
                         + DROPS.id() + "\", reason) to the stack"));

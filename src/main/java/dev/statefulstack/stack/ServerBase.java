@@ -93,9 +93,9 @@ public abstract class ServerBase<S extends ServerBase<S>> extends BuiltInBase<S>
         return common;
     }
 
-    /** Returns whether a grant names a login's data, and the system reports no grant in the wrong case itself. */
-    protected boolean grantsNameLogins() {
-        return true;
+    /** Returns what a grant can name, given the names of the logins. Default: also what a login may write, which creates it. */
+    protected GrantTargets grantTargets(Settings settings, Set<String> logins) {
+        return GrantTargets.createdByWriters(settings);
     }
 
     /** Returns whether the system has this kind of grant. Every system has {@code read} and {@code write}; see also {@link #permission}. */
@@ -141,6 +141,11 @@ public abstract class ServerBase<S extends ServerBase<S>> extends BuiltInBase<S>
     /** Returns whether the {@linkplain #loadBalancer load balancer} has this client port by default. */
     protected boolean isExposed(Port port) {
         return true;
+    }
+
+    /** Returns whether the options forbid the members to form a new cluster. */
+    protected boolean forbidsBootstrap(Settings settings) {
+        return false;
     }
 
     /** Returns whether a restore can replay a log up to its end. */
@@ -341,8 +346,13 @@ public abstract class ServerBase<S extends ServerBase<S>> extends BuiltInBase<S>
         return record(CommonOptions.RESTORE.called(method), OptionValues.restore(source), source);
     }
 
-    /** Reverts {@link #insecure}. */
-    protected final S withoutInsecure() {
-        return unset(CommonOptions.INSECURE);
+    /** {@linkplain #cancel Cancels} {@link #insecure}. */
+    protected final S cancelInsecure(String by) {
+        return cancel(CommonOptions.INSECURE, by);
+    }
+
+    /** {@linkplain #cancel Cancels} {@link #tls}, {@link #certificateFrom} and {@link #adminPassword}. */
+    protected final S cancelCredentials(String by) {
+        return cancel(CommonOptions.TLS, by).cancel(CommonOptions.ISSUER, by).cancel(CommonOptions.ADMIN_PASSWORD, by);
     }
 }

@@ -75,6 +75,16 @@ public final class Setting<T> {
         return option == alias;
     }
 
+    /** Returns the option that the setting is stored under. */
+    Option<T> key() {
+        return option.key();
+    }
+
+    /** Returns the name of the method that the user called. */
+    String methodName() {
+        return option.method();
+    }
+
     /** Returns whether the call is a system's {@code config(key, value)}. */
     boolean isConfig() {
         return option.method().equals("config");

@@ -101,6 +101,13 @@ public final class Settings {
         return named != null && named.image().equals(options.find(CommonOptions.IMAGE)) ? named.contract() : null;
     }
 
+    /** Returns whether the user has declared which official image this one is compatible with. */
+    boolean hasContract(String image) {
+        return options.everything().stream()
+                .anyMatch(call -> call.value() instanceof NamedImage<?> named
+                        && named.image().equals(image));
+    }
+
     public TargetCluster target() {
         return new TargetCluster(
                 options.get(CommonOptions.NAMESPACE),

@@ -245,9 +245,13 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
         return set(CommonOptions.STORAGE_CLASS, name);
     }
 
-    /** Undoes {@link #storageClass}. */
+    /** Undoes {@link #storageClass}, and removes the StorageClass of {@link #storage(String, String)}. */
     public S withoutStorageClass() {
-        return unset(CommonOptions.STORAGE_CLASS);
+        CommonOptions.Disk disk = options.find(CommonOptions.STORAGE);
+        S undone = undo(CommonOptions.STORAGE_CLASS, "withoutStorageClass");
+        return disk == null || disk.storageClass() == null
+                ? undone
+                : undone.unset(CommonOptions.STORAGE).storage(disk.size());
     }
 
     /**
@@ -278,7 +282,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
 
     /** Undoes {@link #defaultCpuLimit}. */
     public S withoutDefaultCpuLimit() {
-        return unset(CommonOptions.DEFAULT_CPU_LIMIT);
+        return undo(CommonOptions.DEFAULT_CPU_LIMIT, "withoutDefaultCpuLimit");
     }
 
     /**
@@ -470,7 +474,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
 
     /** Undoes {@link #priorityClass}. */
     public S withoutPriorityClass() {
-        return unset(CommonOptions.PRIORITY_CLASS);
+        return undo(CommonOptions.PRIORITY_CLASS, "withoutPriorityClass");
     }
 
     // ---- network policy, monitoring and disruption budget
@@ -610,7 +614,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
 
     /** Removes the stack's calls of {@link #editPods}. */
     public S withoutEditPods() {
-        return unset(CommonOptions.EDIT_PODS);
+        return undo(CommonOptions.EDIT_PODS, "withoutEditPods");
     }
 
     /**
@@ -805,6 +809,20 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
     /** Removes all values of an option. */
     protected final <T> S unset(Option<T> option) {
         return copy(options.without(option));
+    }
+
+    /** The same for an option that environments have too. If only the environment sets it, a finding quotes the call. */
+    final S undo(Option<?> option, String method) {
+        return copy(CancelledCalls.undo(options, option, method, CallSite.ofUser()));
+    }
+
+    /**
+     * Removes an option that contradicts the one being set. If the user had set it, a finding names both.
+     *
+     * @param by the call being made, such as {@code mayLoseWrites()}
+     */
+    protected final S cancel(Option<?> option, String by) {
+        return copy(CancelledCalls.cancel(options, option, by));
     }
 
     /** Removes the value with this first argument. If there is none, a finding quotes the call. */

@@ -6,18 +6,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's reference to a server. It holds no stack, because the environment has its own copy of the server.
+ * A client's reference to a server. It only identifies the server, because the environment has its own copy.
  *
  * @param system the class of the server's stack
  * @param namespace null if the server had none yet, which means the client's
  * @param purpose null for an application
+ * @param passed the options of the stack that the call passed, for {@link ServerCopies}
  */
 record Use(
         Class<?> system,
         @Nullable String namespace,
         String name,
         List<Grant> grants,
-        @Nullable Purpose purpose) {
+        @Nullable Purpose purpose,
+        Options passed) {
     /** A server in a call that a finding quotes: its name without quotation marks, like a variable. */
     private record Named(String name) {
         @Override
@@ -33,7 +35,8 @@ record Use(
                 hasNamespace ? server.namespace() : null,
                 server.name(),
                 List.copyOf(grants),
-                purpose);
+                purpose,
+                server.options());
     }
 
     /** Returns the arguments of a call, for findings to quote. */

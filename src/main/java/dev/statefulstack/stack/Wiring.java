@@ -40,6 +40,7 @@ final class Wiring {
     /** A server with what its applications add. */
     private static final class Server {
         final ServerBase<?> declared;
+        final ServerCopies copies;
         final List<Setting<Login>> logins = new ArrayList<>();
         final Set<Client> clients = new LinkedHashSet<>();
         final Map<String, StackBase<?>> applications = new HashMap<>();
@@ -58,6 +59,7 @@ final class Wiring {
 
         Server(ServerBase<?> declared) {
             this.declared = declared;
+            this.copies = new ServerCopies(declared.options());
             this.wired = declared;
             this.options = declared.options();
         }
@@ -148,6 +150,7 @@ final class Wiring {
                 findings.add(missing(application, call));
                 continue;
             }
+            server.copies.check(application.name(), call).ifPresent(findings::add);
             StackBase<?> first = server.applications.putIfAbsent(login, application);
             if (first != null && !id(first).equals(id(application)) && !namesLogin(first) && !namesLogin(application)) {
                 findings.add(call.finding(

@@ -1,6 +1,7 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.annotation.Internal;
+import org.jspecify.annotations.Nullable;
 
 /** The option behind {@link SupportsWriteLoss} and {@link Environment#mayLoseWrites()}. */
 @Internal
@@ -12,6 +13,12 @@ public final class WriteLoss {
     public static final Option<Boolean> REFUSED = ACCEPTED.called("withoutMayLoseWrites");
 
     private WriteLoss() {}
+
+    /** Returns the stack's own call that asks for the risk; null if there is none. */
+    public static @Nullable Setting<?> ownCall(Options options) {
+        Setting<Boolean> call = options.setting(ACCEPTED);
+        return call != null && call.get() && !call.isShared() ? call : null;
+    }
 
     /** Returns whether the stack or its environment has asked for the risk. */
     public static boolean isAccepted(Options options) {

@@ -53,7 +53,7 @@ class OptionSummaryTest {
         }
     }
 
-    private static List<Row> rows() throws IOException {
+    static List<Row> rows() throws IOException {
         Map<String, Object> variables = new HashMap<>(Map.of(
                 "Map", Map.class,
                 "Service", Service.class,

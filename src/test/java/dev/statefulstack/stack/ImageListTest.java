@@ -33,6 +33,8 @@ import org.yaml.snakeyaml.Yaml;
 
 class ImageListTest {
     private static final String DIGEST = "sha256:" + "a".repeat(64);
+    private static final String UNFIT = "image-list-unfit";
+    private static final String COPY = "a copy under another name";
     private static final String OTHER = "sha256:" + "b".repeat(64);
     private static final KafkaStack KAFKA =
             StatefulStack.kafka("kafka").namespace("shop").version("4.4.0");
@@ -40,14 +42,16 @@ class ImageListTest {
 
     static Stream<Environment> withAllHelpers() {
         Environment connect = Environment.only(
-                KAFKA,
-                DB.synchronousReplication().pooler().login("orders"),
+                KAFKA.allow(UNFIT, COPY),
+                DB.synchronousReplication().pooler().login("orders").allow(UNFIT, COPY),
                 StatefulStack.kafkaConnect("connect")
+                        .allow(UNFIT, COPY)
                         .namespace("shop")
                         .uses(KAFKA)
                         .captures(DB, "orders", "public.outbox"));
         return Stream.concat(
-                        Stream.of(connect), EveryOptionTest.servers().stream().map(Environment::only))
+                        Stream.of(connect),
+                        EveryOptionTest.servers().stream().map(server -> Environment.only(server.allow(UNFIT, COPY))))
                 .map(each ->
                         each.secure().monitoring(Prometheus.operator()).backup(Backup.toS3("s3://backups", "s3-keys")));
     }

@@ -21,7 +21,7 @@ class LoginInputsTest {
         return Stream.of(
                 Arguments.of(DB.login("orders").login("mailer", upper), true),
                 Arguments.of(DB.login("orders").login("mailer", Grant.read("orders")), false),
-                Arguments.of(DB.login("mailer", upper), false),
+                Arguments.of(DB.login("mailer", upper), true),
                 Arguments.of(
                         StatefulStack.valkey("cache").secure().login("orders").login("mailer", upper), true),
                 Arguments.of(
@@ -32,8 +32,8 @@ class LoginInputsTest {
 
     @ParameterizedTest
     @MethodSource("grants")
-    void aGrantThatDiffersFromALoginOnlyInCaseIsReported(AnyStack stack, boolean isReported) {
-        assertThat(stack.findings().stream().anyMatch(finding -> finding.id().equals("grant-case-differs")))
+    void aGrantInAnotherCaseNamesNoLogin(AnyStack stack, boolean isReported) {
+        assertThat(stack.findings().stream().anyMatch(finding -> finding.id().equals("grant-name-unknown")))
                 .isEqualTo(isReported);
     }
 
