@@ -118,7 +118,7 @@ final class ExternalValidator extends ChecksBase {
 
     /** The phases of {@code secure} keep the former listener. */
     private void security() {
-        Settings weakest = settings.security().state().isPhase() ? settings.withoutSecure() : settings;
+        Settings weakest = KafkaSecurityMode.of(settings).standby() == null ? settings : settings.withoutSecure();
         boolean encrypts = weakest.security().tlsSecret() != null;
         if (!KafkaState.authenticates(weakest)) {
             add(
