@@ -1536,8 +1536,7 @@ data:
      * not change, each run stores the target's list of topics, and reads the first records of new ones.
      */
     record MirrorTopics(Mirror mirror, Map<String, TopicSettings> sources) {
-        /** MirrorMaker's own list, and a limit that would refuse records because they are copied late. */
-        private static final String NOT_COPIED = ".*throttled[.]replicas,message[.]timestamp[.](type|difference.*),unclean.*,min[.]insync[.]replicas";
+        /** This limit would refuse records because they are copied late. */
         private static final String AGE = "message.timestamp.before.max.ms";
 
         private static final String DECOMPRESSED = "max.decompressed.message.bytes";
@@ -1651,7 +1650,7 @@ data:
                 String key = entry.name();
                 boolean isWanted = source.isOwn(key) || TopicSettings.LIMITS.contains(key) || key.equals(TopicSettings.POLICY);
                 if (isWanted && entry.value() != null && supported.config().get(key) != null && !key.equals(AGE)
-                        && !Mirror.matches(excluded.isEmpty() ? NOT_COPIED : excluded, key)) {
+                        && !Mirror.matches(excluded, key)) {
                     settings.put(key, entry.value());
                 }
             }
@@ -2414,6 +2413,7 @@ data:
         },
         "mirror-old": {
           "checkpoints.topic.replication.factor": "-1",
+          "config.properties.exclude": ".*throttled[.]replicas,message[.]timestamp[.](type|difference.*),unclean.*,min[.]insync[.]replicas,remote[.].*",
           "connector.class": "org.apache.kafka.connect.mirror.MirrorSourceConnector",
           "emit.checkpoints.interval.seconds": "10",
           "groups": ".*",
@@ -2457,6 +2457,7 @@ data:
         },
         "mirror-old.offsets": {
           "checkpoints.topic.replication.factor": "-1",
+          "config.properties.exclude": ".*throttled[.]replicas,message[.]timestamp[.](type|difference.*),unclean.*,min[.]insync[.]replicas,remote[.].*",
           "connector.class": "org.apache.kafka.connect.mirror.MirrorCheckpointConnector",
           "emit.checkpoints.interval.seconds": "10",
           "groups": ".*",
@@ -2950,7 +2951,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: connect-reconcile-c4ebcb6f
+  name: connect-reconcile-f3d83f22
   namespace: shop
   labels:
     app.kubernetes.io/instance: connect
@@ -3120,7 +3121,7 @@ spec:
               name: archive
               key: token
         - name: DESIRED_STATE_CHECKSUM
-          value: "4fea6e5811a79a3b091f98015151e344dd38f6dc7f5d7eb814a1c62aad2edd1c"
+          value: "8868e7f1bdad068ba7a15042c46e7a4abd264d17c599aa47d986612bb34dc544"
         resources:
           limits:
             memory: 384Mi

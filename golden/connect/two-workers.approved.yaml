@@ -1457,8 +1457,7 @@ data:
      * not change, each run stores the target's list of topics, and reads the first records of new ones.
      */
     record MirrorTopics(Mirror mirror, Map<String, TopicSettings> sources) {
-        /** MirrorMaker's own list, and a limit that would refuse records because they are copied late. */
-        private static final String NOT_COPIED = ".*throttled[.]replicas,message[.]timestamp[.](type|difference.*),unclean.*,min[.]insync[.]replicas";
+        /** This limit would refuse records because they are copied late. */
         private static final String AGE = "message.timestamp.before.max.ms";
 
         private static final String DECOMPRESSED = "max.decompressed.message.bytes";
@@ -1572,7 +1571,7 @@ data:
                 String key = entry.name();
                 boolean isWanted = source.isOwn(key) || TopicSettings.LIMITS.contains(key) || key.equals(TopicSettings.POLICY);
                 if (isWanted && entry.value() != null && supported.config().get(key) != null && !key.equals(AGE)
-                        && !Mirror.matches(excluded.isEmpty() ? NOT_COPIED : excluded, key)) {
+                        && !Mirror.matches(excluded, key)) {
                     settings.put(key, entry.value());
                 }
             }
@@ -2468,7 +2467,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: connect-reconcile-c96d414f
+  name: connect-reconcile-0d9e66d5
   namespace: shop
   labels:
     app.kubernetes.io/instance: connect
@@ -2536,7 +2535,7 @@ spec:
         - name: KAFKA_GROUP_ID
           value: connect
         - name: DESIRED_STATE_CHECKSUM
-          value: df7a6b8e1f1a9681290c0598955af5f6a1834c72d58f4d26b308d89ba40a918c
+          value: "8f3d624479cc42c54b6d62e2dcbc6d7df28d9658cf90b81b7748c09d7ec33102"
         resources:
           limits:
             memory: 384Mi

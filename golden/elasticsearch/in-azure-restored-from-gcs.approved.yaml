@@ -758,6 +758,8 @@ data:
         # Without one, restic would take the identity of the Kubernetes node.
         [ -n "${AZURE_FEDERATED_TOKEN_FILE:+${AZURE_CLIENT_ID-}}" ] ||
           fail 'the pod has no workload identity: annotate the ServiceAccount of .serviceAccount(name) with azure.workload.identity/client-id, and restart the pod'
+        # restic's request for the token ignores RESTIC_CACERT, and the server's image may have no CAs.
+        export SSL_CERT_FILE="$public_cas" SSL_CERT_DIR="${ca_file%/*}"
       elif ! grep -q '[A-Za-z0-9]' "$key_file"; then
         misconfigured "the key ${key_file##*/} of the Secret $secret is empty"
       elif [ "$key_type" = sas ]; then
@@ -1118,10 +1120,10 @@ data:
     #   connect_restic      sets $repositories, the URL that has restic's repositories, and exports the credentials
     #   connect_pgbackrest  exports pgBackRest's options for this kind
     #   check_bucket        fails if "init" could create a missing bucket
-    #   $no_bucket_error and $denied_error, which match restic's messages, and $no_bucket_fix
+    #   $no_bucket_error and $denied_error, which match restic's messages, $no_bucket_fix, and optionally $identity_hint
     use() {
       "$1_settings"
-      used=$1 location=$root$bucket/$path
+      used=$1 location=$root$bucket/$path identity_hint=''
       . "$here/$kind.sh"
       [ -n "$key_file" ] || check_identity
       connect_restic
@@ -1153,7 +1155,7 @@ data:
       elif echo "$1" | grep -F x509: >/dev/null; then
         misconfigured "the certificate of $endpoint is not trusted: name its CA with .ca(secret, key). $(echo "$1" | head -n 1)"
       elif echo "$1" | grep -E "$denied_error" >/dev/null; then
-        [ -n "$key_file" ] || misconfigured "$endpoint denies access to $location: check the permissions of the workload identity"
+        [ -n "$key_file" ] || misconfigured "$endpoint denies access to $location: check the permissions of the workload identity$identity_hint"
         misconfigured "$endpoint denies access to $location: check the keys in the Secret $secret, and their permissions"
       fi
       fail "cannot reach $location at $endpoint: $(echo "${1:-no answer in 45 seconds}" | head -n 1)"
@@ -1321,7 +1323,9 @@ data:
     # Google Cloud Storage. catalog.sh describes what a store defines.
     # Sources: restic/restic internal/backend/gs/gs.go, pgbackrest/pgbackrest src/storage/gcs/storage.c.
     no_bucket_error="bucket does(n't| not) exist"
-    denied_error='Error 40[13]|oauth2: cannot fetch token|invalid_grant|error getting credentials|private key should be'
+    # Google answers 412 to a principal:// member if the bucket lacks uniform bucket-level access.
+    denied_error='Error 4(01|03|12)|oauth2: cannot fetch token|invalid_grant|error getting credentials|private key should be'
+    identity_hint=', and that the bucket has uniform bucket-level access'
     no_bucket_fix="there is no bucket $bucket at $endpoint: create it, or correct the URL of Backup.toGcs"
 
     connect_restic() {
@@ -1605,7 +1609,7 @@ data:
     test_seconds='14400'
     version='9.5'
     starts_empty=''
-    store_digest='d404648e5274'
+    store_digest='384bced08efa'
     store_settings() {
       kind='azure'
       endpoint='https://shop.blob.core.windows.net'
@@ -1616,6 +1620,7 @@ data:
       passphrase_file='/etc/statefulstack/backup-store/passphrase/passphrase'
       ca_file='/opt/statefulstack/backup/cas/ca-certificates.crt'
       key_file=''
+      public_cas='/opt/statefulstack/backup/cas/ca-certificates.crt'
       key_type='shared'
     }
     wanted_time='2026-12-26T07:44:13Z'
@@ -2702,7 +2707,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: search-first-backup-25489723
+  name: search-first-backup-cbb62bc2
   namespace: production
   labels:
     app.kubernetes.io/instance: search
@@ -2815,7 +2820,7 @@ spec:
               key: ca.crt
               optional: true
         - name: CREATES_CATALOG
-          value: d404648e5274
+          value: "384bced08efa"
         - name: RESTORE_FROM
           value: production/old time=2026-12-26T07:44:13Z first-ordinal=0
         resources:

@@ -860,10 +860,10 @@ data:
     #   connect_restic      sets $repositories, the URL that has restic's repositories, and exports the credentials
     #   connect_pgbackrest  exports pgBackRest's options for this kind
     #   check_bucket        fails if "init" could create a missing bucket
-    #   $no_bucket_error and $denied_error, which match restic's messages, and $no_bucket_fix
+    #   $no_bucket_error and $denied_error, which match restic's messages, $no_bucket_fix, and optionally $identity_hint
     use() {
       "$1_settings"
-      used=$1 location=$root$bucket/$path
+      used=$1 location=$root$bucket/$path identity_hint=''
       . "$here/$kind.sh"
       [ -n "$key_file" ] || check_identity
       connect_restic
@@ -895,7 +895,7 @@ data:
       elif echo "$1" | grep -F x509: >/dev/null; then
         misconfigured "the certificate of $endpoint is not trusted: name its CA with .ca(secret, key). $(echo "$1" | head -n 1)"
       elif echo "$1" | grep -E "$denied_error" >/dev/null; then
-        [ -n "$key_file" ] || misconfigured "$endpoint denies access to $location: check the permissions of the workload identity"
+        [ -n "$key_file" ] || misconfigured "$endpoint denies access to $location: check the permissions of the workload identity$identity_hint"
         misconfigured "$endpoint denies access to $location: check the keys in the Secret $secret, and their permissions"
       fi
       fail "cannot reach $location at $endpoint: $(echo "${1:-no answer in 45 seconds}" | head -n 1)"

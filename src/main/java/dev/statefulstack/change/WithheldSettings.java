@@ -48,10 +48,11 @@ final class WithheldSettings {
                         + (source.isEmpty() ? ", which statefulstack apply sets." : "."));
                 rest.removeAll(own);
                 parts.add(new Operation.Apply(
-                        source,
-                        narrowed(file, "=" + instance),
-                        own.stream().map(substitution::in).toList(),
-                        substitution).inNamespace(file.namespace()));
+                                source,
+                                narrowed(file, "=" + instance),
+                                own.stream().map(substitution::in).toList(),
+                                substitution)
+                        .inNamespace(file.namespace()));
             }
         });
         if (parts.isEmpty()) {

@@ -63,7 +63,13 @@ public final class Action {
     public Action onSide(Operation.Apply.Side side) {
         Operation.Apply apply = (Operation.Apply) operation;
         return with(
-                new Operation.Apply(apply.source(), apply.selector(), apply.documents(), apply.substitution(), apply.namespace(), side),
+                new Operation.Apply(
+                        apply.source(),
+                        apply.selector(),
+                        apply.documents(),
+                        apply.substitution(),
+                        apply.namespace(),
+                        side),
                 _ -> {});
     }
 

@@ -89,7 +89,8 @@ public sealed interface Operation {
             List<Document> documents,
             @Nullable Substitution substitution,
             @Nullable String namespace,
-            Side side) implements Operation {
+            Side side)
+            implements Operation {
         /** Where kubectl merges the manifests into the live objects. */
         public enum Side {
             CLIENT,
