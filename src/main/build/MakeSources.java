@@ -70,7 +70,6 @@ class MakeSources {
                 .append("    /** The text of a file, by its path in its folder. */\n")
                 .append("    public static String of(String file) {\n        return switch (file) {\n");
         StringBuilder lists = new StringBuilder();
-        List<String> names = new ArrayList<>();
         int number = 0;
         for (String each : folders) {
             Path folder = Path.of(each);
@@ -89,7 +88,6 @@ class MakeSources {
                     text = "Long" + number + ".text()";
                 }
                 String name = folder.relativize(file).toString().replace('\\', '/');
-                names.add(name);
                 source.append("            case ")
                         .append(literal(name))
                         .append(" -> ")
@@ -99,8 +97,6 @@ class MakeSources {
         }
         source.append("            default -> throw new IllegalArgumentException(\"there is no text \" + file);\n")
                 .append("        };\n    }\n")
-                .append("\n    /** The paths of all files. */\n    public static java.util.List<String> names() {\n")
-                .append("        return " + literal(String.join("\n", names)) + ".lines().toList();\n    }\n")
                 .append(lists)
                 .append("}\n");
         write(target, source);

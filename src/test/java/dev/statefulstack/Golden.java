@@ -61,6 +61,11 @@ public final class Golden {
                 .replace(Labels.DESCRIPTION, "example.com/note");
     }
 
+    /** Returns manifests without their records of calls, to compare what different calls generate. */
+    public static String withoutCalls(String yaml) {
+        return yaml.replaceAll("(?m)^ {4}" + Labels.CALLS + ": .*\n(?: {6}.*\n)*+", "");
+    }
+
     /** The approved text of a case. */
     public static String read(String system, String name) throws IOException {
         return Files.readString(ROOT.resolve(system).resolve(name + APPROVED));

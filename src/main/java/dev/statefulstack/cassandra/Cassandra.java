@@ -22,7 +22,6 @@ public final class Cassandra {
     }
 
     public static final SystemSpec SPEC = SystemSpec.of("cassandra")
-            .content(CassandraContent::read)
             .titles("Cassandra")
             .releases(CassandraImage.RELEASES)
             .data(CassandraImage.DATA, "data_file_directories", "cassandra.storagedir")

@@ -17,12 +17,15 @@ final class CassandraOptions {
     /** Unset if automated repair is off. */
     static final Option<String> REPAIR_INTERVAL = Option.of("repairInterval");
 
+    /** Only for the record of calls, which cannot show that the interval is missing. */
+    static final Option<Boolean> WITHOUT_REPAIRS = Option.of("withoutRepairs");
+
     static final Option<List<String>> EXTERNAL_SEEDS = Option.holding("externalSeeds", "seeds", seeds -> seeds);
 
     static final Option<String> DATA_CENTER_NAME = Option.of("dataCenter");
 
     /** The racks of the only datacenter. */
-    static final Option<Rack> RACKS = Option.of("rack");
+    static final Option<Rack> RACKS = Option.of("rack", Option.Order.MATTERS);
 
     /** Racks that were added to it after the cluster was bootstrapped. */
     static final Option<Rack> LATER_RACKS = Option.of("laterRack");

@@ -222,12 +222,12 @@ public final class CassandraStack extends ServerBase<CassandraStack>
      * @param interval such as {@code 5d} or {@code 36h}
      */
     public CassandraStack repairInterval(String interval) {
-        return set(CassandraOptions.REPAIR_INTERVAL, interval);
+        return unset(CassandraOptions.WITHOUT_REPAIRS).set(CassandraOptions.REPAIR_INTERVAL, interval);
     }
 
     /** Disables automated repair. Use it if you schedule {@code nodetool repair} or Reaper yourself. */
     public CassandraStack withoutRepairs() {
-        return unset(CassandraOptions.REPAIR_INTERVAL);
+        return unset(CassandraOptions.REPAIR_INTERVAL).record(CassandraOptions.WITHOUT_REPAIRS, true);
     }
 
     /**

@@ -1,14 +1,17 @@
 package dev.statefulstack.change;
 
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.manifest.CallRecord;
 import dev.statefulstack.internal.model.manifest.Description;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.stack.Labels;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/** Keeps the {@link Description} out of the verdicts. It follows from the rest of a change, and only needs to be applied. */
+/** Keeps the {@link Description} and the {@link CallRecord} out of the verdicts. They follow from the rest of a change, and only need to be applied. */
 final class DescriptionChange {
     private static final Rule UNREADABLE = Rule.error(
             "description-unreadable",
@@ -18,14 +21,26 @@ final class DescriptionChange {
     private DescriptionChange() {}
 
     static boolean differs(Document before, Document after) {
-        return !Description.textIn(before.root()).equals(Description.textIn(after.root()));
+        return !differing(before, after).isEmpty();
     }
 
-    /** Returns the old object with the description of the new one. */
+    private static List<String> differing(Document before, Document after) {
+        return Stream.of(Labels.DESCRIPTION, Labels.CALLS)
+                .filter(key -> !annotation(before, key).equals(annotation(after, key)))
+                .toList();
+    }
+
+    private static String annotation(Document object, String key) {
+        return Nodes.text(object.root(), "metadata", "annotations", key);
+    }
+
+    /** Returns the old object with these annotations of the new one. */
     static Document aligned(Document before, Document after) {
-        return differs(before, after)
-                ? before.withAnnotation(Labels.DESCRIPTION, Description.textIn(after.root()))
-                : before;
+        Document aligned = before;
+        for (String key : differing(before, after)) {
+            aligned = aligned.withAnnotation(key, annotation(after, key));
+        }
+        return aligned;
     }
 
     /** Reports unreadable descriptions, and stacks in which nothing else changes. It reads the other verdicts, so it runs after their checks. */
@@ -40,7 +55,8 @@ final class DescriptionChange {
                         Effect.NOTHING,
                         CommonRules.METADATA,
                         pair.spot("metadata"),
-                        "annotations." + Labels.DESCRIPTION + " changes on the objects of " + after.stackId());
+                        "annotations." + differing(pair.before(), after).getFirst() + " changes on the objects of "
+                                + after.stackId());
             }
             if (!after.description().exists()
                     && !Description.textIn(after.root()).isEmpty()

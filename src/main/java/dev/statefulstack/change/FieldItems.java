@@ -55,6 +55,7 @@ final class FieldItems {
             Labels.VERSION,
             Labels.CONFIG_CHECKSUM,
             Labels.DESCRIPTION,
+            Labels.CALLS,
             Labels.BASE_NAME,
             Labels.SECURE,
             Labels.CONTENT,
@@ -67,14 +68,12 @@ final class FieldItems {
     private static final Pattern OPTIONS = Pattern.compile("-[-a-zA-Z].*|[\\w.]+=\\S* [\\w.]+=.*");
 
     private final Pair pair;
-    private final StackContent content;
     private final Redactor redactor;
     private final String mainContainer;
     private final List<SummaryItem> items = new ArrayList<>();
 
-    private FieldItems(Pair pair, StackContent content, Redactor redactor) {
+    private FieldItems(Pair pair, Redactor redactor) {
         this.pair = pair;
-        this.content = content;
         this.redactor = redactor;
         mainContainer = Workload.in(List.of(pair.document())).stream()
                 .map(workload -> "[" + Nodes.text(workload.mainContainer(), "name") + "]")
@@ -82,13 +81,17 @@ final class FieldItems {
                 .orElse("");
     }
 
-    static List<SummaryItem> of(Pair pair, StackContent content, Redactor redactor) {
-        FieldItems fields = new FieldItems(pair, content, redactor);
+    static List<SummaryItem> of(Pair pair, Redactor redactor) {
+        FieldItems fields = new FieldItems(pair, redactor);
         Comparison.of(Objects.requireNonNull(pair.before()), pair.document()).found().stream()
                 .flatMap(FieldItems::entries)
                 .filter(difference -> !fields.isNamedElsewhere(difference))
                 .forEach(fields::add);
         return fields.items;
+    }
+
+    static boolean isImage(SummaryItem field) {
+        return field.subject().matches("(container \\S+ )?image");
     }
 
     private static Stream<Difference> entries(Difference whole) {
@@ -123,7 +126,7 @@ final class FieldItems {
                 || ConfigChange.isOfName(pair, difference)
                 || (ObjectItems.isPolicyOfJobs(pair.document()) && difference.startsWith("spec", "podSelector"))
                 || (pair.document().isGenerated() && !Collections.disjoint(difference.path(), BOOKKEEPING))
-                || (difference.startsWith("data") && StackContent.holdsFiles(pair.document()))
+                || (difference.startsWith("data") && FileItems.holdsFiles(pair.document()))
                 || (pair.kind().equals("NetworkPolicy") && difference.segment(1).matches("ingress|egress"))
                 || (difference.path(0).matches(".*configMap(KeyRef)?\\.name")
                         && ConfigNames.withoutHash(Nodes.text(difference.before()))
@@ -177,8 +180,7 @@ final class FieldItems {
     }
 
     private void addVariable(String container, String name, Difference difference) {
-        String setting = content.settingOf(name);
-        String subject = container + (setting.isEmpty() ? "env " + name : setting);
+        String subject = container + "env " + name;
         int reference = difference.path().indexOf("secretKeyRef");
         if (reference >= 0 && difference.segment(reference + 1).matches("name|key")) {
             subject += difference.segment(reference + 1).equals("name") ? " from Secret" : " from key";
@@ -214,7 +216,7 @@ final class FieldItems {
     private void addWords(String subject, Difference difference, Function<Node, List<String>> words) {
         Map<String, List<String>> old = flags(difference.before(), difference, words);
         Map<String, List<String>> now = flags(difference.after(), difference, words);
-        for (String flag : ContentItems.union(now.keySet(), old.keySet())) {
+        for (String flag : Groups.union(now.keySet(), old.keySet())) {
             List<String> before = old.getOrDefault(flag, List.of());
             List<String> after = now.getOrDefault(flag, List.of());
             if (before.equals(after)) {
@@ -227,10 +229,9 @@ final class FieldItems {
                         before.isEmpty() ? null : "",
                         after.isEmpty() ? null : ""));
             } else {
-                String setting = content.settingOf(flag);
                 items.add(SummaryItem.value(
                         flag.isEmpty() ? Kind.FIELD : Kind.SETTING,
-                        flag.isEmpty() ? subject : setting.isEmpty() ? flag : setting,
+                        flag.isEmpty() ? subject : flag,
                         before.isEmpty() ? null : String.join(" ", before),
                         after.isEmpty() ? null : String.join(" ", after)));
             }

@@ -17,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -27,14 +28,18 @@ final class ObjectItems {
             Pattern.compile(".*requests\\.ephemeral-storage|container copy-\\S+ (resources\\..*|command)");
 
     private final StackVersion now;
+    private final Predicate<SummaryItem> isDerived;
     private final List<SummaryItem> items = new ArrayList<>();
 
-    private ObjectItems(StackVersion now) {
+    private ObjectItems(StackVersion now, Predicate<SummaryItem> isDerived) {
+        this.isDerived = isDerived;
         this.now = now;
     }
 
-    static List<SummaryItem> of(List<Pair> pairs, StackVersion old, StackVersion now, Redactor redactor) {
-        ObjectItems objects = new ObjectItems(now);
+    /** @param isDerived for the items of generated objects. No call explains a change of the others */
+    static List<SummaryItem> of(
+            List<Pair> pairs, StackVersion now, Predicate<SummaryItem> isDerived, Redactor redactor) {
+        ObjectItems objects = new ObjectItems(now, isDerived);
         Map<SummaryItem, List<Document>> fields = new LinkedHashMap<>();
         // A new policy may be the successor of one with another name.
         List<Document> removedPolicies = pairs.stream()
@@ -44,7 +49,7 @@ final class ObjectItems {
         for (Pair pair : pairs) {
             objects.addObject(pair);
             if (pair.isKept()) {
-                FieldItems.of(pair, now.content(), redactor).stream()
+                FieldItems.of(pair, redactor).stream()
                         .distinct()
                         .forEach(item -> Groups.add(fields, item, pair.document()));
             }
@@ -53,14 +58,6 @@ final class ObjectItems {
             }
         }
         fields.forEach(objects::addField);
-        Map<String, String> before = old.servers();
-        Map<String, String> after = now.servers();
-        for (String server : ContentItems.union(after.keySet(), before.keySet())) {
-            if (before.containsKey(server) != after.containsKey(server)) {
-                objects.items.add(
-                        SummaryItem.thing(Kind.FEATURE, "connection " + server, before.get(server), after.get(server)));
-            }
-        }
         return objects.items;
     }
 
@@ -74,12 +71,14 @@ final class ObjectItems {
                 case "Certificate" -> "issuer " + Nodes.text(object.root(), "spec", "issuerRef", "name");
                 default -> "";
             };
-            boolean isHelper = StackContent.holdsFiles(object) || reconciles(object) || isPolicyOfJobs(object);
-            items.add(SummaryItem.thing(
-                    isHelper ? Kind.HELPER : StackVersion.runsPods(object) ? Kind.FEATURE : Kind.OBJECT,
-                    subject,
-                    pair.before() == null ? null : detail,
-                    pair.after() == null ? null : detail));
+            boolean isHelper = FileItems.holdsFiles(object) || reconciles(object) || isPolicyOfJobs(object);
+            add(
+                    List.of(object),
+                    SummaryItem.thing(
+                            isHelper ? Kind.HELPER : StackVersion.runsPods(object) ? Kind.FEATURE : Kind.OBJECT,
+                            subject,
+                            pair.before() == null ? null : detail,
+                            pair.after() == null ? null : detail));
         } else if (pair.kind().equals("Job") && pair.isRenamed()) {
             // The user's own Job, such as a migration, is news. The library's Jobs only make the other items true.
             items.add(SummaryItem.of(Kind.RERUN, subject, "reruns " + subject).derivedIf(now.isBuiltIn()));
@@ -105,7 +104,7 @@ final class ObjectItems {
             Set<String> before = new LinkedHashSet<>();
             predecessors.forEach(policy -> before.addAll(PolicyChange.traffic(policy, direction)));
             Set<String> after = PolicyChange.traffic(pair.document(), direction);
-            for (String traffic : ContentItems.union(after, before)) {
+            for (String traffic : Groups.union(after, before)) {
                 boolean isNew = after.contains(traffic);
                 if (isNew != before.contains(traffic) && (isNew || pair.isKept())) {
                     String words = traffic.replaceFirst("pods \\.{3}/instance=([^, ]+),\\.{3}/name=\\1(?= |$)", "$1");
@@ -126,7 +125,8 @@ final class ObjectItems {
         List<String> members =
                 objects.stream().filter(now::isMember).map(Document::name).toList();
         if (!members.isEmpty()) {
-            items.add(
+            add(
+                    objects,
                     members.size() == now.workloads()
                             ? item
                             : item.worded(item.text() + " in " + String.join(", ", members)));
@@ -139,8 +139,14 @@ final class ObjectItems {
                         || item.subject()
                                 .matches("(container \\S+ )?(mount|volume|command|args|pod annotation " + Labels.PREFIX
                                         + ").*"));
-        items.add(item.as(isWiring ? Kind.HELPER : item.kind())
-                .worded(item.text() + " in " + first.kind() + " " + Reruns.baseName(first)
-                        + (objects.size() > 1 ? " and " + Counts.of(objects.size() - 1, "other object") : "")));
+        add(
+                objects,
+                item.as(isWiring ? Kind.HELPER : item.kind())
+                        .worded(item.text() + " in " + first.kind() + " " + Reruns.baseName(first)
+                                + (objects.size() > 1 ? " and " + Counts.of(objects.size() - 1, "other object") : "")));
+    }
+
+    private void add(List<Document> objects, SummaryItem item) {
+        items.add(item.derivedIf(objects.stream().allMatch(Document::isGenerated) && isDerived.test(item)));
     }
 }

@@ -9,12 +9,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Compares the facts by which a person knows a stack: its members, sizes, version and features. */
 final class ShapeItems {
     private ShapeItems() {}
 
-    static List<SummaryItem> of(StackVersion old, StackVersion now) {
+    /** @param hasCalls whether calls name the features */
+    static List<SummaryItem> of(StackVersion old, StackVersion now, boolean hasCalls) {
         List<SummaryItem> items = new ArrayList<>();
         if (!old.isGenerated() && now.isGenerated()) {
             items.add(SummaryItem.of(Kind.STACK, "takeover", "takes over the running servers"));
@@ -29,8 +31,69 @@ final class ShapeItems {
         }
         addSizes(old, now, items);
         addVersion(old, now, items);
-        addFeatures(old, now, items);
+        addFeatures(old, now, hasCalls, items);
         return items;
+    }
+
+    /** Returns whether an item of the shape says all that a field or a call says. */
+    static boolean covers(SummaryItem shape, SummaryItem item) {
+        return switch (item.kind()) {
+            case FIELD -> coversField(shape, item);
+            case CALL -> coversCall(shape, item);
+            default -> false;
+        };
+    }
+
+    private static boolean coversField(SummaryItem shape, SummaryItem field) {
+        String after = Objects.toString(field.after(), "none");
+        if (shape.kind() == Kind.VERSION) {
+            // Another registry or repository is news.
+            return FieldItems.isImage(field)
+                    && after.contains(String.valueOf(shape.after()))
+                    && directory(after).equals(directory(String.valueOf(field.before())));
+        }
+        String fields = switch (shape.subject()) {
+            case "members" -> "replicas";
+            case "memory" -> "resources\\.\\w+\\.memory";
+            case "CPU" -> "resources\\.requests\\.cpu";
+            case "storage" -> "volumeClaimTemplates.*\\.storage";
+            case "StorageClass" -> "volumeClaimTemplates.*\\.storageClassName";
+            default -> "";
+        };
+        return field.subject().matches(fields)
+                && (shape.kind() == Kind.STACK
+                        || shape.text().contains("autoscaled")
+                        || after.equals(shape.after())
+                        || fields.startsWith("volume"));
+    }
+
+    private static String directory(String image) {
+        return image.substring(0, image.lastIndexOf('/') + 1);
+    }
+
+    private static boolean coversCall(SummaryItem shape, SummaryItem call) {
+        String text = call.subject();
+        if (shape.kind() == Kind.VERSION) {
+            // The field shows what else changes in the image's name.
+            return text.startsWith(".image(") && !text.contains(", ");
+        }
+        return switch (shape.subject()) {
+            case "security" -> text.startsWith(".secure(");
+            case "members" ->
+                shape.kind() == Kind.STACK ? text.equals(".stopped()") : sets("replicas", "", shape, call);
+            case "memory", "storage" -> sets(shape.subject(), "\"", shape, call);
+            case "CPU" -> sets("cpu", "\"", shape, call);
+            default -> false;
+        };
+    }
+
+    /** Returns whether the call has one argument, with the values of the shape. */
+    private static boolean sets(String method, String quote, SummaryItem shape, SummaryItem call) {
+        String before = quote + shape.before() + quote;
+        String after = quote + shape.after() + quote;
+        String argument = call.before() == null ? after : call.after() == null ? before : "...";
+        return call.subject().equals("." + method + "(" + argument + ")")
+                && (!argument.equals("...") || (before.equals(call.before()) && after.equals(call.after())));
     }
 
     private static String count(StackVersion stack) {
@@ -68,7 +131,7 @@ final class ShapeItems {
         }
     }
 
-    private static void addFeatures(StackVersion old, StackVersion now, List<SummaryItem> items) {
+    private static void addFeatures(StackVersion old, StackVersion now, boolean hasCalls, List<SummaryItem> items) {
         String from = old.externalAddress();
         String to = now.externalAddress();
         if (!from.equals(to)) {
@@ -86,10 +149,14 @@ final class ShapeItems {
             had.remove("TLS");
             has.remove("TLS");
         }
-        for (String feature : ContentItems.union(has, had)) {
+        for (String feature : Groups.union(has, had)) {
             if (had.contains(feature) != has.contains(feature)) {
                 items.add(SummaryItem.thing(
-                        Kind.FEATURE, feature, had.contains(feature) ? "" : null, has.contains(feature) ? "" : null));
+                                Kind.FEATURE,
+                                feature,
+                                had.contains(feature) ? "" : null,
+                                has.contains(feature) ? "" : null)
+                        .derivedIf(hasCalls));
             }
         }
     }

@@ -3,44 +3,36 @@ package dev.statefulstack.change;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.model.credential.SecretNeeds;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
+import dev.statefulstack.internal.model.manifest.CallRecord;
 import dev.statefulstack.internal.model.manifest.Claims;
 import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.ExternalPods;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.model.stack.BackupPaths;
 import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.internal.model.stack.SecureState;
-import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.tree.Node;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The objects of one stack in one version of the manifests, and the facts by which a person knows it. */
 final class StackVersion {
-    private static final Pattern ADDRESS = Pattern.compile("(\\w+)_ADDRESS");
-
     private final List<Document> documents;
     private final List<SystemComparison> systems;
 
     /** The StatefulSets; without any, the Deployments and DaemonSets. Exporters and proxies are no members. */
     private final List<Workload> members;
 
-    private final StackContent content;
     private final boolean isBuiltIn;
 
     StackVersion(List<Document> documents, List<SystemComparison> systems) {
@@ -53,16 +45,7 @@ final class StackVersion {
                         .filter(each -> each.isStatefulSet() && !isExporter(each))
                         .toList()
                 : all;
-        content = new StackContent(documents);
-        Optional<Consumer<StackContent>> reader = members.stream()
-                .flatMap(member -> systems.stream().flatMap(system -> system.contentReader(member).stream()))
-                .findFirst();
-        isBuiltIn = reader.isPresent();
-        if (reader.isPresent()) {
-            // The system comes first, because one of its files may have the name of a shared one.
-            reader.get().accept(content);
-            SharedContent.read(content);
-        }
+        isBuiltIn = members.stream().anyMatch(member -> systems.stream().anyMatch(system -> system.isBuiltIn(member)));
     }
 
     private static boolean isExporter(Workload set) {
@@ -73,8 +56,23 @@ final class StackVersion {
         return List.of("StatefulSet", "Deployment", "DaemonSet").contains(document.kind());
     }
 
-    StackContent content() {
-        return content;
+    List<Document> documents() {
+        return documents;
+    }
+
+    /** Returns null if no object has a record that this version can read. */
+    @Nullable
+    CallRecord calls() {
+        return documents.stream()
+                .filter(Document::isGenerated)
+                .map(each -> CallRecord.parse(CallRecord.textIn(each)))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+    }
+
+    boolean hasOverlay() {
+        return documents.stream().anyMatch(each -> each.kustomized() != null);
     }
 
     /** Returns whether the stack of a known system has generated it, so that its programs and Jobs are the library's. */
@@ -92,25 +90,6 @@ final class StackVersion {
 
     int workloads() {
         return members.size();
-    }
-
-    /** Returns the addresses of the servers that it uses, by the prefix of their variables. */
-    Map<String, String> servers() {
-        Map<String, String> env = new HashMap<>();
-        for (Workload workload :
-                Workload.in(documents.stream().filter(Document::isGenerated).toList())) {
-            Nodes.maps(workload.mainContainer(), "env")
-                    .forEach(variable -> env.put(Nodes.text(variable, "name"), Nodes.text(variable, "value")));
-        }
-        documents.stream().filter(ExternalPods::areIn).forEach(each -> env.putAll(Nodes.strings(each.root(), "data")));
-        Map<String, String> servers = new TreeMap<>();
-        env.forEach((name, value) -> {
-            Matcher address = ADDRESS.matcher(name);
-            if (address.matches() && env.containsKey(address.group(1) + "_PROTOCOL")) {
-                servers.put(address.group(1), Redactor.text(value));
-            }
-        });
-        return servers;
     }
 
     boolean exists() {
@@ -190,22 +169,10 @@ final class StackVersion {
         if (!BackupJobs.cronJobs(documents, BackupPaths.BACKUP).isEmpty()) {
             features.add("backups");
         }
-        if (isGenerated() && restores()) {
-            features.add("restore from a backup");
-        }
         if (documents.stream().anyMatch(document -> document.kind().matches("(Service|Pod)Monitor"))) {
             features.add("monitoring");
         }
         return features;
-    }
-
-    /** Some systems restore before a server starts, and others in a Job. */
-    private boolean restores() {
-        return content.entries().keySet().stream()
-                        .anyMatch(entry -> entry.owner().equals(BackupPaths.RESTORE))
-                || Workload.in(documents).stream()
-                        .anyMatch(each -> Nodes.named(each.initContainers(), BackupPaths.RESTORE) != null
-                                || BackupJobs.purpose(each).equals(BackupPaths.RESTORE));
     }
 
     /** The address for clients outside the cluster; empty for none. */

@@ -5,6 +5,7 @@ import dev.statefulstack.internal.analysis.report.StackLine;
 import dev.statefulstack.internal.analysis.report.StackLine.Verb;
 import dev.statefulstack.internal.analysis.report.SummaryItem;
 import dev.statefulstack.internal.analysis.report.SummaryItem.Kind;
+import dev.statefulstack.internal.model.manifest.CallRecord;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.ExternalPods;
 import dev.statefulstack.internal.model.manifest.Groups;
@@ -17,12 +18,15 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,13 +34,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * The user's change, with which every format of {@code plan} opens. It has no secret values.
  *
- * <p>Each stack is compared by its {@linkplain ShapeItems shape}, its {@linkplain ContentItems declarations} and its
- * {@linkplain ObjectItems objects}. {@link Consequences} then marks what follows from something else.
+ * <p>Each stack is compared by its {@linkplain ShapeItems shape} and its recorded {@linkplain CallItems calls}, and by the fields of its
+ * {@linkplain ObjectItems objects} and {@linkplain FileItems files}. Where changed calls explain the fields, only the details list those.
  *
  * @param stacks those that change, in the order of the manifests
  * @param newImages the images that no old object has, sorted
  */
 record Summary(List<StackLine> stacks, List<String> newImages) {
+    private static final Pattern PRIVILEGE =
+            Pattern.compile("securityContext|host(Path|Network|PID|IPC)|[sS]erviceAccount");
+
+    private static final Pattern WIRING = Pattern.compile(
+            "(adds |removes )?(container copy-|(container \\S+ )?(mount|command) |volume \\S+ \\((configMap|emptyDir))");
+
     static Summary of(List<Pair> pairs, List<Verdict> verdicts, List<SystemComparison> systems, Redactor redactor) {
         Set<String> workloads = pairs.stream()
                 .map(Pair::document)
@@ -107,14 +117,12 @@ record Summary(List<StackLine> stacks, List<String> newImages) {
         String outcome = "";
         if (now.exists() && verdicts.stream().anyMatch(verdict -> verdict.rule().equals(ClusterState.ADOPTS))) {
             items.add(facts(now.facts().stream()));
+            items.addAll(allCalls(now));
             outcome = "adopts its running pods, and may restart them";
         } else if (!old.exists() && now.exists()) {
             verb = Verb.ADD;
             items.add(facts(now.facts().stream()));
-            ContentItems.of(old.content(), now.content(), redactor).stream()
-                    .filter(item -> item.kind() == Kind.DECLARATION || item.kind() == Kind.GRANT)
-                    .sorted(Comparator.comparing(SummaryItem::kind))
-                    .forEach(items::add);
+            items.addAll(allCalls(now));
         } else if (old.exists() && !now.exists()) {
             verb = Verb.REMOVE;
             items.add(facts(old.facts().stream().limit(2)));
@@ -124,6 +132,7 @@ record Summary(List<StackLine> stacks, List<String> newImages) {
             items.add(facts(pairs.stream()
                     .map(pair -> ExternalPods.areIn(pair.document()) ? "external application" : pair.kind())
                     .distinct()));
+            items.addAll(allCalls(now));
         } else {
             items.addAll(differences(pairs, old, now, verdicts, redactor));
             if (old.pods() > 0 && now.pods() == 0) {
@@ -145,15 +154,50 @@ record Summary(List<StackLine> stacks, List<String> newImages) {
         return SummaryItem.of(Kind.STACK, "stack", facts.collect(Collectors.joining(", ")));
     }
 
+    /** Lists the calls of a stack that is new to statefulstack. Its facts have the size, and the new images follow the lines. */
+    private static List<SummaryItem> allCalls(StackVersion now) {
+        return CallItems.of(CallRecord.EMPTY, Objects.requireNonNullElse(now.calls(), CallRecord.EMPTY)).stream()
+                .filter(call -> !now.exists() || !call.subject().matches("\\.(replicas|image)\\([^,]*"))
+                .map(call -> call.worded(call.text().replaceFirst("^adds ", "")))
+                .sorted(Comparator.comparing(SummaryItem::kind))
+                .toList();
+    }
+
     private static List<SummaryItem> differences(
             List<Pair> pairs, StackVersion old, StackVersion now, List<Verdict> verdicts, Redactor redactor) {
-        List<SummaryItem> all = new ArrayList<>(now.exists() ? ShapeItems.of(old, now) : List.of());
-        if (LibraryUpgrade.isIn(pairs)) {
+        CallRecord before = old.calls();
+        CallRecord after = now.calls();
+        boolean isTakeover = !old.isGenerated() && now.isGenerated();
+        boolean isUpgrade = !isTakeover && before == null && pairs.stream().anyMatch(Summary::getsFirstRecord);
+        List<SummaryItem> calls = isTakeover ? allCalls(now) : List.of();
+        boolean isExplained = isTakeover;
+        if (before != null && after != null) {
+            calls = CallItems.of(before, after);
+            isExplained = !calls.isEmpty()
+                    && before.isComplete()
+                    && after.isComplete()
+                    && calls.stream().noneMatch(CallItems::hasDigest)
+                    && !old.hasOverlay()
+                    && !now.hasOverlay();
+        }
+        Predicate<SummaryItem> isDerived = isExplained
+                ? Summary::followsFromCalls
+                : item -> isUpgrade && now.isBuiltIn() && followsFromUpgrade(item);
+
+        List<SummaryItem> shape = now.exists() ? ShapeItems.of(old, now, !calls.isEmpty()) : List.of();
+        Set<SummaryItem> all = new LinkedHashSet<>(calls);
+        if (isUpgrade) {
             all.add(SummaryItem.of(Kind.LIBRARY, "statefulstack upgrade"));
         }
-        all.addAll(ContentItems.of(old.content(), now.content(), redactor));
-        all.addAll(ObjectItems.of(pairs, old, now, redactor));
-        List<SummaryItem> items = Consequences.marked(all, old, now);
+        FileItems.of(old, now, redactor).forEach(item -> all.add(item.derivedIf(isDerived.test(item))));
+        all.addAll(ObjectItems.of(pairs, now, isDerived, redactor));
+        all.removeIf(item -> shape.stream().anyMatch(fact -> ShapeItems.covers(fact, item)));
+        all.addAll(shape);
+        List<SummaryItem> items = new ArrayList<>(all);
+        items.sort(Comparator.comparing(SummaryItem::kind));
+        if (items.stream().anyMatch(item -> !item.isDerived() && item.kind() != Kind.HELPER)) {
+            items.replaceAll(item -> item.derivedIf(item.kind() == Kind.HELPER));
+        }
         if (items.stream().allMatch(SummaryItem::isDerived)) {
             // No field differs, as in a Kubernetes upgrade, or none that has a name here.
             Reruns reruns = new Reruns(verdicts);
@@ -175,6 +219,35 @@ record Summary(List<StackLine> stacks, List<String> newImages) {
                     .forEach(items::add);
         }
         return items;
+    }
+
+    /** Manifests have no version of the library, because it would change every file. But 0.3.0 recorded no calls. */
+    private static boolean getsFirstRecord(Pair pair) {
+        return pair.before() != null
+                && pair.after() != null
+                && pair.before().isGenerated()
+                && CallRecord.textIn(pair.before()).isEmpty()
+                && !CallRecord.textIn(pair.after()).isEmpty();
+    }
+
+    /** The library's programs, and how pods get and start them. New defaults stay visible, because they look like the user's changes. */
+    private static boolean followsFromUpgrade(SummaryItem item) {
+        return item.kind() == Kind.PROGRAM
+                || (item.kind() == Kind.FIELD && WIRING.matcher(item.text()).lookingAt());
+    }
+
+    /** Images, privileges, network access, workloads and removed objects are worth reading whatever causes them. */
+    private static boolean followsFromCalls(SummaryItem item) {
+        return switch (item.kind()) {
+            case SETTING, PROGRAM, HELPER -> true;
+            case OBJECT -> item.after() != null;
+            case FIELD ->
+                !FieldItems.isImage(item)
+                        && !PRIVILEGE
+                                .matcher(item.subject() + " " + item.after())
+                                .find();
+            default -> false;
+        };
     }
 
     private static String restarts(List<Verdict> verdicts) {

@@ -8,8 +8,6 @@ import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.text.values.Version;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -65,9 +63,9 @@ public interface SystemComparison extends CredentialSource {
         return null;
     }
 
-    /** Returns what reads the declarations of the workload's stack; empty unless a system's stack has generated it. */
-    default Optional<Consumer<StackContent>> contentReader(Workload workload) {
-        return Optional.empty();
+    /** Whether the system's own stack has generated the workload. */
+    default boolean isBuiltIn(Workload workload) {
+        return false;
     }
 
     /** The version of the StatefulSet's servers; null if it is unknown, or not of this system. */

@@ -12,11 +12,14 @@ import java.util.TreeMap;
 
 /** The options of {@link KafkaConnectStack}. */
 final class ConnectOptions {
-    static final Option<Connector> CONNECTOR = Option.of("connector");
-    static final Option<Connector> CONNECTOR_CONFIG = Option.of("connectorConfig");
+    static final Option<Connector> CONNECTOR =
+            Option.<Connector>of("connector").recordedAs(call -> call.get().calls("connector"));
+    static final Option<Connector> CONNECTOR_CONFIG = Option.<Connector>of("connectorConfig", Option.Order.LAST_WINS)
+            .recordedAs(call -> call.get().calls("connectorConfig"));
 
     /** The name of the source, and the settings of its clients. */
-    static final Option<Connector> OUTSIDE_MIRROR = Option.of("mirrors");
+    static final Option<Connector> OUTSIDE_MIRROR =
+            Option.<Connector>of("mirrors").recordedAs(call -> call.get().calls("mirrors"));
 
     static final Option<Plugin> PLUGIN = Option.of("plugin");
     static final Option<String> SECRET_FILES = Option.of("secretFiles");

@@ -1,5 +1,6 @@
 package dev.statefulstack.connect;
 
+import dev.statefulstack.stack.CallText;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -105,5 +106,12 @@ record Connector(String name, Map<String, String> settings) {
             all.add(new Connector(declared.name, defaults).with(own).with(KIND, "connector"));
         }
         return all;
+    }
+
+    /** Returns a line for each setting, for the stack's record of calls. */
+    List<String> calls(String method) {
+        return settings.entrySet().stream()
+                .map(setting -> CallText.ofSetting(method, name, setting.getKey(), setting.getValue()))
+                .toList();
     }
 }

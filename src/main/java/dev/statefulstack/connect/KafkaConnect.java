@@ -19,7 +19,6 @@ public final class KafkaConnect {
     private static final String NO_IMAGE = "no image of its own";
 
     public static final SystemSpec SPEC = SystemSpec.of(Kafka.CONNECT, NO_IMAGE)
-            .content(ConnectContent::read)
             .titles("Kafka Connect")
             .administration(new ConnectAdministration())
             .healthChecks(

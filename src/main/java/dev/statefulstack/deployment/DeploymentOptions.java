@@ -5,7 +5,7 @@ import dev.statefulstack.stack.Option;
 /** The options that headless Deployments have in addition to those of {@code ProcessBase}. */
 final class DeploymentOptions {
     static final Option<Integer> DRAIN = Option.of("drain");
-    static final Option<Boolean> CLIENT_SERVICE = Option.of("clientService");
+    static final Option<Boolean> CLIENT_SERVICE = Option.of("withoutClientService");
 
     private DeploymentOptions() {}
 }

@@ -26,7 +26,6 @@ public final class Elasticsearch {
     }
 
     public static final SystemSpec SPEC = SystemSpec.of("elasticsearch")
-            .content(ElasticsearchContent::read)
             .titles("Elasticsearch")
             .releases(ElasticsearchImage.RELEASES)
             .ports(9200)

@@ -66,7 +66,6 @@ public final class Etcd {
     private static final String STATUS_ROW = "(?m)^\\| *http[^|]*\\|[^|]*\\|";
 
     public static final SystemSpec SPEC = SystemSpec.of("etcd")
-            .content(EtcdContent::read)
             .titles("etcd")
             // etcd-io/website op-guide/runtime-configuration, downgrades/downgrade_3_6.
             .scaleUp(Etcd::grow)

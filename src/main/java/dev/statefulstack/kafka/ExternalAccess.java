@@ -2,7 +2,10 @@ package dev.statefulstack.kafka;
 
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.internal.model.stack.ServiceModel;
+import dev.statefulstack.stack.CallText;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -179,6 +182,22 @@ public final class ExternalAccess {
 
     Map<String, String> annotations() {
         return annotations;
+    }
+
+    /** Returns the lines for the stack's record of calls. */
+    List<String> calls() {
+        List<String> links = new ArrayList<>();
+        annotations.forEach((key, value) -> links.add(CallText.ofSetting("annotation", key, value)));
+        if (keepsClientAddress) {
+            links.add(CallText.of("keepClientAddress"));
+        }
+        if (className != null) {
+            links.add(CallText.of("loadBalancerClass", className));
+        }
+        String factory = gateway != null
+                ? CallText.of("gateway", host, gateway.namespace(), gateway.name(), gateway.port())
+                : firstPort != null ? CallText.of("nodePorts", host, firstPort) : CallText.of("loadBalancers", host);
+        return CallText.ofChain("external", "ExternalAccess." + factory, links);
     }
 
     /** The Java expression that built this object, for findings. */

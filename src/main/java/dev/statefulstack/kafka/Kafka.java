@@ -43,7 +43,6 @@ public final class Kafka {
     public static final String DNS_CACHE = "-Dsun.net.inetaddr.ttl=1";
 
     public static final SystemSpec SPEC = SystemSpec.of("kafka", "kafka", "kafka-native", "cp-kafka")
-            .content(KafkaContent::read)
             .titles("Kafka")
             .releases(KafkaImage.RELEASES)
             // Brokers do not vote: only the nodes in the voter list do.

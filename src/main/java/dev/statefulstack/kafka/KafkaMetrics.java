@@ -6,7 +6,10 @@ import static dev.statefulstack.kafka.ExternalAccess.textOf;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.monitoring.JmxAgent;
 import dev.statefulstack.plan.Port;
+import dev.statefulstack.stack.CallText;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -168,6 +171,24 @@ public final class KafkaMetrics {
     @Nullable
     Map<String, String> monitorLabels() {
         return monitorLabels;
+    }
+
+    /** Returns the lines for the stack's record of calls. */
+    List<String> calls() {
+        List<String> links = new ArrayList<>();
+        if (port != DEFAULT_PORT) {
+            links.add(CallText.of("port", port));
+        }
+        if (rules != null) {
+            links.add(CallText.of("rules", CallText.content(rules)));
+        }
+        scrapers.forEach(namespace -> links.add(CallText.of("scrapedFrom", namespace)));
+        if (monitorLabels != null) {
+            links.add(CallText.of("serviceMonitor"));
+            monitorLabels.forEach((key, value) -> links.add(CallText.ofSetting("serviceMonitor", key, value)));
+        }
+        String factory = image == null ? CallText.of("agentOfServerImage", agent) : CallText.of("agent", image, agent);
+        return CallText.ofChain("metrics", "KafkaMetrics." + factory, links);
     }
 
     /** The Java expression that built this object, for findings. */

@@ -32,19 +32,21 @@ final class KafkaOptions {
 
     static final Option<Integer> CONTROLLERS = Option.of("dedicatedControllers");
     static final Option<Integer> MORE_BROKERS = Option.of("moreBrokers");
-    static final Option<ExternalAccess> EXTERNAL = Option.holding(
-            "external", "annotations", access -> access.annotations().keySet());
+    static final Option<ExternalAccess> EXTERNAL = Option.<ExternalAccess>holding(
+                    "external", "annotations", access -> access.annotations().keySet())
+            .recordedAs(call -> call.get().calls());
     static final Option<Integer> EXTERNAL_PORT = Option.of("externalPort");
     static final Option<Boolean> EXTERNAL_CERTIFICATES = Option.of("externalCertificateLogins");
     static final Option<Integer> MORE_NODE_PORT = Option.of("moreBrokersNodePort");
     static final Option<Boolean> RACKS = Option.of("racksFromZones");
     // A class, because linking a lambda would load KafkaMetrics for stacks that have no metrics.
-    static final Option<KafkaMetrics> METRICS = Option.holding("metrics", "settings", new Function<>() {
-        @Override
-        public Collection<String> apply(KafkaMetrics metrics) {
-            return namesOf(metrics);
-        }
-    });
+    static final Option<KafkaMetrics> METRICS = Option.<KafkaMetrics>holding("metrics", "settings", new Function<>() {
+                @Override
+                public Collection<String> apply(KafkaMetrics metrics) {
+                    return namesOf(metrics);
+                }
+            })
+            .recordedAs(call -> call.get().calls());
     static final Option<Size> CONTROLLER_SIZE = Option.of("controllerSize");
     static final Option<NodeConstraints> CONTROLLER_NODES = Option.of("controllerNodes");
     static final Option<String> CONTROLLER_STORAGE_CLASS = Option.of("controllerStorageClass");
@@ -64,8 +66,8 @@ final class KafkaOptions {
     static final Option<Integer> MIN_IN_SYNC = Option.of("minInSyncReplicas");
     static final Option<String> JDK_IMAGE = Option.of("jdkImage");
     static final Option<Topic> TOPIC = Option.of("topic");
-    static final Option<TopicConfig> TOPIC_CONFIG = Option.of("topicConfig");
-    static final Option<Quota> QUOTA = Option.of("userQuota");
+    static final Option<TopicConfig> TOPIC_CONFIG = Option.of("topicConfig", Option.Order.LAST_WINS);
+    static final Option<Quota> QUOTA = Option.of("userQuota", Option.Order.LAST_WINS);
     static final Option<Quota> CLIENT_QUOTA = QUOTA.called("clientQuota");
 
     /** Set in a development environment: topics lose what needs several brokers or a large volume. */

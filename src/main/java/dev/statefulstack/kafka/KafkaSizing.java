@@ -55,12 +55,6 @@ record KafkaSizing(Settings settings) implements Sizing {
         return resident().bytes() / 2 / connectionBytes();
     }
 
-    /** Returns the limits that a broker with the default heap gets, without and with TLS. */
-    static List<String> defaultConnections(long memory) {
-        return List.of(
-                Long.toString(memory / 4 / PLAIN_CONNECTION_BYTES), Long.toString(memory / 4 / TLS_CONNECTION_BYTES));
-    }
-
     private long connectionBytes() {
         for (Listener listener : Listener.all(settings)) {
             if (listener.port().role() != Port.Role.PEER && listener.security().secret() != null) {

@@ -1,6 +1,7 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.stack.CallText;
 import dev.statefulstack.stack.Option;
 import java.util.List;
 import java.util.regex.PatternSyntaxException;
@@ -8,7 +9,9 @@ import java.util.regex.PatternSyntaxException;
 /** The ACLs of a login that mirrors topics. It must see topics and groups that nobody has declared, so no grant covers them. */
 @Internal
 public record MirrorAccess(String login, boolean isTarget) {
-    public static final Option<MirrorAccess> OPTION = Option.of("mirrors");
+    public static final Option<MirrorAccess> OPTION = Option.<MirrorAccess>of("mirrors")
+            .recordedAs(call ->
+                    List.of(CallText.of(call.get().isTarget ? "mirrorTargetOf" : "mirrorSourceOf", call.get().login)));
 
     /** The topic that no mirror may copy: the target's Job would take the source's users and ACLs for its own. */
     public static final String LEDGER = KafkaState.LEDGER;

@@ -59,7 +59,7 @@ public final class Backup {
     }
 
     private static Backup to(BackupStore store) {
-        BackupSchedule daily = new BackupSchedule(Period.DAY, 2, Period.DAY);
+        BackupSchedule daily = new BackupSchedule(Period.DAY, BackupSchedule.DEFAULT_HOUR, Period.DAY);
         return new Backup(new BackupSettings(store, daily, new BackupRetention(null, null), false));
     }
 

@@ -220,11 +220,23 @@ public final class Peers implements Env.Source {
     /** Returns the factory call that created this value, such as {@code Peers.first(2, "{host}")}. */
     @Override
     public String toString() {
-        String quoted = item == null ? "null" : '"' + item + '"';
+        return factory()
+                + ("".equals(frame.prefix) ? "" : ".prefix(" + quoted(frame.prefix) + ")")
+                + (",".equals(frame.separator) ? "" : ".separatedBy(" + quoted(frame.separator) + ")")
+                + ("".equals(frame.suffix) ? "" : ".suffix(" + quoted(frame.suffix) + ")")
+                + (frame.idBase == 0 ? "" : ".idBase(" + frame.idBase + ")");
+    }
+
+    private static String quoted(@Nullable String text) {
+        return text == null ? "null" : '"' + text + '"';
+    }
+
+    private String factory() {
+        String quoted = quoted(item);
         return switch (members) {
             case ALL -> "Peers.all(" + quoted + ")";
             case FIRST -> "Peers.first(" + number + ", " + quoted + ")";
-            case FIRST_AND_REST -> rolling() + ".andRest()";
+            case FIRST_AND_REST -> rolling().factory() + ".andRest()";
             case ONE -> "Peers.member(" + number + ", " + quoted + ")";
             case SELF -> "Peers.self(" + quoted + ")";
             case SERVICE -> "Peers.service(" + quoted + ")";

@@ -57,7 +57,6 @@ public final class Patroni {
                     .fixedIn("15.20", "16.16", "17.12", "18.7"));
 
     public static final SystemSpec SPEC = SystemSpec.of("postgresql", "timescaledb-ha", "patroni")
-            .content(PostgreSqlContent::read)
             .titles("PostgreSQL")
             .releases(RELEASES)
             .ports(API_PORT)

@@ -56,7 +56,7 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
     static final Option<Env.SecretKey> REPLICATION = Option.of("replicationPassword");
     static final Option<Database> DATABASE = Option.holding("database", "roles", database -> List.of(database.owner()));
     static final Option<KeyValue> CONFIG = Option.of("config");
-    static final Option<String> HBA = Option.of("hba");
+    static final Option<String> HBA = Option.of("hba", Option.Order.MATTERS);
     static final Option<Boolean> SYNCHRONOUS_REPLICATION = Option.of("synchronousReplication");
     static final Option<ClientView> ETCD = Option.of("leaderIn");
     static final Option<Extension> EXTENSION = Option.of("extension");
@@ -65,7 +65,8 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
     /** The number of the pooler's pods. */
     static final Option<Integer> POOLER = Option.of("pooler");
 
-    static final Option<Env.SecretKey> POOLER_PASSWORD = Option.of("pooler");
+    static final Option<Env.SecretKey> POOLER_PASSWORD =
+            Option.<Env.SecretKey>of("pooler").recordedAs(_ -> List.of());
 
     private static final String OF_SUPERUSER = "the password of the superuser postgres";
     private static final String OF_REPLICATION = "the replication password";

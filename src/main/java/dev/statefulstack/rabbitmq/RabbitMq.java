@@ -61,7 +61,6 @@ public final class RabbitMq {
                     .fixedIn("4.3.5"));
 
     public static final SystemSpec SPEC = SystemSpec.of("rabbitmq")
-            .content(RabbitMqContent::read)
             .titles("RabbitMQ")
             // rabbitmq/rabbitmq-website docs/clustering.md, docs/quorum-queues and docs/upgrade.md.
             .scaleUp(RabbitMqScaling::grow)

@@ -5,7 +5,6 @@ import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.MemoryUse;
 import dev.statefulstack.stack.Settings;
 import dev.statefulstack.stack.Sizing;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,13 +90,6 @@ record RabbitMqSizing(Settings settings) implements Sizing {
 
     private long defaultConnections() {
         return ofConnections(memory(), resident().bytes()) / connectionBytes();
-    }
-
-    /** Returns the limits that a node with the default watermark gets, without and with TLS. */
-    static List<String> defaultConnections(long memory) {
-        long bytes = ofConnections(
-                memory, watermark(Collections.emptyMap(), available(memory)).bytes());
-        return List.of(Long.toString(bytes / PLAIN_CONNECTION_BYTES), Long.toString(bytes / TLS_CONNECTION_BYTES));
     }
 
     private static long ofConnections(long memory, long watermark) {

@@ -63,7 +63,8 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     static final Option<String> DEFINITIONS = Option.holding("definitions", "definitions", RabbitMqStack::namesIn);
     private static final Option<Env.SecretKey> USERS = Option.of("definitions");
     static final Option<Boolean> ALSO_WITHOUT_TLS = Option.of("alsoWithoutTls");
-    static final Option<Boolean> RESTORES_LINKS = Option.of("definitionsAndLinksRestoredFrom");
+    static final Option<Boolean> RESTORES_LINKS =
+            Option.<Boolean>of("definitionsAndLinksRestoredFrom").recordedAs(_ -> List.of());
     static final Option<String> PLUGIN = Option.of("plugin");
     static final Option<KeyValue> CONFIG = Option.of("config");
 

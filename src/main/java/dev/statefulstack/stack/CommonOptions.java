@@ -62,11 +62,11 @@ final class CommonOptions {
     static final Option<NodeLabel> NODE_SELECTOR_EXISTS = NODE_SELECTOR.called("nodeSelectorExists");
     static final Option<Boolean> NODE_SPREAD = Option.of("requireNodeSpread");
     static final Option<Toleration> TOLERATION = Option.of("toleration");
-    static final Option<Placement.ZoneSpread> ZONES = Option.of("zoneSpread");
+    static final Option<Placement.ZoneSpread> ZONES = Option.of("requireZoneSpread");
     static final Option<String> PULL_SECRET = Option.of("pullSecret");
     static final Option<String> PRIORITY_CLASS = Option.of("priorityClass");
-    static final Option<Boolean> BUDGET = Option.of("disruptionBudget");
-    static final Option<Boolean> NETWORK_POLICY = Option.of("networkPolicy");
+    static final Option<Boolean> BUDGET = Option.of("withoutDisruptionBudget");
+    static final Option<Boolean> NETWORK_POLICY = Option.of("withoutNetworkPolicy");
     static final Option<Client> CLIENTS = Option.of("clientsFrom");
 
     /** False is recorded too, because it overrides the environment's value. */

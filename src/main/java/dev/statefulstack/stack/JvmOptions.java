@@ -10,7 +10,7 @@ import java.util.List;
 @Internal
 public final class JvmOptions {
 
-    public static final Option<String> OPTION = Option.of("jvmOption");
+    public static final Option<String> OPTION = Option.of("jvmOption", Option.Order.MATTERS);
 
     private static final Rule ILLEGAL = Rule.fatal(
             "jvm-option-illegal",

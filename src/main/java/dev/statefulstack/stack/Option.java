@@ -2,6 +2,7 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.annotation.Internal;
 import java.util.Collection;
+import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,9 @@ public final class Option<T> {
 
     private final @Nullable Items<T> items;
 
+    private final Order order;
+    private final @Nullable Function<Setting<T>, List<String>> recording;
+
     /**
      * The named items in a value, such as users.
      *
@@ -24,7 +28,26 @@ public final class Option<T> {
      */
     record Items<T>(String noun, Function<T, Collection<String>> names) {}
 
+    /** How the order of an option's calls affects the stack. */
+    public enum Order {
+        IRRELEVANT,
+        MATTERS,
+        /** A call overrides an earlier one that differs only in its last argument. */
+        LAST_WINS
+    }
+
     private Option(String method, @Nullable Option<T> other, @Nullable Items<T> items) {
+        this(method, other, items, Order.IRRELEVANT, null);
+    }
+
+    private Option(
+            String method,
+            @Nullable Option<T> other,
+            @Nullable Items<T> items,
+            Order order,
+            @Nullable Function<Setting<T>, List<String>> recording) {
+        this.order = order;
+        this.recording = recording;
         this.items = items;
         this.method = method;
         this.other = other;
@@ -46,6 +69,16 @@ public final class Option<T> {
         return new Option<>(method, null, new Items<>(noun, names));
     }
 
+    /** Creates an option whose calls are not {@linkplain RecordedCalls recorded} in sorted order. */
+    public static <T> Option<T> of(String method, Order order) {
+        return new Option<>(method, null, null, order, null);
+    }
+
+    /** Returns a new option whose calls are {@linkplain RecordedCalls recorded} as these {@link CallText} lines, and not by their arguments. */
+    public Option<T> recordedAs(Function<Setting<T>, List<String>> lines) {
+        return new Option<>(method, other, items, order, lines);
+    }
+
     /** Returns an alias of this option for another method, whose name findings then quote. */
     public Option<T> called(String method) {
         return new Option<>(method, this, null);
@@ -53,6 +86,15 @@ public final class Option<T> {
 
     String method() {
         return method;
+    }
+
+    Order order() {
+        return order;
+    }
+
+    @Nullable
+    Function<Setting<T>, List<String>> recording() {
+        return recording;
     }
 
     /** Null for a plain value. */

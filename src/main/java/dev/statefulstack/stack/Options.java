@@ -22,8 +22,13 @@ public final class Options {
      * The settings of one option. A stack has only a few dozen entries, so a list is faster to copy and search than a hash map.
      *
      * @param replaced the calls that later ones replaced, if the option {@linkplain Option#holding has named items}
+     * @param byDefault the option's default, also after a call has replaced it
      */
-    private record Entry(Option<?> option, List<Setting<?>> settings, List<Setting<?>> replaced) {}
+    private record Entry(
+            Option<?> option,
+            List<Setting<?>> settings,
+            List<Setting<?>> replaced,
+            @Nullable Setting<?> byDefault) {}
 
     private Options(String stack, CallSite made, List<Entry> entries) {
         this.stack = stack;
@@ -102,7 +107,18 @@ public final class Options {
 
     /** Replaces the default, unless the user has set the option. */
     public <T> Options withDefault(Option<T> option, T value) {
-        return explicit(option) == null ? without(option).orElse(option, value) : this;
+        if (explicit(option) == null) {
+            return without(option).orElse(option, value);
+        }
+        Setting<T> byDefault = new Setting<>(option, value, listOf(value), creationSite, false);
+        return with(new Entry(option.key(), all0(option), replaced0(option), byDefault));
+    }
+
+    /** Returns the option's default, also if the user has set the option; null if it has none. */
+    @Nullable
+    Setting<?> defaultOf(Option<?> option) {
+        int index = indexOf(option);
+        return index < 0 ? null : entries.get(index).byDefault();
     }
 
     <T> Options set(Option<T> option, @Nullable T value, CallSite line, @Nullable Object... arguments) {
@@ -275,10 +291,14 @@ public final class Options {
     }
 
     private Options with(Option<?> option, List<Setting<?>> all, List<Setting<?>> replaced) {
+        boolean isDefault = all.size() == 1 && !all.getFirst().isExplicit();
+        return with(new Entry(option.key(), all, replaced, isDefault ? all.getFirst() : defaultOf(option)));
+    }
+
+    private Options with(Entry entry) {
         List<Entry> changed = new ArrayList<>(entries.size() + 1);
         changed.addAll(entries);
-        Entry entry = new Entry(option.key(), all, replaced);
-        int index = indexOf(option);
+        int index = indexOf(entry.option());
         if (index < 0) {
             changed.add(entry);
         } else {

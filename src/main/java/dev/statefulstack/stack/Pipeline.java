@@ -85,6 +85,7 @@ record Pipeline(
         }
         ContentNames names =
                 new ContentNames(settings, model, resources, edits, flux, stack instanceof BuiltInBase, report);
+        RecordedCalls.addTo(resources, stack, model);
         List<Document> documents = new ArrayList<>(resources.size());
         for (HasMetadata resource : resources) {
             descriptions.addTo(resource);

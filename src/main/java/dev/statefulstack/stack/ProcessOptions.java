@@ -15,13 +15,14 @@ import org.jspecify.annotations.Nullable;
 final class ProcessOptions {
     static final Option<Port> PORT = Option.of("port");
     static final Option<List<String>> COMMAND = Option.of("command");
-    static final Option<Argument> ARGUMENT = Option.of("arg");
-    static final Option<File> FILE = Option.of("file");
+    static final Option<Argument> ARGUMENT = Option.of("arg", Option.Order.MATTERS);
+    static final Option<File> FILE =
+            Option.<File>of("file").recordedAs(call -> call.get().calls());
     static final Option<Storage.Files> SECRET_FILE = Option.of("secretFile");
     static final Option<Scratch> SCRATCH = Option.of("scratch");
     static final Option<Boolean> READ_ONLY_ROOT = Option.of("readOnlyRoot");
     static final Option<Long> USER = Option.of("user");
-    static final Option<Container.Step> BEFORE_START = Option.of("beforeStart");
+    static final Option<Container.Step> BEFORE_START = Option.of("beforeStart", Option.Order.MATTERS);
     static final Option<Container.Step> JOB = Option.of("job");
     static final Option<Probe> STARTUP = Option.of("startup");
     static final Option<Probe> READINESS = Option.of("readiness");
@@ -35,6 +36,10 @@ final class ProcessOptions {
     record File(String path, String text, Map<String, Peers> peers) {
         File {
             peers = Collections.unmodifiableMap(new TreeMap<>(peers));
+        }
+
+        private List<String> calls() {
+            return List.of(CallText.of("file", path, CallText.content(peers.isEmpty() ? text : text + peers)));
         }
 
         /** Returns the file's ConfigMap key. */

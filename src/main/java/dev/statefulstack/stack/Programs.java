@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,10 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class Programs {
-    /** Scripts take the stack's settings from a file {@code settings.sh}. Logging configurations are fixed, like programs. */
-    private static final Pattern FILE =
-            Pattern.compile(".*(?<!settings)\\.(sh|py|java|sql|erl|escript)|.*log4j2?\\.\\w+");
-
     private final ConfigData generated;
     private final ConfigMap edited;
     private final Map<String, String> files = new TreeMap<>();
@@ -36,7 +31,7 @@ public final class Programs {
         this.generated = generated;
         this.edited = edited;
         generated.data().forEach((key, text) -> {
-            if (FILE.matcher(key).matches()
+            if (ConfigNames.isProgram(key)
                     && edited.getData() != null
                     && text.equals(edited.getData().get(key))) {
                 files.put(key, text);
@@ -54,7 +49,7 @@ public final class Programs {
 
     /** Returns whether the generator has put programs beside other files. */
     boolean areMixed() {
-        return !files.isEmpty() && !generated.data().keySet().stream().allMatch(FILE.asMatchPredicate());
+        return !files.isEmpty() && !generated.data().keySet().stream().allMatch(ConfigNames::isProgram);
     }
 
     /** Returns the texts of the files that stay. */

@@ -70,6 +70,11 @@ public final class Setting<T> {
         return shared;
     }
 
+    /** Returns the option or alias that was called. */
+    Option<T> option() {
+        return option;
+    }
+
     /** Returns whether the call was that of this option or alias. */
     boolean isCallOf(Option<T> alias) {
         return option == alias;

@@ -432,7 +432,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
 
     /** Spreads the pods evenly across zones if possible. This is the default, and reverts {@link #requireZoneSpread}. */
     public S preferZoneSpread() {
-        return record(CommonOptions.ZONES, Placement.ZoneSpread.PREFERRED);
+        return record(CommonOptions.ZONES.called("preferZoneSpread"), Placement.ZoneSpread.PREFERRED);
     }
 
     /**

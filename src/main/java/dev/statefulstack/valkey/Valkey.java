@@ -98,7 +98,6 @@ public final class Valkey {
 
     private static SystemSpec spec(String name, String... images) {
         return SystemSpec.of(name, images)
-                .content(ValkeyContent::read)
                 .titles("Valkey", "Redis")
                 .matchingSettings(Valkey::security)
                 .stoppingToSecure(server -> tls(server).isEmpty() ? "a port serves either TLS or plaintext" : "")

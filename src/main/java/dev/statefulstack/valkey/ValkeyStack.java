@@ -68,7 +68,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack>
     static final Option<Boolean> WITHOUT_DISK = Option.of("withoutDisk");
     static final Option<String> PROXY = Option.of("proxy");
     static final Option<String> METRICS = Option.of("metrics");
-    static final Option<KeyValue> CONFIG = Option.of("config");
+    static final Option<KeyValue> CONFIG = Option.of("config", Option.Order.MATTERS);
 
     /** The Redis series with the longest upstream support. */
     private static final String REDIS_IMAGE = Valkey.REDIS_RELEASES.defaultImage();

@@ -43,7 +43,6 @@ public final class ZooKeeper {
                     .fixedIn("3.8.8", "3.9.7"));
 
     public static final SystemSpec SPEC = SystemSpec.of("zookeeper")
-            .content(ZooKeeperContent::read)
             .titles("ZooKeeper")
             // Tested on ZooKeeper 3.9.4: 1 -> 3 lost all data, 1 -> 2 -> 3 kept it.
             .scaleUp(ZooKeeper::scale)

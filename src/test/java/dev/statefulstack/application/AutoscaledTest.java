@@ -1,5 +1,6 @@
 package dev.statefulstack.application;
 
+import static dev.statefulstack.Golden.withoutCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Changes;
@@ -59,8 +60,8 @@ class AutoscaledTest {
 
     @Test
     void onlyTheReplicaCountIsOmitted() {
-        assertThat(WEB.autoscaled().yaml())
-                .isEqualTo(WEB.yaml().replace("  replicas: 3\n", ""))
+        assertThat(withoutCalls(WEB.autoscaled().yaml()))
+                .isEqualTo(withoutCalls(WEB.yaml().replace("  replicas: 3\n", "")))
                 .doesNotContain("replicas");
     }
 

@@ -1,5 +1,6 @@
 package dev.statefulstack.application;
 
+import static dev.statefulstack.Golden.withoutCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Changes;
@@ -162,13 +163,14 @@ class ExternalApplicationTest {
 
     @Test
     void theServerHasTheLoginAndAdmitsTheSelectedPods() {
-        assertThat(Servers.stack(shop(DB, ORDERS), "db").yaml())
-                .isEqualTo(DB.secure()
+        assertThat(withoutCalls(Servers.stack(shop(DB, ORDERS), "db").yaml()))
+                .isEqualTo(withoutCalls(DB.secure()
                         .login("orders")
                         .clientsFrom("shop", Labels.APPLICATION, "orders")
-                        .yaml());
-        assertThat(Servers.stack(shop(DB, ORDERS.podSelector("tier", "web").podSelector("app", "x")), "db")
-                        .yaml())
+                        .yaml()));
+        assertThat(withoutCalls(Servers.stack(
+                                shop(DB, ORDERS.podSelector("tier", "web").podSelector("app", "x")), "db")
+                        .yaml()))
                 .containsPattern("app: x\\s+tier: web")
                 .doesNotContain(Labels.APPLICATION);
     }

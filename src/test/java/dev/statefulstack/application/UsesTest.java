@@ -1,5 +1,6 @@
 package dev.statefulstack.application;
 
+import static dev.statefulstack.Golden.withoutCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -43,11 +44,11 @@ class UsesTest {
     @Test
     void aServerThatDeclaresClientsAdmitsTheApplication() {
         KafkaStack narrowed = KAFKA.clientsFrom("tools");
-        assertThat(Environment.only(narrowed, MAILER.uses(KAFKA))
+        assertThat(withoutCalls(Environment.only(narrowed, MAILER.uses(KAFKA))
                         .stacks()
                         .getFirst()
-                        .yaml())
-                .isEqualTo(narrowed.clientsFrom(MAILER).yaml());
+                        .yaml()))
+                .isEqualTo(withoutCalls(narrowed.clientsFrom(MAILER).yaml()));
     }
 
     @Test

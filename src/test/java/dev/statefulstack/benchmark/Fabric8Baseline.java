@@ -58,7 +58,7 @@ public final class Fabric8Baseline {
         return List.of(
                 described(files(), ""),
                 described(gate(), ""),
-                described(headless(), " name=" + HEADLESS),
+                described(withCalls(headless()), " name=" + HEADLESS),
                 described(client(), " name=" + NAME),
                 described(
                         statefulSet(),
@@ -66,6 +66,11 @@ public final class Fabric8Baseline {
                                 + " domain=cluster.local container=kafka image=kafka volume=data probe=busybox:1.37.0-musl"),
                 described(budget(), ""),
                 described(networkPolicy(), " clients=namespace"));
+    }
+
+    private static HasMetadata withCalls(HasMetadata object) {
+        object.getMetadata().getAnnotations().put("statefulstack.dev/calls", "format=1\n");
+        return object;
     }
 
     private static HasMetadata described(HasMetadata object, String more) {

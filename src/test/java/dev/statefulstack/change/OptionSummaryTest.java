@@ -7,6 +7,7 @@ import dev.statefulstack.PublicOptions;
 import dev.statefulstack.Samples;
 import dev.statefulstack.internal.analysis.report.StackLine;
 import dev.statefulstack.internal.analysis.report.SummaryItem;
+import dev.statefulstack.internal.model.manifest.CallRecord;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.Phase;
 import dev.statefulstack.plan.Toleration;
@@ -41,10 +42,11 @@ class OptionSummaryTest {
             "it selects the cluster, and is in no manifest",
             ".*\\.takesOver",
             "the old manifests are a chart's: see SummaryTest",
-            ".*\\.insecure|CustomStack.majority",
-            "it changes findings, and no manifest",
             ".*\\.(withoutRestore|withoutBackup)",
             "it undoes an option of another name, whose row also runs backwards");
+
+    /** The options that add objects or name images, which the summary shows whatever else changes. */
+    private static final String SHOWN_BY_OBJECTS = ".*<\\.(namespace|with|images)\\(.*";
 
     record Row(String source, String expected, Map<String, Object> variables) {
         @Override
@@ -93,6 +95,10 @@ class OptionSummaryTest {
                         .map(Pattern::quote)
                         .collect(Collectors.joining(".*")))
                 .doesNotContain("statefulstack upgrade");
+        // Otherwise, another changed call would hide this one.
+        if (!row.source().matches(SHOWN_BY_OBJECTS)) {
+            assertThat(records(with)).isNotEqualTo(records(without));
+        }
         Change reversal = Changes.between(with, without);
         // An earlier version of a ConfigMap stays in the cluster, so dropping it changes nothing.
         if (!row.source().contains("keepConfigMap")) {
@@ -100,6 +106,13 @@ class OptionSummaryTest {
                     .containsAnyElementsOf(subjects(summary))
                     .doesNotContain("statefulstack upgrade");
         }
+    }
+
+    private static List<String> records(Snapshot manifests) {
+        return manifests.documents().stream()
+                .map(CallRecord::textIn)
+                .filter(text -> !text.isEmpty())
+                .toList();
     }
 
     private static List<String> subjects(Summary summary) {

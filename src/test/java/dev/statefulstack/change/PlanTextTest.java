@@ -64,7 +64,8 @@ class PlanTextTest {
                 StatefulStack.elasticsearch("search").namespace("shop").secure().restoredFrom(source);
 
         assertThat(List.of(DB.restoredFrom(source).yaml(), mq.yaml(), search.yaml()))
-                .allSatisfy(yaml -> assertThat(plan(between("", yaml))).contains("restore from a backup"));
+                .allSatisfy(
+                        yaml -> assertThat(plan(between("", yaml))).containsPattern("[rR]estoredFrom\\(\\.{3}at\\("));
     }
 
     @ParameterizedTest
@@ -95,10 +96,13 @@ class PlanTextTest {
                         .replaceFirst("(?s)busybox:.*(?=valkey/)", "..., "))
                 .isEqualTo("""
                 In namespace shop:
-                + db      PostgreSQL 18, 3 members, TLS, backups; adds login orders
-                + kafka   Kafka 4.4, 3 members, TLS; adds login orders
-                + cache   Valkey 9.1, 6 members (3 server, 3 sentinel), TLS, backups
-                + orders  orders:1, 2 replicas
+                + db      PostgreSQL 18, 3 members, TLS, backups;
+                          .backup(Backup.toS3("s3://backups/prod", "s3-keys")); .memory("1Gi");
+                          .secure(); .login("orders")
+                + kafka   Kafka 4.4, 3 members, TLS; .secure(); .login("orders")
+                + cache   Valkey 9.1, 6 members (3 server, 3 sentinel), TLS, backups;
+                          .backup(Backup.toS3("s3://backups/prod", "s3-keys")); .secure()
+                + orders  orders:1, 2 replicas; .secure(); .uses(db); .uses(kafka)
                 New images: apache/kafka:4.4.0, ..., valkey/valkey:9.1.2
 
                 This change can be applied in 5 steps. No risks were found.
@@ -126,7 +130,7 @@ class PlanTextTest {
         Change change = between(DB.yaml(), DB.backup(STORE).yaml());
 
         assertThat(plan(change))
-                .contains("\n~ db  adds backups; restarts 3 pods\n")
+                .contains("\n~ db  adds .backup(Backup.toS3(\"s3://backups/prod\", \"s3-keys\")); restarts 3 pods\n")
                 .doesNotContain("NetworkPolicy");
         assertThat(new PlanText(Reports.of(change), true).forPlan(""))
                 .contains("\n    allows port 24681 from pods .../instance=db,.../name=postgresql-backup\n")
@@ -267,7 +271,7 @@ class PlanTextTest {
         assertThat(words(DB.image("timescale/timescaledb-ha:pg18.1"), DB.stopped()))
                 .contains("stops 3 members; PostgreSQL 18.1 -> 18.6; the volumes stay");
         assertThat(words(DB, DB.config("work_mem", "8MB").stopped()))
-                .contains("stops 3 members; work_mem 2MB -> 8MB; the volumes stay");
+                .contains("stops 3 members; adds .config(\"work_mem\", \"8MB\"); the volumes stay");
         assertThat(words(DB.backup(STORE).pooler(), DB.backup(STORE).pooler().stopped()))
                 .contains("stops 3 members; the volumes stay");
     }

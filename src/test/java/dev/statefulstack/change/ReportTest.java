@@ -41,7 +41,7 @@ class ReportTest {
         assertThat(moreMemory().text())
                 .startsWith(
                         "In namespace prod:\n~ db  memory 8Gi -> 12Gi; restarts 6 pods\n\n"
-                                + "This change can be applied in 3 steps. Review 1 risk first.\n  At risk: StatefulSet prod/db-dc1-r1, spec.template: ")
+                                + "This change can be applied in 4 steps. Review 1 risk first.\n  At risk: StatefulSet prod/db-dc1-r1, spec.template: ")
                 .containsSubsequence(
                         " [sets-roll-together]\n",
                         "  Rolling restarts: prod/db-dc1-r1 (2 pods), prod/db-dc1-r2 (2 pods), prod/db-dc1-r3 (2 pods)\n",
@@ -55,10 +55,10 @@ class ReportTest {
         assertThat(Change.markdown(Map.of("prod", moreMemory())))
                 .containsSubsequence(
                         "### prod: ",
-                        "**This change can be applied in 3 steps. Review 1 risk first.**",
+                        "**This change can be applied in 4 steps. Review 1 risk first.**",
                         "- Rolling restarts: prod/db-dc1-r1",
                         "| **at risk** |",
-                        "What to do: 3 steps",
+                        "What to do: 4 steps",
                         "Everything that changes")
                 .containsOnlyOnce("any change to the pod template");
     }

@@ -3,12 +3,16 @@ package dev.statefulstack.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Changes;
+import dev.statefulstack.Golden;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.internal.analysis.report.PlanText;
+import dev.statefulstack.internal.analysis.report.StackLine;
 import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.kafka.KafkaStack;
+import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.postgresql.PostgreSqlStack;
+import dev.statefulstack.stack.Environment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,20 +54,21 @@ class SummaryTest {
                 KAFKA.topic("payments", 6)
                         .login("mailer", Grant.write("orders"))
                         .yaml());
-        String line = "adds topic payments (6 partitions); mailer may now write orders";
-        String opening = "In namespace shop:\n~ kafka  " + line + "\n";
+        String line = "adds .topic(\"payments\", 6); adds .login(\"mailer\", Grant.write(\"orders\"))";
+        assertThat(line(change)).isEqualTo(line);
+        String opening = "In namespace shop:\n~ kafka  adds .topic(\"payments\", 6);";
 
         assertThat(reports(change).subList(0, 3))
                 .allSatisfy(text -> assertThat(text).startsWith(opening));
         assertThat(Change.markdown(Map.of("", change)))
-                .contains("1 rerun\n\n```diff\n" + opening + "```\n", "- Reruns: Job kafka-reconcile\n")
+                .contains("1 rerun\n\n```diff\n" + opening, "- Reruns: Job kafka-reconcile\n")
                 .doesNotContain("to delete", "Deletes objects");
         assertThat(change.json())
                 .containsSubsequence(
                         "\"stacks\"",
-                        line,
+                        line.replace("\"", "\\\""),
                         "\"type\": \"grant\"",
-                        "\"new\": \"write orders\"",
+                        "\"derived\": false",
                         "\"verdicts\"",
                         "\"left-behind\"");
     }
@@ -85,36 +90,132 @@ class SummaryTest {
     }
 
     @Test
-    void aSizeHidesOnlyTheSettingsThatFollowIt() {
+    void callsAreNamedAndTheDetailsListWhatFollowsFromThem() {
         Change change = between(
-                DB.yaml(),
+                DB.config("max_connections", "200").yaml(),
                 DB.memory("4Gi")
                         .config("max_connections", "400")
                         .config("shared_buffers", "2GB")
                         .yaml());
 
         assertThat(line(change))
-                .isEqualTo(
-                        "memory 1Gi -> 4Gi; max_connections 100 -> 400; shared_buffers 256MB -> 2GB; restarts 3 pods");
+                .isEqualTo("memory 1Gi -> 4Gi; .config(\"max_connections\", \"200\" -> \"400\");"
+                        + " adds .config(\"shared_buffers\", \"2GB\"); restarts 3 pods");
         assertThat(new PlanText(Reports.of(change), true).forPlan(""))
-                .contains("Also in shop/db:\n  effective_cache_size 768MB -> 3072MB\n");
+                .containsSubsequence("Also in shop/db:\n", "effective_cache_size 768MB -> 3072MB");
+        assertThat(change.json()).containsSubsequence("\"type\": \"call\"", "\"old\": \"\\\"200", "\"new\": \"\\\"400");
+    }
+
+    @Test
+    void noCallHidesAnother() {
+        var orders = StatefulStack.deployment("orders")
+                .namespace("shop")
+                .image("example.com/orders:1")
+                .springBoot();
+        Change connected = between(
+                Environment.only(DB, orders).yaml(),
+                Environment.only(DB, orders.uses(DB).env("SPRING_JPA_HIBERNATE_DDL_AUTO", "create-drop"))
+                        .yaml());
+
+        assertThat(connected.userChange().stacks())
+                .extracting(StackLine::text)
+                .containsExactly(
+                        "adds .login(\"orders\")",
+                        "adds .env(\"SPRING_JPA_HIBERNATE_DDL_AUTO\", \"create-drop\"); adds .uses(db); restarts 3 pods");
+        assertThat(line(between(
+                        DB.yaml(),
+                        DB.backup(Backup.toS3("s3://backups", "keys"))
+                                .config("max_standby_archive_delay", "-1")
+                                .yaml())))
+                .contains("adds .backup(", "adds .config(\"max_standby_archive_delay\", \"-1\")");
+    }
+
+    private static KafkaStack withTopics(int count) {
+        KafkaStack kafka = KAFKA;
+        for (int i = 0; i < count; i++) {
+            kafka = kafka.topic("events.of-a-region-with-a-long-name-" + i, 1);
+        }
+        return kafka;
     }
 
     @Test
     void otherChangesHideNoGrantAndNoPrivilege() {
-        KafkaStack many = KAFKA.login("mailer", Grant.write("orders"));
-        for (int i = 0; i < 30; i++) {
-            many = many.topic("t" + i, 1);
-        }
+        KafkaStack many =
+                withTopics(30).login("mailer", Grant.write("orders")).userQuota("mailer", "request_percentage", "9");
 
         assertThat(line(between(KAFKA.login("mailer", Grant.read("orders")).yaml(), many.yaml())))
-                .endsWith("mailer may now write orders; mailer may no longer read orders; and 10 more");
+                .contains("adds .userQuota(")
+                .endsWith("adds .login(\"mailer\", Grant.write(\"orders\"));"
+                        + " removes .login(\"mailer\", Grant.read(\"orders\")); and 10 more");
         assertThat(line(between(DB.yaml(), DB.secure().yaml().replace("runAsNonRoot: true", "runAsNonRoot: false"))))
                 .contains("runAsNonRoot true -> false");
     }
 
     @Test
-    void aNewStackNamesItsDeclarationsAndImages() {
+    void callsThatDoNotFitIntoTheRecordAreCountedAndShownByTheirLines() {
+        KafkaStack many = withTopics(700);
+
+        assertThat(line(between(
+                        many.yaml(), many.topic("payments", 6).heap("512Mi").yaml())))
+                .contains("adds .heap(\"512Mi\")", "701 -> 702 calls of .topic", "adds topic (payments 6)");
+        assertThat(line(between(many.yaml(), many.topic("orders", 24).yaml())))
+                .contains("changes some of 701 calls of .topic", "orders 12 -> orders 24");
+        assertThat(line(between(KAFKA.yaml(), many.yaml()))).startsWith("1 -> 701 calls of .topic");
+    }
+
+    @Test
+    void anotherOrderIsNamedWhereItMatters() {
+        String reject = "host all all 10.0.0.0/8 reject";
+        String admit = "host all all 10.1.0.0/16 scram-sha-256";
+
+        assertThat(line(between(
+                        DB.hba(reject).hba(admit).yaml(),
+                        DB.hba(admit).hba(reject).memory("2Gi").yaml())))
+                .contains("reorders the calls of .hba");
+    }
+
+    @Test
+    void whatTheRecordCannotShowStaysVisibleBesideAChangedCall() {
+        String now = DB.editPods(pod -> pod.getSpec().setRuntimeClassName("kata"))
+                .grace(99)
+                .yaml();
+
+        assertThat(line(between(
+                        DB.editPods(pod -> pod.getSpec().setRuntimeClassName("gvisor"))
+                                .yaml(),
+                        now)))
+                .contains("adds .grace(99)", "runtimeClassName gvisor -> kata");
+
+        Change rotated = between(
+                DB.env("API_TOKEN", "Zq7first").yaml(),
+                DB.env("API_TOKEN", "Zq7second").grace(99).yaml());
+        assertThat(line(rotated)).contains("adds .grace(99)", "changes env API_TOKEN");
+        assertThat(reports(rotated)).noneMatch(report -> report.contains("Zq7"));
+    }
+
+    @Test
+    void withoutAChangedCallEveryFieldIsShown() {
+        String yaml = DB.env("TZ", "UTC").yaml();
+
+        assertThat(line(between(yaml, yaml.replace("value: UTC", "value: CET").replace("replicas: 3", "replicas: 5"))))
+                .startsWith("3 -> 5 members; env TZ UTC -> CET");
+    }
+
+    @Test
+    void aChangedRecordAloneIsAppliedAndHasNoEffect() {
+        var own = StatefulStack.of("own")
+                .namespace("shop")
+                .image("example.com/own:1")
+                .port("http", 80);
+        Change change = between(own.yaml().replace("format=1\n", "format=2\n"), own.yaml());
+
+        assertThat(change.verdicts()).extracting(Verdict::effect).containsExactly(Effect.NOTHING);
+        assertThat(change.steps()).hasSize(1);
+        assertThat(line(change)).doesNotContain("upgrade", "adds");
+    }
+
+    @Test
+    void aNewStackNamesItsCallsAndImages() {
         Change change = between(
                 DB.yaml(),
                 DB.yaml() + "---\n"
@@ -123,7 +224,7 @@ class SummaryTest {
                                 .yaml());
 
         assertThat(line(change))
-                .endsWith("adds topic orders (12 partitions); adds login mailer; mailer may now read orders");
+                .endsWith(".topic(\"orders\", 12); .login(\"mailer\"); .login(\"mailer\", Grant.read(\"orders\"))");
         assertThat(change.userChange().newImages()).hasSize(2);
         assertThat(reports(change)).allSatisfy(report -> assertThat(report).contains("example.com/jdk:21"));
     }
@@ -140,7 +241,7 @@ class SummaryTest {
                         Snapshot.ofCluster(List.of(running, earlier)),
                         Snapshot.ofText("new.yaml", DB.config("work_mem", "9MB").yaml())
                                 .withWholeStacks())))
-                .isEqualTo("work_mem 8MB -> 9MB; restarts 3 pods");
+                .isEqualTo(".config(\"work_mem\", \"8MB\" -> \"9MB\"); restarts 3 pods");
     }
 
     @Test
@@ -159,14 +260,13 @@ class SummaryTest {
     }
 
     @Test
-    void aRevisedProgramReadsAsALibraryUpgradeAndNamesNoScriptVariable() throws IOException {
-        String now = golden("valkey/secure");
-        assertThat(now).contains("has_disk='true'", "# Starts the server");
-        String old = now.replace("has_disk='true'", "has_disk='yes'").replace("# Starts the server", "# Runs it");
+    void theUpgradeFromAReleaseWithoutARecordShowsSettingsAndNoPrograms() {
+        String old = Golden.withoutCalls(DB.config("work_mem", "8MB").yaml()).replace("import ", "import  ");
 
-        assertThat(line(between(old, now)))
-                .startsWith("statefulstack upgrade")
-                .doesNotContain("has_disk", "changes file");
+        assertThat(line(between(old, DB.config("work_mem", "9MB").yaml())))
+                .startsWith("statefulstack upgrade; ")
+                .contains("work_mem 8MB -> 9MB")
+                .doesNotContain(".py", ".config");
     }
 
     @Test
@@ -177,19 +277,17 @@ class SummaryTest {
                 search.secure().config("xpack.security.audit.enabled", "true").yaml());
 
         assertThat(line(change))
-                .startsWith(".secure(); sets xpack.security.audit.enabled to true; no longer allows")
+                .startsWith(".secure(); adds .config(\"xpack.security.audit.enabled\", \"true\");")
                 .doesNotContain("ssl");
         assertThat(new PlanText(Reports.of(change), true).forPlan(""))
-                .contains("  sets xpack.security.http.ssl.enabled to true\n");
+                .contains("xpack.security.http.ssl.enabled to true\n");
     }
 
     @Test
-    void anEditedProgramIsNoUpgrade() {
-        String edited =
-                KAFKA.topic("payments", 6).yaml().replace("Topics.java: |\n", "Topics.java: |\n    // edited\n");
+    void anEditedProgramIsNamed() {
+        String edited = KAFKA.yaml().replace("Topics.java: |\n", "Topics.java: |\n    // edited\n");
 
-        assertThat(line(between(KAFKA.yaml(), edited)))
-                .isEqualTo("adds topic payments (6 partitions); changes file Topics.java");
+        assertThat(line(between(KAFKA.yaml(), edited))).isEqualTo("changes file Topics.java");
     }
 
     @ParameterizedTest
@@ -197,7 +295,7 @@ class SummaryTest {
             valkey/three-servers     | appendonly yes          | masterauth %s                                | masterauth
             valkey/three-servers     | appendonly yes          | user bob on >%s ~*                           | user
             rabbitmq/three-nodes     | default_queue_type = quorum | default_pass = %s                        | default_pass
-            rabbitmq/every-option    | "max-length": 100000    | "uri": ["amqp://bob:%s@old"]                 | uri
+            rabbitmq/every-option    | "max-length": 100000    | "uri": ["amqp://bob:%s@old"]                 | policies
             postgresql/three-members | "huge_pages": "off"     | "primary_conninfo": "host=a password=%s"     | primary_conninfo
             postgresql/three-members | all all all scram-sha-256 | all all all ldap ldapbindpasswd=%s         | pg_hba
             connect/every-option     | "token": "${env:TOKEN}" | "token": "%s"                                | token

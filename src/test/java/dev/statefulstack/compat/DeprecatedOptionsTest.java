@@ -2,11 +2,13 @@ package dev.statefulstack.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.Golden;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.elasticsearch.ElasticsearchStack;
 import dev.statefulstack.etcd.EtcdStack;
 import dev.statefulstack.postgresql.PostgreSqlStack;
+import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.valkey.ValkeyStack;
 import org.junit.jupiter.api.Test;
 
@@ -19,29 +21,35 @@ class DeprecatedOptionsTest {
     private static final CassandraStack CASSANDRA =
             StatefulStack.cassandra("cassandra").namespace("production");
 
+    /** The record of calls has the name that was called. */
+    private static String objects(AnyStack stack) {
+        return Golden.withoutCalls(stack.yaml());
+    }
+
     @Test
     void foundedIsBootstrapped() {
-        assertThat(ETCD.founded().yaml()).isEqualTo(ETCD.bootstrapped().yaml()).isNotEqualTo(ETCD.yaml());
-        assertThat(SEARCH.founded().yaml())
-                .isEqualTo(SEARCH.bootstrapped().yaml())
-                .isNotEqualTo(SEARCH.yaml());
+        assertThat(objects(ETCD.founded()))
+                .isEqualTo(objects(ETCD.bootstrapped()))
+                .isNotEqualTo(objects(ETCD));
+        assertThat(objects(SEARCH.founded()))
+                .isEqualTo(objects(SEARCH.bootstrapped()))
+                .isNotEqualTo(objects(SEARCH));
     }
 
     @Test
     void foundingReplicasIsInitialReplicas() {
         ElasticsearchStack search = SEARCH.replicas(5);
-        assertThat(search.bootstrapped().foundingReplicas(3).yaml())
-                .isEqualTo(search.initialReplicas(3).yaml())
-                .isNotEqualTo(search.yaml());
+        assertThat(objects(search.bootstrapped().foundingReplicas(3)))
+                .isEqualTo(objects(search.initialReplicas(3)))
+                .isNotEqualTo(objects(search));
 
         CassandraStack cassandra = CASSANDRA.replicas(3);
-        assertThat(cassandra.foundingReplicas(1).yaml())
-                .isEqualTo(cassandra.initialReplicas(1).yaml())
-                .isNotEqualTo(cassandra.yaml());
-        assertThat(cassandra.dataCenter("dc1", dc -> dc.foundingReplicas(1)).yaml())
-                .isEqualTo(
-                        cassandra.dataCenter("dc1", dc -> dc.initialReplicas(1)).yaml())
-                .isNotEqualTo(cassandra.dataCenter("dc1", dc -> dc).yaml());
+        assertThat(objects(cassandra.foundingReplicas(1)))
+                .isEqualTo(objects(cassandra.initialReplicas(1)))
+                .isNotEqualTo(objects(cassandra));
+        assertThat(objects(cassandra.dataCenter("dc1", dc -> dc.foundingReplicas(1))))
+                .isEqualTo(objects(cassandra.dataCenter("dc1", dc -> dc.initialReplicas(1))))
+                .isNotEqualTo(objects(cassandra.dataCenter("dc1", dc -> dc)));
     }
 
     @Test
@@ -49,19 +57,17 @@ class DeprecatedOptionsTest {
         PostgreSqlStack db = StatefulStack.postgresql("db");
         ValkeyStack cache = StatefulStack.valkey("cache");
         ElasticsearchStack search = SEARCH.tls("search-tls");
-        assertThat(db.superuserPassword("root", "word").yaml())
-                .isEqualTo(db.adminPassword("root", "word").yaml())
+        assertThat(objects(db.superuserPassword("root", "word")))
+                .isEqualTo(objects(db.adminPassword("root", "word")))
                 .contains("secretName: root");
-        assertThat(cache.password("root", "word").yaml())
-                .isEqualTo(cache.adminPassword("root", "word").yaml());
-        assertThat(search.password("root", "word").yaml())
-                .isEqualTo(search.adminPassword("root", "word").yaml());
+        assertThat(objects(cache.password("root", "word"))).isEqualTo(objects(cache.adminPassword("root", "word")));
+        assertThat(objects(search.password("root", "word"))).isEqualTo(objects(search.adminPassword("root", "word")));
     }
 
     @Test
     void jvmOptionsIsJvmOptionForEach() {
-        assertThat(SEARCH.jvmOptions("-Db=1 -Da=2").yaml())
-                .isEqualTo(SEARCH.jvmOption("-Db=1").jvmOption("-Da=2").yaml());
+        assertThat(objects(SEARCH.jvmOptions("-Db=1 -Da=2")))
+                .isEqualTo(objects(SEARCH.jvmOption("-Db=1").jvmOption("-Da=2")));
         assertThat(SEARCH.jvmOptions("-Xmx1g").findings().toString()).contains("es-config-computed");
     }
 

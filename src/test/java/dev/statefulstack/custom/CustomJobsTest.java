@@ -1,5 +1,6 @@
 package dev.statefulstack.custom;
 
+import static dev.statefulstack.Golden.withoutCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.kube.ApiServer;
@@ -30,12 +31,14 @@ class CustomJobsTest {
     @Test
     @SuppressWarnings("deprecation")
     void theDeprecatedNamesGenerateTheSameJobsAndFindingsQuoteThem() {
-        assertThat(STACK.once("a", "true").onceWith("b", "busybox:1.37", "true").yaml())
-                .isEqualTo(STACK.job("a", "true")
+        assertThat(withoutCalls(STACK.once("a", "true")
+                        .onceWith("b", "busybox:1.37", "true")
+                        .yaml()))
+                .isEqualTo(withoutCalls(STACK.job("a", "true")
                         .jobWith("b", "busybox:1.37", "true")
-                        .yaml());
-        assertThat(STACK.once("a", "false").job("a", "true").yaml())
-                .isEqualTo(STACK.job("a", "true").yaml());
+                        .yaml()));
+        assertThat(withoutCalls(STACK.once("a", "false").job("a", "true").yaml()))
+                .isEqualTo(withoutCalls(STACK.job("a", "true").yaml()));
         assertThat(STACK.once("A", "true").findings())
                 .anyMatch(finding -> finding.where().contains(".once(\"A\""));
     }

@@ -1,5 +1,6 @@
 package dev.statefulstack.custom;
 
+import static dev.statefulstack.Golden.withoutCalls;
 import static dev.statefulstack.Resources.find;
 import static dev.statefulstack.Resources.only;
 import static dev.statefulstack.Resources.ports;
@@ -150,7 +151,8 @@ class CustomPeersTest {
     void aChangedPortKeepsItsPlace() {
         CustomStack stack = Systems.everyOption().port("http-api", 8088);
         assertThat(stack.clientView().address()).isEqualTo("ledger.finance.svc.cluster.local:8088");
-        assertThat(stack.yaml()).isEqualTo(Systems.everyOption().yaml().replace(" 8080\n", " 8088\n"));
+        assertThat(withoutCalls(stack.yaml()))
+                .isEqualTo(withoutCalls(Systems.everyOption().yaml().replace(" 8080\n", " 8088\n")));
     }
 
     @Test

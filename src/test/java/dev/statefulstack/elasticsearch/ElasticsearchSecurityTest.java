@@ -2,6 +2,7 @@ package dev.statefulstack.elasticsearch;
 
 import static dev.statefulstack.BadInput.error;
 import static dev.statefulstack.BadInput.info;
+import static dev.statefulstack.Golden.withoutCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.BadInput;
@@ -127,9 +128,10 @@ class ElasticsearchSecurityTest {
 
     @Test
     void theLastOfTlsAndInsecureWins() {
-        assertThat(TLS.insecure().yaml()).isEqualTo(UNDECIDED.insecure().yaml());
-        assertThat(UNDECIDED.insecure().tls("search-tls").secure().yaml())
-                .isEqualTo(UNDECIDED.secure().yaml());
+        assertThat(withoutCalls(TLS.insecure().yaml()))
+                .isEqualTo(withoutCalls(UNDECIDED.insecure().yaml()));
+        assertThat(withoutCalls(UNDECIDED.insecure().tls("search-tls").secure().yaml()))
+                .isEqualTo(withoutCalls(UNDECIDED.secure().yaml()));
     }
 
     @Test

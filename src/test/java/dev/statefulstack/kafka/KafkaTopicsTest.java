@@ -2,6 +2,7 @@ package dev.statefulstack.kafka;
 
 import static dev.statefulstack.BadInput.error;
 import static dev.statefulstack.BadInput.warning;
+import static dev.statefulstack.Golden.withoutCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.BadInput;
@@ -98,21 +99,21 @@ class KafkaTopicsTest {
 
     @Test
     void neitherTheOrderOfCallsNorTheSpellingOfValuesChangesTheManifests() {
-        assertThat(OPEN.topicConfig("b", "cleanup.policy", "compact, delete")
+        assertThat(withoutCalls(OPEN.topicConfig("b", "cleanup.policy", "compact, delete")
                         .topicConfig("b", "min.cleanable.dirty.ratio", ".50")
                         .topic("b", 1)
                         .topic("a", 2)
-                        .yaml())
-                .isEqualTo(OPEN.topic("a", 1)
+                        .yaml()))
+                .isEqualTo(withoutCalls(OPEN.topic("a", 1)
                         .topic("a", 2)
                         .topic("b", 1)
                         .topicConfig("b", "min.cleanable.dirty.ratio", "0.5")
                         .topicConfig("b", "cleanup.policy", "compact,delete")
-                        .yaml());
-        assertThat(ORDERS.topicConfig("orders", "retention.ms", "1")
+                        .yaml()));
+        assertThat(withoutCalls(ORDERS.topicConfig("orders", "retention.ms", "1")
                         .withoutTopic("orders")
-                        .yaml())
-                .isEqualTo(OPEN.yaml());
+                        .yaml()))
+                .isEqualTo(withoutCalls(OPEN.yaml()));
     }
 
     @Test

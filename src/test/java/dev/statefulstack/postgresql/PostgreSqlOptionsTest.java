@@ -1,5 +1,6 @@
 package dev.statefulstack.postgresql;
 
+import static dev.statefulstack.Golden.withoutCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -107,17 +108,17 @@ class PostgreSqlOptionsTest {
 
     @Test
     void theReadLagIsInTheReadinessProbe() {
-        assertThat(SHOP.maxReadLag("1Gi").yaml()).contains("/readiness?lag=1024MB");
-        assertThat(SHOP.maxReadLag("5M").yaml()).contains("/readiness?lag=5000000");
-        assertThat(SHOP.maxReadLag("64Mi").yaml()).isEqualTo(SHOP.yaml());
+        assertThat(withoutCalls(SHOP.maxReadLag("1Gi").yaml())).contains("/readiness?lag=1024MB");
+        assertThat(withoutCalls(SHOP.maxReadLag("5M").yaml())).contains("/readiness?lag=5000000");
+        assertThat(withoutCalls(SHOP.maxReadLag("64Mi").yaml())).isEqualTo(withoutCalls(SHOP.yaml()));
     }
 
     @Test
     @SuppressWarnings("deprecation")
     void theDeprecatedNameOfSynchronousReplicationGeneratesTheSameManifests() {
-        assertThat(SHOP.noLostWrites().yaml())
-                .isEqualTo(SHOP.synchronousReplication().yaml())
-                .isNotEqualTo(SHOP.yaml());
+        assertThat(withoutCalls(SHOP.noLostWrites().yaml()))
+                .isEqualTo(withoutCalls(SHOP.synchronousReplication().yaml()))
+                .isNotEqualTo(withoutCalls(SHOP.yaml()));
     }
 
     @ParameterizedTest(name = "{1}")

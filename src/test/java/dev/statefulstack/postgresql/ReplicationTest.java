@@ -1,5 +1,6 @@
 package dev.statefulstack.postgresql;
 
+import static dev.statefulstack.Golden.withoutCalls;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -79,23 +80,26 @@ class ReplicationTest {
     @Test
     @SuppressWarnings("deprecation")
     void theLastCallChoosesTheModeAndTheStackOverridesItsEnvironment() {
-        assertThat(DB.yaml())
+        assertThat(withoutCalls(DB.yaml()))
                 .contains("\"synchronous_mode\": \"quorum\"")
                 .doesNotContain("\"synchronous_mode_strict\":");
-        assertThat(DB.mayLoseWrites().yaml())
+        assertThat(withoutCalls(DB.mayLoseWrites().yaml()))
                 .contains("\"synchronous_mode\": \"off\"", "\"synchronous_mode_strict\": false")
-                .isEqualTo(DB.synchronousReplication().mayLoseWrites().yaml())
-                .isEqualTo(DB.synchronousReplication()
+                .isEqualTo(
+                        withoutCalls(DB.synchronousReplication().mayLoseWrites().yaml()))
+                .isEqualTo(withoutCalls(DB.synchronousReplication()
                         .withoutSynchronousReplication()
-                        .yaml())
-                .isEqualTo(Environment.only(DB).mayLoseWrites().yaml());
-        assertThat(DB.synchronousReplication().yaml())
+                        .yaml()))
+                .isEqualTo(withoutCalls(Environment.only(DB).mayLoseWrites().yaml()));
+        assertThat(withoutCalls(DB.synchronousReplication().yaml()))
                 .contains("\"synchronous_mode_strict\": true")
-                .isEqualTo(Environment.only(DB.synchronousReplication())
+                .isEqualTo(withoutCalls(Environment.only(DB.synchronousReplication())
                         .mayLoseWrites()
-                        .yaml());
-        assertThat(Environment.only(DB.withoutMayLoseWrites()).mayLoseWrites().yaml())
-                .isEqualTo(DB.yaml());
+                        .yaml()));
+        assertThat(withoutCalls(Environment.only(DB.withoutMayLoseWrites())
+                        .mayLoseWrites()
+                        .yaml()))
+                .isEqualTo(withoutCalls(DB.yaml()));
     }
 
     static Stream<Arguments> changes() {
@@ -145,8 +149,8 @@ class ReplicationTest {
 
     @Test
     void logicalSlotsFollowThePrimaryFromVersion17() {
-        assertThat(LOGICAL.version("17").yaml())
-                .isEqualTo(DB.version("17").failoverSlots().yaml());
+        assertThat(withoutCalls(LOGICAL.version("17").yaml()))
+                .isEqualTo(withoutCalls(DB.version("17").failoverSlots().yaml()));
         assertThat(Stream.of(DB, LOGICAL.withoutFailoverSlots(), LOGICAL.mayLoseWrites()))
                 .noneMatch(stack -> stack.yaml().contains("sync_replication_slots"));
         assertThat(LOGICAL.config("hot_standby_feedback", "off").findings())

@@ -1,5 +1,6 @@
 package dev.statefulstack.rabbitmq;
 
+import static dev.statefulstack.Golden.withoutCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -34,9 +35,12 @@ class RabbitMqOptionsTest {
     @Test
     void khepriGetsALongerTimeoutThatTheUserCanReplace() {
         String key = "metadata_store.khepri.default_timeout";
-        assertThat(THREE.yaml()).contains(key + " = 60000");
-        assertThat(THREE.config(key, "90000").yaml()).containsOnlyOnce(key).contains(key + " = 90000");
-        assertThat(THREE.image("rabbitmq:3.13.7-management").yaml()).doesNotContain(key);
+        assertThat(withoutCalls(THREE.yaml())).contains(key + " = 60000");
+        assertThat(withoutCalls(THREE.config(key, "90000").yaml()))
+                .containsOnlyOnce(key)
+                .contains(key + " = 90000");
+        assertThat(withoutCalls(THREE.image("rabbitmq:3.13.7-management").yaml()))
+                .doesNotContain(key);
     }
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 package dev.statefulstack.rabbitmq;
 
+import static dev.statefulstack.Golden.withoutCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
@@ -88,10 +89,10 @@ class RabbitMqSecurityTest {
 
     @Test
     void theLastCallSetsTheAdministratorsPassword() {
-        assertThat(PLAIN.admin("root", "first", "word")
+        assertThat(withoutCalls(PLAIN.admin("root", "first", "word")
                         .adminPassword("second", "word")
-                        .yaml())
-                .isEqualTo(PLAIN.admin("root", "second", "word").yaml());
+                        .yaml()))
+                .isEqualTo(withoutCalls(PLAIN.admin("root", "second", "word").yaml()));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.statefulstack.stack;
 
+import static dev.statefulstack.Golden.withoutCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
@@ -143,9 +144,10 @@ class ContentNamesTest {
 
     @Test
     void anEditFindsItByItsFinalNameToo() {
-        assertThat(DB.edit(ConfigMap.class, configMaps(DB).getFirst(), adding("more"))
-                        .yaml())
-                .isEqualTo(DB.edit(ConfigMap.class, "db-config", adding("more")).yaml());
+        assertThat(withoutCalls(DB.edit(ConfigMap.class, configMaps(DB).getFirst(), adding("more"))
+                        .yaml()))
+                .isEqualTo(withoutCalls(
+                        DB.edit(ConfigMap.class, "db-config", adding("more")).yaml()));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.statefulstack.stack;
 
+import static dev.statefulstack.Golden.withoutCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -243,10 +244,10 @@ class DevelopmentTest {
                 StatefulStack.postgresql("db").namespace("dev").secure().external("db.example.com", "203.0.113.0/24");
         Consumer<Service> internal = service -> service.getMetadata().setAnnotations(Map.of("internal", "true"));
 
-        assertThat(Environment.only(db.edit(Service.class, "db-external", internal))
+        assertThat(withoutCalls(Environment.only(db.edit(Service.class, "db-external", internal))
                         .development()
-                        .yaml())
-                .isEqualTo(Environment.only(db).development().yaml());
+                        .yaml()))
+                .isEqualTo(withoutCalls(Environment.only(db).development().yaml()));
         assertThatThrownBy(Environment.only(db.edit(Service.class, "db-extern", internal))
                         .development()::yaml)
                 .hasMessageContaining("edit-matches-nothing");

@@ -1,5 +1,6 @@
 package dev.statefulstack.stack;
 
+import static dev.statefulstack.Golden.withoutCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Main;
@@ -45,9 +46,10 @@ class Ipv6Test {
     void onlyClientServicesChange(StackBase<?> stack) {
         String yaml = stack.ipv6().yaml();
 
-        assertThat(yaml.replace("  ipFamilyPolicy: PreferDualStack\n", "")).isEqualTo(stack.yaml());
-        assertThat(Environment.only(stack).ipv6().yaml())
-                .isEqualTo(Environment.only(stack.ipv6()).yaml());
+        assertThat(withoutCalls(yaml.replace("  ipFamilyPolicy: PreferDualStack\n", "")))
+                .isEqualTo(withoutCalls(stack.yaml()));
+        assertThat(withoutCalls(Environment.only(stack).ipv6().yaml()))
+                .isEqualTo(withoutCalls(Environment.only(stack.ipv6()).yaml()));
         for (HasMetadata object : stack.ipv6().resources()) {
             if (object instanceof Service service) {
                 boolean isHeadless = "None".equals(service.getSpec().getClusterIP());

@@ -1,5 +1,6 @@
 package dev.statefulstack.stack;
 
+import static dev.statefulstack.Golden.withoutCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -47,7 +48,7 @@ class ManifestsTest {
                         "kafka-headless.service.yaml",
                         "kafka.service.yaml",
                         "kafka.statefulset.yaml");
-        assertThat(KAFKA.withoutNetworkPolicy().yaml()).doesNotContain("NetworkPolicy");
+        assertThat(withoutCalls(KAFKA.withoutNetworkPolicy().yaml())).doesNotContain("NetworkPolicy");
     }
 
     @Test

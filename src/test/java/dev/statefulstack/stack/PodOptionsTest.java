@@ -1,5 +1,6 @@
 package dev.statefulstack.stack;
 
+import static dev.statefulstack.Golden.withoutCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
@@ -139,13 +140,13 @@ class PodOptionsTest {
 
     @Test
     void aLaterSizeReplacesTheRequest() {
-        assertThat(DB.memory("4Gi", "8Gi").memory("2Gi").yaml())
-                .isEqualTo(DB.memory("2Gi").yaml());
-        assertThat(Environment.only(DB.memory("4Gi", "8Gi"))
+        assertThat(withoutCalls(DB.memory("4Gi", "8Gi").memory("2Gi").yaml()))
+                .isEqualTo(withoutCalls(DB.memory("2Gi").yaml()));
+        assertThat(withoutCalls(Environment.only(DB.memory("4Gi", "8Gi"))
                         .requireNodeSpread()
                         .development()
-                        .yaml())
-                .isEqualTo(Environment.only(DB).development().yaml());
+                        .yaml()))
+                .isEqualTo(withoutCalls(Environment.only(DB).development().yaml()));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.statefulstack.stack;
 
+import static dev.statefulstack.Golden.withoutCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
@@ -91,9 +92,10 @@ class ServerJvmTest {
     @Test
     void zooKeeperCachesAddressesForOneSecondUnlessTheUserSetsATime() {
         String ttl = "-Dsun.net.inetaddr.ttl=";
-        assertThat(ZOOKEEPER.yaml()).contains(ttl + 1);
-        assertThat(ZOOKEEPER.jvmOption(ttl + 5).yaml()).containsOnlyOnce(ttl);
-        assertThat(ZOOKEEPER.env("SERVER_JVMFLAGS", ttl + 5).yaml()).containsOnlyOnce(ttl);
+        assertThat(withoutCalls(ZOOKEEPER.yaml())).contains(ttl + 1);
+        assertThat(withoutCalls(ZOOKEEPER.jvmOption(ttl + 5).yaml())).containsOnlyOnce(ttl);
+        assertThat(withoutCalls(ZOOKEEPER.env("SERVER_JVMFLAGS", ttl + 5).yaml()))
+                .containsOnlyOnce(ttl);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.statefulstack.stack;
 
+import static dev.statefulstack.Golden.withoutCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Changes;
@@ -247,7 +248,10 @@ class SizingTest {
     @ParameterizedTest
     @MethodSource("systems")
     void startupAndGraceReachOnlyTheMembers(BuiltInBase<?> stack) {
-        assertThat(stack.secure().startup(Probe.exec("has-started")).grace(4321).yaml())
+        assertThat(withoutCalls(stack.secure()
+                        .startup(Probe.exec("has-started"))
+                        .grace(4321)
+                        .yaml()))
                 .containsOnlyOnce("has-started")
                 .containsOnlyOnce("terminationGracePeriodSeconds: 4321");
     }
@@ -267,24 +271,29 @@ class SizingTest {
 
     @Test
     void otherLimitsFollowTheSizeUnlessTheUserSetsThem() {
-        assertThat(VALKEY.secure().helperResources("sentinel", "1", "264Mi").yaml())
+        assertThat(withoutCalls(VALKEY.secure()
+                        .helperResources("sentinel", "1", "264Mi")
+                        .yaml()))
                 .contains("maxclients='5120'");
-        assertThat(StatefulStack.zookeeper("db").memory("16Gi").yaml())
+        assertThat(withoutCalls(StatefulStack.zookeeper("db").memory("16Gi").yaml()))
                 .containsPattern("ZK_SERVER_HEAP\\s+value: .8192");
-        assertThat(StatefulStack.zookeeper("db").env("ZK_SERVER_HEAP", "700").yaml())
+        assertThat(withoutCalls(StatefulStack.zookeeper("db")
+                        .env("ZK_SERVER_HEAP", "700")
+                        .yaml()))
                 .containsOnlyOnce("ZK_SERVER_HEAP");
-        assertThat(StatefulStack.rabbitmq("db").memory("1Gi").yaml()).contains("raft.wal_max_size_bytes = 268435456");
-        assertThat(KAFKA.cpu("8").yaml()).containsPattern("RECOVERY_THREADS_PER_DATA_DIR\\s+value: .8");
-        assertThat(StatefulStack.etcd("db")
+        assertThat(withoutCalls(StatefulStack.rabbitmq("db").memory("1Gi").yaml()))
+                .contains("raft.wal_max_size_bytes = 268435456");
+        assertThat(withoutCalls(KAFKA.cpu("8").yaml())).containsPattern("RECOVERY_THREADS_PER_DATA_DIR\\s+value: .8");
+        assertThat(withoutCalls(StatefulStack.etcd("db")
                         .env("ETCD_SNAPSHOT_COUNT", "5")
                         .env("GOMEMLIMIT", "off")
-                        .yaml())
+                        .yaml()))
                 .doesNotContain("--snapshot-count")
                 .containsOnlyOnce("GOMEMLIMIT");
-        assertThat(StatefulStack.elasticsearch("db")
+        assertThat(withoutCalls(StatefulStack.elasticsearch("db")
                         .insecure()
                         .config("network.tcp.keep_idle", "60")
-                        .yaml())
+                        .yaml()))
                 .doesNotContain("transport.tcp.keep");
     }
 }

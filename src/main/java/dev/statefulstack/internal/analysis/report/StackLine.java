@@ -33,7 +33,7 @@ public record StackLine(Verb verb, String namespace, String name, List<SummaryIt
         }
     }
 
-    /** The limit is for each kind, so that many topics do not hide a grant. */
+    /** The limit is for each kind and each method, so that many topics hide no other call. */
     private static final int MOST_OF_A_KIND = 6;
 
     private static final int MOST_DECLARED = 20;
@@ -61,11 +61,13 @@ public record StackLine(Verb verb, String namespace, String name, List<SummaryIt
     }
 
     private List<SummaryItem> shown() {
-        Map<Kind, Integer> counts = new HashMap<>();
+        Map<String, Integer> counts = new HashMap<>();
         List<SummaryItem> shown = new ArrayList<>();
         for (SummaryItem item : items) {
             int most = item.kind().compareTo(Kind.GRANT) <= 0 ? MOST_DECLARED : MOST_OF_A_KIND;
-            if (!item.isDerived() && counts.merge(item.kind(), 1, Integer::sum) <= most) {
+            String group =
+                    item.kind() + (item.kind() == Kind.CALL ? item.subject().split("\\(", 2)[0] : "");
+            if (!item.isDerived() && counts.merge(group, 1, Integer::sum) <= most) {
                 shown.add(item);
             }
         }

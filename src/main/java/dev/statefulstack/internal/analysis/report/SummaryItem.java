@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One thing that a change does to a stack.
  *
- * @param subject what changes: {@code memory}, {@code topic orders}
+ * @param subject what changes: {@code memory}, {@code .topic("orders", ...)}
  * @param before null if the subject is new; empty if it has no value to show
  * @param after null if the subject is removed
  * @param text the wording of all formats
@@ -29,7 +29,8 @@ public record SummaryItem(
         SIZE,
         VERSION,
         FEATURE,
-        DECLARATION,
+        CALL,
+        /** A call that declares a login or a permission. */
         GRANT,
         SETTING,
         ACCESS,
@@ -50,7 +51,7 @@ public record SummaryItem(
         return new SummaryItem(kind, subject, "", "", text, false);
     }
 
-    /** Returns {@code adds topic orders (6 partitions)}, {@code removes ...}, or both values. */
+    /** Returns {@code adds Deployment db-pooler (2 pods)}, {@code removes ...}, or both values. */
     public static SummaryItem thing(Kind kind, String subject, @Nullable String before, @Nullable String after) {
         if (before != null && after != null) {
             return value(kind, subject, before, after);

@@ -12,6 +12,9 @@ import java.util.regex.Pattern;
 public final class Wrapping {
     public static final int COLUMNS = 80;
 
+    /** A longer list of flags, such as ACL rules, is broken between two of them. */
+    private static final int LONGEST_FLAGS = 50;
+
     /** Where a command starts in a sentence. Its end is unknown, so the rest of the sentence stays in one line. */
     private static final Pattern COMMAND = Pattern.compile(
             "\\b(?:kubectl|helm|statefulstack|mvn) (?:(?:[a-z:-]+ ){0,4}-|(?:get|create|delete|describe|edit|label|annotate) )");
@@ -43,7 +46,10 @@ public final class Wrapping {
         List<String> units = new ArrayList<>();
         String previous = "";
         for (String word : sentences.substring(0, end).strip().split(" ", -1)) {
-            if (!units.isEmpty() && (word.startsWith("-") || previous.startsWith("-"))) {
+            boolean isLongList = word.startsWith("-")
+                    && previous.startsWith("-")
+                    && units.getLast().length() + word.length() > LONGEST_FLAGS;
+            if (!units.isEmpty() && !isLongList && (word.startsWith("-") || previous.startsWith("-"))) {
                 units.add(units.removeLast() + " " + word);
             } else if (!word.isEmpty()) {
                 units.add(word);

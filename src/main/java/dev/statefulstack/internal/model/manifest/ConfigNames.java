@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** ConfigMaps that are named by their content: {@code shop-config-0123456789} has the base name {@code shop-config}. */
@@ -21,7 +22,16 @@ public final class ConfigNames {
     private static final int DIGITS = 10;
     private static final List<String> REFERENCES = PodReferences.fields("ConfigMap");
 
+    /** Scripts take the stack's settings from a file {@code settings.sh}. Logging configurations are fixed, like programs. */
+    private static final Pattern PROGRAM =
+            Pattern.compile(".*(?<!settings)\\.(sh|py|java|sql|erl|escript)|.*log4j2?\\.\\w+");
+
     private ConfigNames() {}
+
+    /** Returns whether a key in a ConfigMap of a built-in system holds one of the library's programs. */
+    public static boolean isProgram(String key) {
+        return PROGRAM.matcher(key).matches();
+    }
 
     /** Returns the name with the start of a hexadecimal checksum behind it. */
     public static String withHash(String baseName, String checksum) {

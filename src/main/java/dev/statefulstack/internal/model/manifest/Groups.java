@@ -2,8 +2,11 @@ package dev.statefulstack.internal.model.manifest;
 
 import dev.statefulstack.annotation.Internal;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Adds to a multimap like {@code computeIfAbsent}, but without a lambda, whose linking slows down a cold start. */
 @Internal
@@ -17,5 +20,12 @@ public final class Groups {
             groups.put(key, group);
         }
         group.add(value);
+    }
+
+    /** Returns the first elements, and then those that only the second collection has. */
+    public static <T> Set<T> union(Collection<T> first, Collection<T> second) {
+        Set<T> all = new LinkedHashSet<>(first);
+        all.addAll(second);
+        return all;
     }
 }

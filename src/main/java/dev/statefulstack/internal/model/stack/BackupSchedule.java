@@ -9,6 +9,8 @@ import dev.statefulstack.annotation.Internal;
  */
 @Internal
 public record BackupSchedule(Period period, int hour, Period testPeriod) {
+    public static final int DEFAULT_HOUR = 2;
+
     private static final int HOURS_UNTIL_TEST = 3;
     private static final int HOURS_OF_TESTS = 10;
 

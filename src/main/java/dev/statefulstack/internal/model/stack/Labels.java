@@ -42,6 +42,9 @@ public record Labels(
     /** The annotation in which the generator records what commands need to know about an object. */
     public static final String DESCRIPTION = PREFIX + "description";
 
+    /** The annotation with the calls that define a stack. One of its objects has it. */
+    public static final String CALLS = PREFIX + "calls";
+
     /** Marks the Services that Prometheus scrapes, because other Services select the same pods. */
     public static final String SCRAPE = PREFIX + "scrape";
 

@@ -5,7 +5,6 @@ import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.ImageChangeRules;
 import dev.statefulstack.change.Product;
 import dev.statefulstack.change.Spot;
-import dev.statefulstack.change.StackContent;
 import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.Verdicts;
@@ -24,10 +23,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,10 +61,8 @@ public final class ImageCompatibility implements SystemComparison {
     }
 
     @Override
-    public Optional<Consumer<StackContent>> contentReader(Workload workload) {
-        return systems.stream()
-                .flatMap(system -> system.contentReader(workload).stream())
-                .findFirst();
+    public boolean isBuiltIn(Workload workload) {
+        return systems.stream().anyMatch(system -> system.isStackMember(workload));
     }
 
     @Override

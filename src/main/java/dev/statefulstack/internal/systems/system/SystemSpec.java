@@ -11,7 +11,6 @@ import dev.statefulstack.change.RotationVerdicts;
 import dev.statefulstack.change.ScaleContract;
 import dev.statefulstack.change.Shutdown;
 import dev.statefulstack.change.Spot;
-import dev.statefulstack.change.StackContent;
 import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.Verdicts;
@@ -40,7 +39,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -147,7 +145,6 @@ public final class SystemSpec implements ServerFacts {
     private BiFunction<Workload, String, List<HealthCheck>> healthChecks = (set, pod) -> List.of();
     private List<LogMessage> logMessages = List.of();
     private Predicate<Workload> replicated = set -> false;
-    private @Nullable Consumer<StackContent> content;
     private @Nullable Recovery recovery;
     private @Nullable Administration administration;
     private Function<Workload, String> onceRunning = set -> "";
@@ -203,7 +200,6 @@ public final class SystemSpec implements ServerFacts {
         copy.healthChecks = healthChecks;
         copy.logMessages = logMessages;
         copy.replicated = replicated;
-        copy.content = content;
         copy.recovery = recovery;
         copy.administration = administration;
         copy.onceRunning = onceRunning;
@@ -353,15 +349,6 @@ public final class SystemSpec implements ServerFacts {
     /** Sets how the commands for daily operations ask a stack for its roles, and open its client. */
     public SystemSpec administration(Administration commands) {
         return with(copy -> copy.administration = commands);
-    }
-
-    /** Sets how the summary of {@code plan} reads the settings, grants and other declarations from the stack's ConfigMaps. */
-    public SystemSpec content(Consumer<StackContent> reader) {
-        return with(copy -> copy.content = reader);
-    }
-
-    Optional<Consumer<StackContent>> contentReader(Workload workload) {
-        return isStackMember(workload) ? Optional.ofNullable(content) : Optional.empty();
     }
 
     /** How to rebuild a cluster from its survivor when most members are empty. */

@@ -62,6 +62,10 @@ final class TreeScanner {
         for (MapNode.Entry entry : map.entries()) {
             String key = entry.key().text();
             Node value = entry.value();
+            if (key.equals("statefulstack.dev/calls")) {
+                // It is written without secrets, and the text around its masks would be taken for one.
+                continue;
+            }
             lastKey = key;
             known.addIdentifier(key);
             if (isSecret && !SecretManifests.PUBLIC_FIELDS.contains(key)) {

@@ -2,7 +2,6 @@ package dev.statefulstack.internal.text.values;
 
 import dev.statefulstack.annotation.Internal;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -52,11 +51,6 @@ public final class Template {
             throw new IllegalStateException("template " + file + " has no placeholders " + unused);
         }
         return filled.append(text, from, text.length()).toString();
-    }
-
-    /** Returns the text between the placeholders. */
-    public List<String> fixedParts() {
-        return List.of(text.split("@\\{[^}]*}", -1));
     }
 
     private String value(String mark, String... marksAndValues) {

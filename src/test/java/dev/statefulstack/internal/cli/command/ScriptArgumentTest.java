@@ -84,7 +84,7 @@ class ScriptArgumentTest {
             0 | generate @/shop.jsh --output=@/written | 2 written
             0 | lint @/shop.jsh                        | 0 errors
             0 | diagram @/shop.jsh                     | db-headless
-            0 | plan @/shop.jsh @/new.jsh              | ~ db  adds topic orders
+            0 | plan @/shop.jsh @/new.jsh              | ~ db  adds .topic("orders", 3)
             0 | plan @/shop.jsh @/new.jsh              | statefulstack generate @/new.jsh --output @/new-manifests
             0 | run @/shop.jsh --infos                 | info  backup-incomplete
             1 | secrets --offline @/shop.jsh           | 1 informational finding; --infos lists it

@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.systems.catalog;
 
+import static dev.statefulstack.Golden.withoutCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Changes;
@@ -80,10 +81,12 @@ class BackupsTest {
                 .hasSameElementsAs(Lint.of().text("db.yaml", plain.yaml()).run().findings().stream()
                         .map(finding -> finding.rule().id())
                         .toList());
-        assertThat(Environment.only(plain).backup(STORE).yaml())
-                .isEqualTo(backedUp(plain, STORE).yaml());
-        assertThat(Environment.only(plain.withoutBackup()).backup(STORE).yaml()).isEqualTo(plain.yaml());
-        assertThat(Environment.only(both).development().yaml()).doesNotContain("db-restore-test");
+        assertThat(withoutCalls(Environment.only(plain).backup(STORE).yaml()))
+                .isEqualTo(withoutCalls(backedUp(plain, STORE).yaml()));
+        assertThat(withoutCalls(
+                        Environment.only(plain.withoutBackup()).backup(STORE).yaml()))
+                .isEqualTo(withoutCalls(plain.yaml()));
+        assertThat(withoutCalls(Environment.only(both).development().yaml())).doesNotContain("db-restore-test");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.systems.catalog;
 
+import static dev.statefulstack.Golden.withoutCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
@@ -311,7 +312,8 @@ class CapabilitiesTest {
         assertThat(plain.insecure().findings()).extracting(Finding::id).doesNotContain(rule);
         assertThat(secure.findings()).extracting(Finding::id).doesNotContain(rule);
         if (!system.equals("elasticsearch")) {
-            assertThat(plain.insecure().yaml()).isEqualTo(plain.yaml().replaceAll(" probe=\\S+", ""));
+            assertThat(withoutCalls(plain.insecure().yaml()))
+                    .isEqualTo(withoutCalls(plain.yaml().replaceAll(" probe=\\S+", "")));
         }
     }
 
