@@ -9,6 +9,19 @@ metadata:
     app.kubernetes.io/name: orders
     app.kubernetes.io/version: "2.0.0"
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .image("registry.example.com/app:2.0.0")
+      .quarkus()
+      .secure()
+      .uses(cache)
+      .uses(db)
+      .uses(etcd)
+      .uses(kafka)
+      .uses(rabbit)
+      .uses(ring)
+      .uses(search)
+      .uses(zk)
     statefulstack.dev/description: format=1 stack=orders system=orders namespace=shop domain=cluster.local container=orders image=app
     statefulstack.dev/secure: "true"
 spec:

@@ -574,6 +574,12 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .config("auto_bootstrap", "false")
+      .dataCenter("dc2")
+      .edit(NetworkPolicy.class, "cassandra", ...)
+      .externalSeeds("cassandra-0.cassandra-headless.production.svc.west.example.com", "10.20.0.7:7100")
     statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-headless
 spec:
   selector:

@@ -582,6 +582,40 @@ metadata:
     team: shop
   annotations:
     example.com/owner: shop@example.com
+    statefulstack.dev/calls: |
+      format=1
+      .annotation("example.com/owner", "shop@example.com")
+      .clusterDomain("k8s.example.com")
+      .clusterName("Orders of the shop")
+      .config("authenticator", "PasswordAuthenticator")
+      .config("authorizer", "CassandraAuthorizer")
+      .config("client_encryption_options.enabled", "false")
+      .cpu("4", "8")
+      .dataCenter("West_1")
+      .env("CASSANDRA_BROADCAST_RPC_ADDRESS", "\u0024(POD_IP)")
+      .env("TZ", "UTC")
+      .envFromConfigMap("REGION", "site", "region")
+      .envFromSecret("LICENSE", "orders-license", "key")
+      .firstOrdinal(10)
+      .heap("24Gi")
+      .image("registry.example.com/base/database:2026-11")
+      .image("registry.example.com/base/database:2026-11", CassandraImage.official("5.0.8"))
+      .initialReplicas(3)
+      .jvmOption("-Dcassandra.ring_delay_ms=60000")
+      .kubernetesVersion("1.30")
+      .label("team", "shop")
+      .memory("64Gi")
+      .nodeSelector("disk", "nvme")
+      .numTokens(8)
+      .podAnnotation("example.com/scrape", "true")
+      .priorityClass("stateful")
+      .pullSecret("registry-credentials")
+      .repairInterval("36h")
+      .replicas(4)
+      .requireZoneSpread()
+      .serviceAccount("orders")
+      .storage("500Gi", "fast-ssd")
+      .toleration("dedicated", "cassandra", Effect.NO_SCHEDULE)
     statefulstack.dev/description: format=1 stack=orders system=cassandra namespace=shop name=orders-headless
 spec:
   selector:

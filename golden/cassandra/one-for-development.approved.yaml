@@ -574,6 +574,10 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .memory("2Gi")
+      .replicas(1)
     statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=dev name=cassandra-headless
 spec:
   selector:

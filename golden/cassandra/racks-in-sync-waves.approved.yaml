@@ -578,6 +578,12 @@ metadata:
     app.kubernetes.io/name: cassandra
     statefulstack.dev/dc: dc1
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .dataCenter("dc1", dc -> dc.rack("r1").rack("r2"))
+      .dataCenter("dc2", dc -> dc.rack("r1").rack("r2"))
+      .replicas(2)
+      .syncWaves()
     statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-headless
 spec:
   selector:

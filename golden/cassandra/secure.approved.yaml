@@ -1193,6 +1193,13 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: cassandra
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .login("order-mails")
+      .login("order-mails", Grant.read("orders"))
+      .login("orders")
+      .monitoring(Prometheus.operator())
+      .secure()
     statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-headless
     statefulstack.dev/secure: "true"
 spec:

@@ -577,6 +577,11 @@ metadata:
     app.kubernetes.io/name: cassandra
     statefulstack.dev/dc: dc1
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .rack("r1", "zone-a")
+      .rack("r2", "zone-b")
+      .rack("r3", "zone-c")
     statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-dc1-headless
 spec:
   selector:

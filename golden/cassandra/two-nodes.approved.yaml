@@ -574,6 +574,9 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: cassandra
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .replicas(2)
     statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-headless
 spec:
   selector:

@@ -1892,6 +1892,15 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: db
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .captures(db, "orders", "public.outbox")
+      .login("connect")
+      .login("connect", Grant.read("orders"))
+      .login("orders")
+      .monitoring(Prometheus.operator())
+      .monitoring(...label("release", "prometheus"))
+      .secure()
     statefulstack.dev/description: format=1 stack=db system=postgresql namespace=shop name=db-headless
     statefulstack.dev/secure: "true"
 spec:

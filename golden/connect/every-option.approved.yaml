@@ -2554,6 +2554,23 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: connect
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .captures(db, "orders", "public.outbox")
+      .config("producer.compression.type", "zstd")
+      .connector("archive", "connector.class", "com.example.Sink")
+      .connector("archive", "token", "\u0024{env:TOKEN}")
+      .connector("archive", "topics", "connect.archive")
+      .connectorConfig("mirror-old", "tasks.max", "4")
+      .envFromSecret("TOKEN", "archive", "token")
+      .jvmOption("-Duser.timezone=UTC")
+      .mirrors(old)
+      .monitoring(Prometheus.operator())
+      .monitoring(...label("release", "prometheus"))
+      .plugin("s3", "registry.example.com/s3-sink:1", "/plugin")
+      .secretFiles("archive-ca")
+      .secure()
+      .uses(kafka)
     statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop name=connect-headless
     statefulstack.dev/secure: "true"
 spec:

@@ -2290,6 +2290,9 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka-connect
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .uses(kafka)
     statefulstack.dev/description: format=1 stack=connect system=kafka-connect namespace=shop name=connect-headless
 spec:
   selector:

@@ -27,6 +27,22 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: ledger
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .beforeStart("upgrade-files", "/opt/ledger/bin/upgrade", "/var/lib/ledger")
+      .beforeStartWith("fetch-plugin", "curlimages/curl:8.17.0", "curl", "--fail", "--output=/plugins/audit.jar", "https://plugins.example.com/audit.jar")
+      .data("/var/lib/ledger")
+      .env("LOG_LEVEL", "debug")
+      .envFromSecret("ADMIN_PASSWORD", "ledger-admin", "password")
+      .file("/etc/ledger/schema.sql", #f64c691b)
+      .image("registry.example.com/ledger:2.3.0")
+      .job("create-schema", "/opt/ledger/bin/sql", "--server=ledger:8080", "/etc/ledger/schema.sql")
+      .jobWith("load-rates", "curlimages/curl:8.17.0", "curl", "--fail", "http://ledger:8080/rates/load")
+      .port("http", 8080)
+      .scratch("/plugins", "64Mi")
+      .secretFile("/etc/ledger/signing.key", "ledger-signing", "key")
+      .storage("10Gi")
+      .user(1000)
     statefulstack.dev/description: format=1 stack=ledger system=ledger namespace=finance name=ledger-headless
 spec:
   selector:

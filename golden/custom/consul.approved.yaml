@@ -8,6 +8,22 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: consul
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .arg("-bootstrap-expect=3")
+      .arg("-retry-join=", Peers.service("{host}"))
+      .command("consul", "agent", "-server", "-client=0.0.0.0", "-data-dir=/consul/data")
+      .data("/consul/data")
+      .image("hashicorp/consul:1.22.1")
+      .majority()
+      .port("dns", 8600)
+      .port("dns-udp", 8600, Role.CLIENT, Protocol.UDP)
+      .port("gossip", 8301, Role.PEER)
+      .port("gossip-udp", 8301, Role.PEER, Protocol.UDP)
+      .port("http", 8500)
+      .port("server", 8300, Role.PEER)
+      .storage("10Gi")
+      .user(100)
     statefulstack.dev/description: format=1 stack=consul system=consul namespace=production name=consul-headless
 spec:
   selector:

@@ -8,6 +8,33 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: etcd
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .arg("--name=\u0024(POD_NAME)")
+      .arg("--data-dir=/var/lib/etcd/data")
+      .arg("--listen-peer-urls=", Peers.self("http://0.0.0.0:{port:etcd-server}"))
+      .arg("--listen-client-urls=", Peers.self("http://0.0.0.0:{port:etcd-client}"))
+      .arg("--initial-advertise-peer-urls=", Peers.self("http://{host}:{port:etcd-server}"))
+      .arg("--advertise-client-urls=", Peers.self("http://{host}:{port:etcd-client}"))
+      .arg("--initial-cluster=", Peers.all("{name}=http://{host}:{port:etcd-server}"))
+      .arg("--initial-cluster-state=new")
+      .arg("--initial-cluster-token=***")
+      .arg("--listen-metrics-urls=", Peers.self("http://0.0.0.0:{port:etcd-metrics}"))
+      .command("/usr/local/bin/etcd")
+      .data("/var/lib/etcd")
+      .image("quay.io/coreos/etcd:v3.6.4")
+      .liveness(Probe.http("etcd-metrics", "/livez"))
+      .liveness(...failures(6))
+      .majority()
+      .port("etcd-client", 2379)
+      .port("etcd-metrics", 8080, Role.PROBE)
+      .port("etcd-server", 2380, Role.PEER)
+      .readOnlyRoot()
+      .readiness(Probe.http("etcd-metrics", "/readyz"))
+      .startup(Probe.http("etcd-metrics", "/readyz"))
+      .startup(...failures(90))
+      .storage("10Gi")
+      .user(1000)
     statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production name=etcd-headless
 spec:
   selector:

@@ -29,6 +29,41 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: ledger
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .arg("serve")
+      .arg("--primary=", Peers.member(0, "{host}:{port:peer}"))
+      .arg("--discovery=", Peers.service("{host}:{port:peer}"))
+      .beforeStop("/opt/ledger/bin/ledger", "drain")
+      .command("/opt/ledger/bin/ledger")
+      .data("/var/lib/ledger")
+      .env("BOOTSTRAP_SERVERS", kafka.streams.svc.cluster.local:9092)
+      .env("NODE_ADDRESS", Self.ADDRESS)
+      .env("NODE_NAME", "\u0024(POD_NAME)")
+      .env("NODE_NUMBER", Self.ORDINAL)
+      .env("SEEDS", Peers.first(1, "{host}").prefix("tcp://").suffix("/ledger"))
+      .file("/etc/ledger/ledger.json", #50a80da9)
+      .file("/opt/ledger/log.properties", #88740899)
+      .grace(90)
+      .image("registry.example.com/ledger@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef")
+      .liveness(Probe.http("admin", "/alive"))
+      .liveness(...failures(6))
+      .minReady(20)
+      .port("admin", 8081, Role.PROBE)
+      .port("grpc", 9090)
+      .port("http-api", 8080)
+      .port("peer", 7000, Role.PEER)
+      .readOnlyRoot()
+      .readiness(Probe.grpc("grpc"))
+      .readiness(...every(5))
+      .replicas(2)
+      .scratch("/tmp", "64Mi")
+      .scratch("/var/cache/Ledger")
+      .startInOrder()
+      .startup(Probe.tcp("http-api"))
+      .startup(...failures(60))
+      .storage("50Gi", "fast-ssd")
+      .user(10001)
     statefulstack.dev/description: format=1 stack=ledger system=ledger namespace=finance name=ledger-headless
 spec:
   selector:

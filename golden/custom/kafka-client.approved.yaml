@@ -8,6 +8,17 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: orders
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .env("KAFKA_BOOTSTRAP_SERVERS", events.production.svc.cluster.local:9092)
+      .env("KAFKA_PASSWORD", new Env.SecretKey("events-users", "orders"))
+      .env("KAFKA_SASL_MECHANISM", "SCRAM-SHA-512")
+      .env("KAFKA_SECURITY_PROTOCOL", "SASL_SSL")
+      .env("KAFKA_USER", "orders")
+      .image("registry.example.com/orders:1.4.2")
+      .port("http", 8080)
+      .secretFile("/etc/kafka/ca.crt", new Env.SecretKey("events-tls", "ca.crt"))
+      .user(1000)
     statefulstack.dev/description: format=1 stack=orders system=orders namespace=production name=orders-headless
 spec:
   selector:

@@ -8,6 +8,18 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: mongodb
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .arg("--replSet=rs0")
+      .arg("--bind_ip_all")
+      .arg("--keyFile=/etc/mongodb/keyfile")
+      .data("/data/db")
+      .image("mongo:8.0.16")
+      .majority()
+      .port("mongodb", 27017)
+      .secretFile("/etc/mongodb/keyfile", "mongodb-keyfile", "keyfile")
+      .storage("20Gi")
+      .user(999)
     statefulstack.dev/description: format=1 stack=mongodb system=mongodb namespace=production name=mongodb-headless
 spec:
   selector:

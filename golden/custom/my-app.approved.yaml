@@ -8,6 +8,10 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: my-app
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .image("registry.example.com/my-app:1.0")
+      .port("app", 8080)
     statefulstack.dev/description: format=1 stack=my-app system=my-app namespace=production name=my-app-headless
 spec:
   selector:

@@ -38,6 +38,23 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .data("/data")
+      .env("ZOO_MY_ID", Self.ORDINAL)
+      .file("/conf/zoo.cfg", #5d808473)
+      .firstOrdinal(1)
+      .image("zookeeper:3.9.4")
+      .liveness(Probe.exec("sh", "-c", "echo ruok | nc localhost 2181 | grep -q imok"))
+      .liveness(...failures(6))
+      .majority()
+      .memory("2Gi")
+      .port("client", 2181)
+      .port("leader-election", 3888, Role.PEER)
+      .port("server", 2888, Role.PEER)
+      .readiness(Probe.exec("sh", "-c", "echo srvr | nc localhost 2181 | grep -q Mode:"))
+      .storage("10Gi")
+      .user(1000)
     statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production name=zookeeper-headless
 spec:
   selector:

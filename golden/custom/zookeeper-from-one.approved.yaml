@@ -8,6 +8,28 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .data("/data")
+      .env("ZOO_4LW_COMMANDS_WHITELIST", "srvr,ruok,mntr")
+      .env("ZOO_AUTOPURGE_PURGEINTERVAL", "24")
+      .env("ZOO_CFG_EXTRA", "quorumListenOnAllIPs=true")
+      .env("ZOO_DATA_LOG_DIR", "/data/log")
+      .env("ZOO_MY_ID", Self.ORDINAL)
+      .env("ZOO_SERVERS", Peers.all("server.{id}={host}:{port:server}:{port:leader-election};{port:client}").separatedBy(" "))
+      .env("ZOO_STANDALONE_ENABLED", "false")
+      .firstOrdinal(1)
+      .image("zookeeper:3.9.4")
+      .liveness(Probe.exec("sh", "-c", "echo ruok | nc localhost 2181 | grep -q imok"))
+      .liveness(...failures(6))
+      .majority()
+      .memory("2Gi")
+      .port("client", 2181)
+      .port("leader-election", 3888, Role.PEER)
+      .port("server", 2888, Role.PEER)
+      .readiness(Probe.exec("sh", "-c", "echo srvr | nc localhost 2181 | grep -q Mode:"))
+      .storage("10Gi")
+      .user(1000)
     statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production name=zookeeper-headless
 spec:
   selector:

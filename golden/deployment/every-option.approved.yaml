@@ -27,6 +27,27 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: quotes
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .arg("--config=/etc/quotes/quotes.conf")
+      .command("/quotes")
+      .drain(45)
+      .env("SELF", Peers.service("{host}:{port:grpc}").prefix("dns:///"))
+      .file("/etc/quotes/quotes.conf", #6e02717c)
+      .grace(120)
+      .image("registry.example.com/quotes:4")
+      .kubernetesVersion("1.31")
+      .liveness(Probe.tcp("grpc"))
+      .liveness(...failures(12))
+      .port("admin", 9000, Role.PROBE)
+      .port("grpc", 50051)
+      .port("http", 8080)
+      .readOnlyRoot()
+      .readiness(Probe.http("admin", "/ready"))
+      .readiness(...every(5))
+      .replicas(6)
+      .scratch("/tmp", "32Mi")
+      .user(2000)
     statefulstack.dev/description: format=1 stack=quotes system=quotes namespace=shop name=quotes-headless
 spec:
   selector:

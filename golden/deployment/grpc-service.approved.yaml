@@ -8,6 +8,10 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: grpc-service
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .image("registry.example.com/grpc-service:1.0")
+      .port("grpc", 50051)
     statefulstack.dev/description: format=1 stack=grpc-service system=grpc-service namespace=production name=grpc-service-headless
 spec:
   selector:

@@ -8,6 +8,13 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: orders
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .drain(15)
+      .image("registry.example.com/orders:2.3.1")
+      .kubernetesVersion("1.30")
+      .port("grpc", 50051)
+      .user(1000)
     statefulstack.dev/description: format=1 stack=orders system=orders namespace=production name=orders-headless
 spec:
   selector:

@@ -1643,6 +1643,17 @@ metadata:
     app.kubernetes.io/name: elasticsearch
   annotations:
     statefulstack.dev/allow.backup-not-encrypted: the bucket has server-side encryption
+    statefulstack.dev/calls: |
+      format=1
+      .allow("backup-not-encrypted", "the bucket has server-side encryption")
+      .backup(Backup.toS3("s3://backups/eu1", "s3-keys"))
+      .backup(...ca("s3-ca", "ca.crt"))
+      .backup(...endpoint("https://s3.example.com"))
+      .restoredFrom(Backup.toS3("s3://backups/eu1", "s3-keys").of("production", "old"))
+      .restoredFrom(...at("2026-12-26T07:44:13Z"))
+      .restoredFrom(...ca("s3-ca", "ca.crt"))
+      .restoredFrom(...endpoint("https://s3.example.com"))
+      .secure()
     statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production name=search-headless
     statefulstack.dev/secure: "true"
 spec:

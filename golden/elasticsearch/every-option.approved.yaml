@@ -407,6 +407,42 @@ metadata:
     team: shop
   annotations:
     example.com/owner: shop@example.com
+    statefulstack.dev/calls: |
+      format=1
+      .adminPassword("search-elastic", "password")
+      .annotation("example.com/owner", "shop@example.com")
+      .clusterName("shop-search")
+      .config("http.cors.allow-origin", "'*'")
+      .config("http.cors.enabled", "true")
+      .config("indices.memory.index_buffer_size", "20%")
+      .cpu("4", "8")
+      .dataRoles("data", "ingest", "transform", "remote_cluster_client")
+      .dedicatedMasters(5)
+      .env("TZ", "UTC")
+      .env("node.attr.pod", "\u0024(POD_NAME)")
+      .envFromConfigMap("REGION", "site", "region")
+      .envFromSecret("LICENSE", "search-license", "key")
+      .heap("7Gi")
+      .image("registry.example.com/base/search:2026-11")
+      .image("registry.example.com/base/search:2026-11", ElasticsearchImage.official("9.2.4"))
+      .initialReplicas(3)
+      .jvmOption("-Des.networkaddress.cache.ttl=10")
+      .label("team", "shop")
+      .masterCpu("1")
+      .masterMemory("3Gi")
+      .masterStorage("20Gi", "standard-ssd")
+      .memory("16Gi")
+      .nodeSelector("disk", "nvme")
+      .podAnnotation("example.com/scrape", "true")
+      .priorityClass("stateful")
+      .pullSecret("registry-credentials")
+      .replicas(4)
+      .requireZoneSpread()
+      .serviceAccount("search")
+      .storage("500Gi", "fast-ssd")
+      .tls("search-tls")
+      .toleration("dedicated", "search", Effect.NO_SCHEDULE)
+      .withoutMemoryMap()
     statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=shop name=search-master-headless
 spec:
   selector:

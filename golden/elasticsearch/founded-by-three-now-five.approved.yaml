@@ -398,6 +398,11 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .initialReplicas(3)
+      .insecure()
+      .replicas(5)
     statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch-headless
 spec:
   selector:

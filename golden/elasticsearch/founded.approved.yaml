@@ -384,6 +384,10 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .bootstrapped()
+      .insecure()
     statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch-headless
 spec:
   selector:

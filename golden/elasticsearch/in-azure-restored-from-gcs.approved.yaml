@@ -1649,6 +1649,15 @@ metadata:
     app.kubernetes.io/name: elasticsearch
     azure.workload.identity/use: "true"
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .backup(Backup.toAzure("https://shop.blob.core.windows.net/backups/eu1", "azure-keys"))
+      .backup(...keepDays(30))
+      .backup(...workloadIdentity())
+      .restoredFrom(Backup.toGcs("gs://backups/eu1", "gcs-keys").of("production", "old"))
+      .restoredFrom(...at("2026-12-26T07:44:13Z"))
+      .secure()
+      .serviceAccount("search")
     statefulstack.dev/description: format=1 stack=search system=elasticsearch namespace=production name=search-headless
     statefulstack.dev/secure: "true"
 spec:

@@ -384,6 +384,11 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .image("docker.elastic.co/elasticsearch/elasticsearch:9.2.4")
+      .insecure()
+      .takesOver(BitnamiRelease.named("elasticsearch"))
     statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch-master-headless
 spec:
   selector:

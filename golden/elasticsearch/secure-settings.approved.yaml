@@ -398,6 +398,12 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .adminPassword("elasticsearch-elastic", "password")
+      .secureSetting("s3.client.default.access_key", "backup-s3", "access_key")
+      .secureSetting("s3.client.default.secret_key", "backup-s3", "secret_key")
+      .tls("elasticsearch-tls")
     statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch-headless
 spec:
   selector:

@@ -686,6 +686,14 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .clientsFrom("shop")
+      .login("mailer")
+      .login("mailer", Grant.read("orders"))
+      .login("orders")
+      .monitoring(Prometheus.operator())
+      .secure()
     statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch-headless
     statefulstack.dev/secure: "true"
 spec:

@@ -148,6 +148,10 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .insecure()
+      .replicas(1)
     statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=dev name=elasticsearch-headless
 spec:
   selector:

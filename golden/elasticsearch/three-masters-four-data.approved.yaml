@@ -399,6 +399,13 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: elasticsearch
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .dedicatedMasters(3)
+      .insecure()
+      .memory("8Gi")
+      .replicas(4)
+      .storage("200Gi")
     statefulstack.dev/description: format=1 stack=elasticsearch system=elasticsearch namespace=production name=elasticsearch-master-headless
 spec:
   selector:

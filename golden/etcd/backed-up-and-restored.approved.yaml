@@ -1059,6 +1059,15 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: etcd
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .backup(Backup.toS3("s3://backups/eu1", "s3-keys"))
+      .backup(...ca("s3-ca", "ca.crt"))
+      .backup(...endpoint("https://s3.example.com"))
+      .restoredFrom(Backup.toS3("s3://backups/eu1", "s3-keys").of("production", "old"))
+      .restoredFrom(...at("2026-12-26T07:44:13Z"))
+      .restoredFrom(...ca("s3-ca", "ca.crt"))
+      .restoredFrom(...endpoint("https://s3.example.com"))
     statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production name=etcd-headless
 spec:
   selector:

@@ -117,6 +117,13 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: store
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .bootstrapped()
+      .history("30m")
+      .quota("16Gi")
+      .replicas(5)
+      .storage("50Gi", "fast-ssd")
     statefulstack.dev/description: format=1 stack=store system=etcd namespace=platform name=store-headless
 spec:
   selector:

@@ -118,6 +118,10 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: etcd
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .image("quay.io/coreos/etcd:v3.6.4")
+      .takesOver(BitnamiRelease.named("etcd"))
     statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production name=etcd-headless
 spec:
   selector:

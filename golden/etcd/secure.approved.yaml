@@ -448,6 +448,13 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: etcd
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .login("mailer")
+      .login("mailer", Grant.read("orders"))
+      .login("orders")
+      .monitoring(Prometheus.operator())
+      .secure()
     statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production name=etcd-headless
     statefulstack.dev/secure: "true"
 spec:

@@ -117,6 +117,8 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: etcd
   annotations:
+    statefulstack.dev/calls: |
+      format=1
     statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production name=etcd-headless
 spec:
   selector:

@@ -543,6 +543,13 @@ metadata:
     app.kubernetes.io/name: kafka
   annotations:
     statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
+    statefulstack.dev/calls: |
+      format=1
+      .allow("kafka-external-plaintext", "behind a firewall")
+      .certificateFrom(Issuer.named("company-ca"))
+      .clientTls("kafka-clients")
+      .external(ExternalAccess.loadBalancers("kafka-{id}.example.com"))
+      .internalTls("kafka-members")
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-headless
 spec:
   selector:

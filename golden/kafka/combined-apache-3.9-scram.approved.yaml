@@ -449,6 +449,10 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .image("apache/kafka:3.9.1")
+      .scram("kafka-users", "alice", "bob")
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-headless
 spec:
   selector:

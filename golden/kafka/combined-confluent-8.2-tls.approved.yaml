@@ -464,6 +464,11 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .clientTls("kafka-tls")
+      .image("confluentinc/cp-kafka:8.2.0")
+      .internalTls("kafka-tls")
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-headless
 spec:
   selector:

@@ -438,6 +438,11 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .dedicatedControllers(3)
+      .image("apache/kafka:3.9.1")
+      .replicas(5)
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller-headless
 spec:
   selector:

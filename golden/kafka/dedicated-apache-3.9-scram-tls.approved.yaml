@@ -452,6 +452,14 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .clientTls("kafka-tls")
+      .dedicatedControllers(3)
+      .image("apache/kafka:3.9.1")
+      .internalTls("kafka-tls")
+      .replicas(5)
+      .scram("kafka-users", "alice", "bob")
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller-headless
 spec:
   selector:

@@ -446,6 +446,14 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .clientCertificates()
+      .clientTls("kafka-tls")
+      .dedicatedControllers(3)
+      .image("confluentinc/cp-kafka:7.6.0")
+      .internalTls("kafka-tls")
+      .replicas(5)
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller-headless
 spec:
   selector:

@@ -462,6 +462,35 @@ metadata:
     team: shop
   annotations:
     example.com/owner: shop@example.com
+    statefulstack.dev/calls: |
+      format=1
+      .annotation("example.com/owner", "shop@example.com")
+      .clientPort(19092)
+      .clusterId("rHHPmRBPTXW7rRJ4sWC3_Q")
+      .config("auto.create.topics.enable", "true")
+      .config("group.initial.rebalance.delay.ms", "3000")
+      .config("log.retention.hours", "72")
+      .controllerPort(19093)
+      .cpu("2", "4")
+      .env("KAFKA_OPTS", "-Dpod=\u0024(POD_NAME)")
+      .env("TZ", "UTC")
+      .envFromConfigMap("REGION", "site", "region")
+      .envFromSecret("LICENSE", "orders-license", "key")
+      .heap("3Gi")
+      .image("registry.example.com/base/broker:2026-11")
+      .image("registry.example.com/base/broker:2026-11", KafkaImage.apache("4.3.0"))
+      .internalPort(19091)
+      .label("team", "shop")
+      .memory("8Gi")
+      .nodeSelector("disk", "nvme")
+      .podAnnotation("example.com/scrape", "true")
+      .priorityClass("stateful")
+      .pullSecret("registry-credentials")
+      .requireZoneSpread()
+      .serviceAccount("orders")
+      .storage("200Gi", "fast-ssd")
+      .toleration("dedicated", "kafka", Effect.NO_SCHEDULE)
+      .toleration("node.example.com/maintenance", Effect.PREFER_NO_SCHEDULE)
     statefulstack.dev/description: format=1 stack=orders system=kafka namespace=shop name=orders-headless
 spec:
   selector:

@@ -477,6 +477,12 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .clientTls("kafka-tls")
+      .external(ExternalAccess.loadBalancers("kafka-{id}.example.com"))
+      .internalTls("kafka-tls")
+      .scram("kafka-users", "alice")
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-headless
 spec:
   selector:

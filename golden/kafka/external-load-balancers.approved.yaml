@@ -459,6 +459,12 @@ metadata:
     app.kubernetes.io/name: kafka
   annotations:
     statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
+    statefulstack.dev/calls: |
+      format=1
+      .allow("kafka-external-plaintext", "behind a firewall")
+      .external(ExternalAccess.loadBalancers("kafka-{id}.example.com"))
+      .external(...annotation("external-dns.alpha.kubernetes.io/hostname", "{host}"))
+      .external(...keepClientAddress())
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-headless
 spec:
   selector:

@@ -448,6 +448,11 @@ metadata:
     app.kubernetes.io/name: kafka
   annotations:
     statefulstack.dev/allow.kafka-external-plaintext: behind a firewall
+    statefulstack.dev/calls: |
+      format=1
+      .allow("kafka-external-plaintext", "behind a firewall")
+      .dedicatedControllers(3)
+      .external(ExternalAccess.nodePorts("kafka.example.com", 31100))
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller-headless
 spec:
   selector:

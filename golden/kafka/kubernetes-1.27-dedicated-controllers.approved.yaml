@@ -445,6 +445,10 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .dedicatedControllers(3)
+      .kubernetesVersion("1.27")
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller-headless
 spec:
   selector:

@@ -456,6 +456,10 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .listener("ANALYTICS", 9095)
+      .listener("PARTNERS", 9096, "partners-tls")
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-headless
 spec:
   selector:

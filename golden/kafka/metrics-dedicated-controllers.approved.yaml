@@ -613,6 +613,11 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: kafka
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .dedicatedControllers(3)
+      .metrics(KafkaMetrics.agent("registry.example.com/base/jmx-exporter:1.0.1", "/jmx_prometheus_javaagent.jar"))
+      .metrics(...serviceMonitor())
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller-headless
 spec:
   selector:

@@ -450,6 +450,12 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: kafka
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .dedicatedControllers(3)
+      .image("confluentinc/cp-kafka:8.2.0")
+      .metrics(KafkaMetrics.agentOfServerImage("/usr/share/java/cp-base-new/jmx_prometheus_javaagent-1.1.0.jar"))
+      .metrics(...rules(#4869f8ba))
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller-headless
 spec:
   selector:

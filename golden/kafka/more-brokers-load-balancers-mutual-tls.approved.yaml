@@ -479,6 +479,13 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .clientCertificates()
+      .clientTls("kafka-tls")
+      .external(ExternalAccess.loadBalancers("kafka-{id}.example.com"))
+      .internalTls("kafka-tls")
+      .moreBrokers(2)
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-headless
 spec:
   selector:

@@ -456,6 +456,9 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .replicas(1)
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=dev name=kafka-headless
 spec:
   selector:

@@ -463,6 +463,13 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .clientTls("kafka-tls")
+      .dedicatedControllers(3)
+      .internalTls("kafka-tls")
+      .memberPasswords("kafka-members")
+      .plain("kafka-users", "alice", "bob")
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller-headless
 spec:
   selector:

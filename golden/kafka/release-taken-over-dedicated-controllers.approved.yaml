@@ -454,6 +454,11 @@ metadata:
     app.kubernetes.io/name: kafka
     app.kubernetes.io/part-of: kafka
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .dedicatedControllers(3)
+      .replicas(5)
+      .takesOver(BitnamiRelease.named("kafka"))
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller-headless
 spec:
   selector:

@@ -451,6 +451,13 @@ metadata:
     app.kubernetes.io/name: kafka
     app.kubernetes.io/part-of: kafka
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .clusterId("5AU0NKrvCLhbYFwf4Xr7PS")
+      .image("apache/kafka:3.9.1")
+      .takesOver(BitnamiRelease.named("kafka"))
+      .withoutMemberPasswords()
+      .withoutPlain()
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller-headless
 spec:
   selector:

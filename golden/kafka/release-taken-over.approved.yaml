@@ -470,6 +470,9 @@ metadata:
     app.kubernetes.io/name: kafka
     app.kubernetes.io/part-of: kafka
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .takesOver(BitnamiRelease.named("kafka"))
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller-headless
 spec:
   selector:

@@ -1239,6 +1239,13 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .certificateFrom(Issuer.ofCluster("company-ca"))
+      .dedicatedControllers(3)
+      .external(ExternalAccess.loadBalancers("kafka-{id}.example.com"))
+      .image("confluentinc/cp-kafka:8.2.0")
+      .secure()
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-controller-headless
     statefulstack.dev/secure: "true"
 spec:

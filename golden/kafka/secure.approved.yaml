@@ -1482,6 +1482,16 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: kafka
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .login("mailer")
+      .login("mailer", Grant.read("orders"))
+      .login("orders")
+      .monitoring(Prometheus.operator())
+      .secure()
+      .topic("orders", 3)
+      .topicConfig("orders", "retention.ms", "86400000")
+      .userQuota("mailer", "consumer_byte_rate", "10Mi")
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-headless
     statefulstack.dev/secure: "true"
 spec:

@@ -1217,6 +1217,12 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .clientQuota("*", "producer_byte_rate", "5Mi")
+      .topic("orders", 12)
+      .topic("prices", 3, 3)
+      .topicConfig("prices", "cleanup.policy", "compact")
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-headless
 spec:
   selector:

@@ -691,6 +691,10 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: cassandra
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .monitoring(Prometheus.operator())
+      .monitoring(...label("release", "kube-prometheus-stack"))
     statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production name=cassandra-headless
 spec:
   selector:

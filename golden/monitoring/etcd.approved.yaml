@@ -156,6 +156,10 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: etcd
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .monitoring(Prometheus.operator())
+      .monitoring(...label("release", "kube-prometheus-stack"))
     statefulstack.dev/description: format=1 stack=etcd system=etcd namespace=production name=etcd-headless
 spec:
   selector:

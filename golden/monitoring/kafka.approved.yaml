@@ -663,6 +663,10 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: kafka
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .monitoring(Prometheus.operator())
+      .monitoring(...label("release", "kube-prometheus-stack"))
     statefulstack.dev/description: format=1 stack=kafka system=kafka namespace=production name=kafka-headless
 spec:
   selector:

@@ -915,6 +915,11 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: postgresql
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .monitoring(Prometheus.operator())
+      .monitoring(...label("release", "kube-prometheus-stack"))
+      .tls("postgresql-tls")
     statefulstack.dev/description: format=1 stack=postgresql system=postgresql namespace=production name=postgresql-headless
 spec:
   selector:

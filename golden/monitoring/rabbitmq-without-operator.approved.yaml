@@ -520,6 +520,15 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: queue
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .monitoring(Prometheus.withoutOperator())
+      .monitoring(...alertLabel("team", "data"))
+      .monitoring(...scrapedFrom("observability"))
+      .monitoring(...withoutAlert("DiskFullSoon"))
+      .monitoring(...withoutDashboard())
+      .replicas(1)
+      .tls("queue-tls")
     statefulstack.dev/description: format=1 stack=queue system=rabbitmq namespace=production name=queue-headless
 spec:
   selector:

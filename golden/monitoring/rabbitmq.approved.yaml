@@ -439,6 +439,10 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: rabbitmq
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .monitoring(Prometheus.operator())
+      .monitoring(...label("release", "kube-prometheus-stack"))
     statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production name=rabbitmq-headless
 spec:
   selector:

@@ -771,6 +771,10 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .monitoring(Prometheus.operator())
+      .monitoring(...label("release", "kube-prometheus-stack"))
     statefulstack.dev/description: format=1 stack=valkey system=valkey namespace=production name=valkey-headless
 spec:
   selector:

@@ -285,6 +285,10 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: zookeeper
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .monitoring(Prometheus.operator())
+      .monitoring(...label("release", "kube-prometheus-stack"))
     statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production name=zookeeper-headless
 spec:
   selector:

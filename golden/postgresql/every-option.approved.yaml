@@ -887,6 +887,19 @@ metadata:
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: shop-patroni
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .adminPassword("shop-admin", "superuser")
+      .certificateFrom(Issuer.named("company-ca"))
+      .config("log_min_duration_statement", "500ms")
+      .config("max_connections", "200")
+      .database("orders", "orders", "orders-db", "password")
+      .hba("host orders reports all reject")
+      .memory("8Gi")
+      .replicationPassword("shop-admin", "replication")
+      .storage("100Gi", "fast-ssd")
+      .synchronousReplication()
+      .tls("shop-tls")
     statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop-headless
 spec:
   selector:

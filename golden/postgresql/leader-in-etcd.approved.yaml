@@ -748,6 +748,9 @@ metadata:
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: shop-patroni
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .leaderIn(etcd.production.svc.cluster.local:2379)
     statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop-headless
 spec:
   selector:

@@ -1791,6 +1791,17 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: shop
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .clientsFrom("shop")
+      .extension("orders", "pg_cron")
+      .extension("orders", "vector")
+      .external(LoadBalancer.of("db.example.com", "2001:db8::/32", "203.0.113.0/24"))
+      .login("orders")
+      .monitoring(Prometheus.operator())
+      .pooler()
+      .poolerConfig("default_pool_size", "20")
+      .secure()
     statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop-headless
     statefulstack.dev/secure: "true"
 spec:

@@ -843,6 +843,10 @@ metadata:
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: shop-postgresql-patroni
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .image("timescale/timescaledb-ha:pg17.10-ts2.28.2-oss")
+      .takesOver(BitnamiRelease.named("shop"))
     statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop-postgresql-headless
 spec:
   selector:

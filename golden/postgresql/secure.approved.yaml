@@ -1573,6 +1573,14 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: shop
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .clientsFrom("shop")
+      .login("mailer")
+      .login("mailer", Grant.read("orders"))
+      .login("orders")
+      .monitoring(Prometheus.operator())
+      .secure()
     statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop-headless
     statefulstack.dev/secure: "true"
 spec:

@@ -842,6 +842,8 @@ metadata:
     app.kubernetes.io/name: postgresql
     statefulstack.dev/patroni: shop-patroni
   annotations:
+    statefulstack.dev/calls: |
+      format=1
     statefulstack.dev/description: format=1 stack=shop system=postgresql namespace=production name=shop-headless
 spec:
   selector:

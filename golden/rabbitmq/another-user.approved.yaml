@@ -400,6 +400,9 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: rabbitmq
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .admin("root", "broker-admin", "word")
     statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production name=rabbitmq-headless
 spec:
   selector:

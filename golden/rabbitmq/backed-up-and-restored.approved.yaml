@@ -1431,6 +1431,15 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: rabbitmq
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .definitionsBackup(Backup.toS3("s3://backups/eu1", "s3-keys"))
+      .definitionsBackup(...ca("s3-ca", "ca.crt"))
+      .definitionsBackup(...endpoint("https://s3.example.com"))
+      .definitionsRestoredFrom(Backup.toS3("s3://backups/eu1", "s3-keys").of("production", "old"))
+      .definitionsRestoredFrom(...at("2026-12-26T07:44:13Z"))
+      .definitionsRestoredFrom(...ca("s3-ca", "ca.crt"))
+      .definitionsRestoredFrom(...endpoint("https://s3.example.com"))
     statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production name=rabbitmq-headless
 spec:
   selector:

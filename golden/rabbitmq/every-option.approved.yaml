@@ -768,6 +768,18 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: broker
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .config("heartbeat", "30")
+      .cookie("broker-internal", "cookie")
+      .definitions(#62e30655, "broker-users", "users.json")
+      .env("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", "+S 2:2")
+      .image("registry.example.com/mirror/rabbitmq:4.2.8-management")
+      .memory("8Gi")
+      .plugin("rabbitmq_shovel")
+      .replicas(5)
+      .storage("50Gi", "fast-ssd")
+      .tls("broker-tls")
     statefulstack.dev/description: format=1 stack=broker system=rabbitmq namespace=platform name=broker-headless
 spec:
   selector:

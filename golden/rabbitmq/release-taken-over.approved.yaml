@@ -399,6 +399,10 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: rabbitmq
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .image("rabbitmq:4.3.2-management")
+      .takesOver(BitnamiRelease.named("rabbitmq"))
     statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production name=rabbitmq-headless
 spec:
   selector:

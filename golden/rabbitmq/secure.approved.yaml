@@ -872,6 +872,14 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: rabbitmq
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .clientsFrom("shop")
+      .login("mailer")
+      .login("mailer", Grant.read("orders"))
+      .login("orders")
+      .monitoring(Prometheus.operator())
+      .secure()
     statefulstack.dev/description: format=1 stack=rabbitmq system=rabbitmq namespace=production name=rabbitmq-headless
     statefulstack.dev/secure: "true"
 spec:

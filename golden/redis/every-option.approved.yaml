@@ -815,6 +815,12 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .config("maxclients", "2000")
+      .metrics("oliver006/redis_exporter:v1.80.0")
+      .proxy("haproxy:3.2")
+      .tls("cache-tls")
     statefulstack.dev/description: format=1 stack=cache system=redis namespace=production name=cache-headless
 spec:
   selector:

@@ -239,6 +239,11 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: redis
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .login("orders")
+      .replicas(1)
+      .secure()
     statefulstack.dev/description: format=1 stack=cache system=redis namespace=production name=cache-headless
     statefulstack.dev/secure: "true"
 spec:

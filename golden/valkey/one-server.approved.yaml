@@ -121,6 +121,9 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .replicas(1)
     statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache-headless
 spec:
   selector:

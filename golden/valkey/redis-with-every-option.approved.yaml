@@ -817,6 +817,17 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .adminPassword("sessions-auth", "secret")
+      .config("maxclients", "2000")
+      .image("registry.example.com/mirror/redis:7.4.2")
+      .memory("8Gi")
+      .metrics("oliver006/redis_exporter:v1.80.0")
+      .proxy("haproxy:3.2")
+      .replicas(5)
+      .storage("50Gi", "fast-ssd")
+      .tls("sessions-tls")
     statefulstack.dev/description: format=1 stack=sessions system=valkey namespace=platform name=sessions-headless
 spec:
   selector:

@@ -1048,6 +1048,15 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .clientsFrom("shop")
+      .login("mailer")
+      .login("mailer", Grant.read("orders"))
+      .login("orders")
+      .monitoring(Prometheus.operator())
+      .proxy("haproxy:3.2")
+      .secure()
     statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache-headless
     statefulstack.dev/secure: "true"
 spec:

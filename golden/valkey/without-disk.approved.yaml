@@ -617,6 +617,9 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: valkey
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .withoutDisk()
     statefulstack.dev/description: format=1 stack=cache system=valkey namespace=production name=cache-headless
 spec:
   selector:

@@ -1145,6 +1145,15 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .backup(Backup.toS3("s3://backups/eu1", "s3-keys"))
+      .backup(...ca("s3-ca", "ca.crt"))
+      .backup(...endpoint("https://s3.example.com"))
+      .restoredFrom(Backup.toS3("s3://backups/eu1", "s3-keys").of("production", "old"))
+      .restoredFrom(...at("2026-12-26T07:44:13Z"))
+      .restoredFrom(...ca("s3-ca", "ca.crt"))
+      .restoredFrom(...endpoint("https://s3.example.com"))
     statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production name=zookeeper-headless
 spec:
   selector:

@@ -244,6 +244,13 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: zookeeper
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .env("ZK_SERVER_HEAP", "2000")
+      .image("registry.example.com/mirror/zookeeper:3.8.6")
+      .memory("4Gi")
+      .replicas(5)
+      .storage("50Gi", "fast-ssd")
     statefulstack.dev/description: format=1 stack=coordination system=zookeeper namespace=platform name=coordination-headless
 spec:
   selector:

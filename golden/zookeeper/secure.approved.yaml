@@ -537,6 +537,13 @@ metadata:
     statefulstack.dev/scrape: "true"
     statefulstack.dev/stack: zookeeper
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .login("mailer")
+      .login("mailer", Grant.read("orders"))
+      .login("orders")
+      .monitoring(Prometheus.operator())
+      .secure()
     statefulstack.dev/description: format=1 stack=zookeeper system=zookeeper namespace=production name=zookeeper-headless
     statefulstack.dev/secure: "true"
 spec:

@@ -462,6 +462,11 @@ metadata:
     app.kubernetes.io/name: kafka
     team: platform
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .label("team", "platform")
+      .memory("8Gi")
+      .storage("200Gi")
     statefulstack.dev/description: format=1 stack=events system=kafka namespace=production name=events-headless
     statefulstack.dev/environment: production
 spec:

@@ -582,6 +582,12 @@ metadata:
     app.kubernetes.io/name: cassandra
     team: shop
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .cpu("4")
+      .label("team", "shop")
+      .memory("16Gi")
+      .storage("500Gi")
     statefulstack.dev/description: format=1 stack=orders system=cassandra namespace=production name=orders-headless
     statefulstack.dev/environment: production
 spec:

@@ -462,6 +462,11 @@ metadata:
     app.kubernetes.io/name: kafka
     team: platform
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .label("team", "platform")
+      .replicas(1)
+      .storage("20Gi")
     statefulstack.dev/description: format=1 stack=events system=kafka namespace=staging name=events-headless
     statefulstack.dev/environment: staging
 spec:

@@ -582,6 +582,12 @@ metadata:
     app.kubernetes.io/name: cassandra
     team: shop
   annotations:
+    statefulstack.dev/calls: |
+      format=1
+      .label("team", "shop")
+      .memory("4Gi")
+      .replicas(1)
+      .storage("20Gi")
     statefulstack.dev/description: format=1 stack=orders system=cassandra namespace=staging name=orders-headless
     statefulstack.dev/environment: staging
 spec:
