@@ -10,7 +10,7 @@ import java.util.Set;
 
 /** Reports {@code Environment.development()} on a stack that already has volumes. */
 final class DevelopmentChange {
-    private static final Rule ON_DATA = Rule.error(
+    static final Rule ON_DATA = Rule.error(
             "development-on-existing-data",
             "development() leaves one member with little memory and no replication, which may not start with the existing data, or"
                     + " may have only a part of it",

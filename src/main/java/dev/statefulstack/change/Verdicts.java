@@ -73,6 +73,8 @@ public final class Verdicts {
     List<Verdict> withoutSymptoms() {
         return all.stream()
                 .filter(verdict -> !verdict.isFinding()
+                        // It is the reason for the replacement.
+                        || verdict.rule().equals(DevelopmentChange.ON_DATA)
                         || causes.getOrDefault(verdict.stackId(), verdict).equals(verdict))
                 .toList();
     }

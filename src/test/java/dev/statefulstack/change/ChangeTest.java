@@ -56,9 +56,9 @@ class ChangeTest {
                 .hasSize(1);
         CassandraStack racks = CASSANDRA.racks("r1", "r2", "r3");
         String renamed = racks.yaml().replace("cassandra-dc1-r", "ring-dc1-r");
-        assertThat(between(racks.yaml(), renamed).verdicts())
-                .filteredOn(Verdict::id, "sts-renamed")
-                .hasSize(3);
+        assertThat(between(racks.yaml(), renamed).of(Effect.FAILING))
+                .extracting(Verdict::id)
+                .containsExactly("cassandra-nodes-replaced");
     }
 
     @Test

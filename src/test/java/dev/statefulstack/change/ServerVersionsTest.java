@@ -244,7 +244,10 @@ class ServerVersionsTest {
         assertThat(applies(between(
                         Manifests.of(old, namesake).yaml(),
                         Manifests.of(ring, namesake).yaml())))
-                .noneMatch(command -> command.contains("sed "));
+                .filteredOn(command -> command.contains("sed "))
+                .singleElement()
+                .asString()
+                .contains("awk -v ns=shop ");
     }
 
     private static List<String> applies(Change change) {

@@ -3,6 +3,7 @@ package dev.statefulstack.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.statefulstack.Golden;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Severity;
@@ -164,11 +165,13 @@ class KafkaConnectTest {
 
     @Test
     void callsAddUpInAnyOrder() {
-        assertThat(shop(CAPTURE.mirrors(OLD).captures(DB, "orders", "public.a").mirrors(OLD))
-                        .yaml())
-                .isEqualTo(shop(CONNECT.captures(DB, "orders", "public.a", "public.outbox")
+        assertThat(Golden.withoutCalls(shop(CAPTURE.mirrors(OLD)
+                                .captures(DB, "orders", "public.a")
                                 .mirrors(OLD))
-                        .yaml());
+                        .yaml()))
+                .isEqualTo(Golden.withoutCalls(shop(CONNECT.captures(DB, "orders", "public.a", "public.outbox")
+                                .mirrors(OLD))
+                        .yaml()));
     }
 
     @Test

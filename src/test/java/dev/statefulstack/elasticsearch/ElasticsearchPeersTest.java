@@ -249,8 +249,12 @@ class ElasticsearchPeersTest {
 
     @Test
     void goodStacksHaveNothingButRemarks() {
-        for (ElasticsearchStack stack :
-                List.of(THREE, THREE.tls("t"), THREE.bootstrapped(), SPLIT, THREE.replicas(1))) {
+        for (ElasticsearchStack stack : List.of(
+                THREE,
+                StatefulStack.elasticsearch("search").tls("t"),
+                THREE.bootstrapped(),
+                SPLIT,
+                THREE.replicas(1))) {
             assertThat(stack.findings()).extracting(Finding::severity).containsOnly(Severity.INFO);
         }
         assertThat(THREE.tls("t")

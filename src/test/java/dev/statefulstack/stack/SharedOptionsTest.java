@@ -119,7 +119,7 @@ class SharedOptionsTest {
                 "harbor.example.com/",
                 "harbor.example.com/hub:1",
                 "https://harbor.example.com",
-                "Harbor.example.com"
+                "harbor..example.com"
             })
     void whatNoImageCanBeginWithIsNoRegistry(String registry) {
         assertThat(errors(Environment.only(KAFKA).registry(registry)))

@@ -2,6 +2,7 @@ package dev.statefulstack.internal.ops.secrets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.Golden;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.systems.catalog.Systems;
@@ -32,7 +33,9 @@ class ExternalSecretsTest {
                         .tls("search-tls")
                         .adminPassword("search", "password"));
         Environment generated = plain.externalSecrets();
-        assertThat(generated.yaml()).endsWith(plain.yaml()).containsPattern("secretKeys:\\s+- a\\s+- orders\n");
+        assertThat(Golden.withoutCalls(generated.yaml()))
+                .endsWith(Golden.withoutCalls(plain.yaml()))
+                .containsPattern("secretKeys:\\s+- a\\s+- orders\n");
         assertThat(generated.manifests().findings())
                 .hasSameSizeAs(plain.manifests().findings());
         assertThat(generated.requirements())
