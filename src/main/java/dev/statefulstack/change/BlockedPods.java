@@ -17,7 +17,11 @@ public final class BlockedPods {
         return change.verdicts().stream().anyMatch(verdict -> verdict.rule().equals(LostClients.CLOSES));
     }
 
-    /** @param unread what could not be searched; empty for nothing */
+    /**
+     * Returns the plan with the blocked ones among these pods.
+     *
+     * @param unread what could not be searched; empty for nothing
+     */
     public static Change addTo(Change change, List<ClientPod> clients, List<Document> manifests, String unread) {
         Documents after = new Documents(manifests);
         return change.withVerdicts(verdict -> {
