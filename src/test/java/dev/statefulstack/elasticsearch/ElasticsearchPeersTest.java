@@ -257,7 +257,8 @@ class ElasticsearchPeersTest {
                 THREE.replicas(1))) {
             assertThat(stack.findings()).extracting(Finding::severity).containsOnly(Severity.INFO);
         }
-        assertThat(THREE.tls("t")
+        assertThat(StatefulStack.elasticsearch("search")
+                        .tls("t")
                         .adminPassword("search-users", "password")
                         .withoutMemoryMap()
                         .findings())

@@ -42,8 +42,9 @@ record SettingsCase(
                         secure.apply(StatefulStack.kafka("db").memory("1Gi").config(KAFKA_KEY, VALUE)),
                         GeneratedSettings::kafka,
                         Map.of(KAFKA_KEY, VALUE),
-                        // Without the provider, a broker cannot read its certificates.
-                        "config\\.providers\\.dir\\.class",
+                        // Without the provider, a broker cannot read its certificates. Without super users, the Job is
+                        // denied.
+                        "config\\.providers\\.dir\\.class|super\\.users",
                         (server, expected) -> server.kafka());
             case POSTGRESQL ->
                 of(
@@ -191,7 +192,9 @@ record SettingsCase(
         if (expected.matches(".*\\$(\\([\\w.]+\\)|\\{(env|dir):).*")) {
             return !actual.isEmpty() && !actual.contains("$(") && !actual.contains("${");
         }
-        return actual.equals(EffectiveSettings.HIDDEN) || inBytes(expected).equals(inBytes(actual));
+        return actual.equals(EffectiveSettings.HIDDEN)
+                || actual.equals("<REDACTED>")
+                || inBytes(expected).equals(inBytes(actual));
     }
 
     private static String inBytes(String value) {

@@ -31,14 +31,12 @@ final class PolicyProbe {
     private static final int CLOSED = 24691;
     private static final String LABEL = "statefulstack.dev/policy-probe";
 
-    private final Preflight preflight;
     private final Kube kube;
     private final ProbeJob pods;
     private final ClusterJob listener;
     private final ClusterJob client;
 
     private PolicyProbe(Preflight preflight, Workload server) {
-        this.preflight = preflight;
         kube = preflight.session.kube;
         pods = new ProbeJob(server, List.of(), List.of());
         listener = preflight.session.waiter.job(server.namespace(), pods.name() + "-listener");
