@@ -92,25 +92,21 @@ public final class CallText {
     }
 
     private static String source(@Nullable Object argument) {
-        if (argument instanceof Source source) {
-            return source.text();
-        } else if (argument instanceof Grant grant) {
-            String method = "Grant." + OptionValues.kind(grant).method;
-            return grant.toString().endsWith("()") ? of(method) : of(method, OptionValues.argument(grant));
-        } else if (argument instanceof Enum<?> constant) {
-            return constant.getDeclaringClass().getSimpleName() + "." + constant.name();
-        } else if (argument instanceof Class<?> type) {
-            return type.getSimpleName() + ".class";
-        } else if (argument instanceof Consumer) {
-            return CallRecord.FUNCTION;
-        } else if (argument instanceof AnyStack stack) {
-            return escaped(stack.namespace() + "/" + stack.name());
-        } else if (argument instanceof Env.SecretKey key) {
-            return of("new Env.SecretKey", key.secret(), key.key());
-        } else if (argument instanceof Env.ConfigKey key) {
-            return of("new Env.ConfigKey", key.configMap(), key.key(), key.optional());
-        }
-        return argument instanceof Integer ? argument.toString() : escaped(Redactor.text(String.valueOf(argument)));
+        return switch (argument) {
+            case Source source -> source.text();
+            case Grant grant -> {
+                String method = "Grant." + OptionValues.kind(grant).method;
+                yield grant.toString().endsWith("()") ? of(method) : of(method, OptionValues.argument(grant));
+            }
+            case Enum<?> constant -> constant.getDeclaringClass().getSimpleName() + "." + constant.name();
+            case Class<?> type -> type.getSimpleName() + ".class";
+            case Consumer<?> _ -> CallRecord.FUNCTION;
+            case AnyStack stack -> escaped(stack.namespace() + "/" + stack.name());
+            case Env.SecretKey key -> of("new Env.SecretKey", key.secret(), key.key());
+            case Env.ConfigKey key -> of("new Env.ConfigKey", key.configMap(), key.key(), key.optional());
+            case Integer number -> number.toString();
+            case null, default -> escaped(Redactor.text(String.valueOf(argument)));
+        };
     }
 
     private static String escaped(String text) {

@@ -32,18 +32,15 @@ final class ChainedArguments {
     }
 
     private String read(@Nullable Object value) {
-        if (value instanceof BackupSettings backup) {
-            return backup(backup);
-        } else if (value instanceof RestoreSettings restore) {
-            return restore(restore);
-        } else if (value instanceof PrometheusSettings prometheus) {
-            return prometheus(prometheus);
-        } else if (value instanceof NodeConstraints pool) {
-            return pool(pool);
-        } else if (value instanceof LoadBalancer balancer) {
-            return balancer(balancer);
-        }
-        return value instanceof Probe probe ? probe(probe) : "";
+        return switch (value) {
+            case BackupSettings backup -> backup(backup);
+            case RestoreSettings restore -> restore(restore);
+            case PrometheusSettings prometheus -> prometheus(prometheus);
+            case NodeConstraints pool -> pool(pool);
+            case LoadBalancer balancer -> balancer(balancer);
+            case Probe probe -> probe(probe);
+            case null, default -> "";
+        };
     }
 
     private void addIf(boolean isCalled, String method, @Nullable Object... arguments) {

@@ -106,7 +106,8 @@ class EtcdGateTest {
                         .setExecutable(true))
                 .isTrue();
         // As in a container, the gate's background processes end with the server.
-        List<String> command = new ArrayList<>(List.of("setsid", "-w", "sh", "-c", "sh gate.sh \"$@\"; kill -9 0", "-"));
+        List<String> command =
+                new ArrayList<>(List.of("setsid", "-w", "sh", "-c", "sh gate.sh \"$@\"; kill -9 0", "-"));
         command.addAll(List.of("sh", "-c", "echo server \"$@\"", cluster));
         if (isBootstrapped) {
             command.add("--initial-cluster-state=existing");
