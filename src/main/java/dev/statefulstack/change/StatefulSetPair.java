@@ -148,4 +148,9 @@ public record StatefulSetPair(Pair pair, Workload before, Workload after) {
         pods.removeAll(other.pods());
         return pods;
     }
+
+    /** Whether the stack takes a step towards {@code secure()}, or back. */
+    public boolean changesSecurity() {
+        return before.document().secureState() != after.document().secureState();
+    }
 }

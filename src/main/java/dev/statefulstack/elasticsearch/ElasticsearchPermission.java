@@ -3,11 +3,8 @@ package dev.statefulstack.elasticsearch;
 import dev.statefulstack.internal.analysis.diff.EmbeddedJson;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.stack.PermissionBase;
-import dev.statefulstack.internal.text.yaml.StrictJson;
-import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -38,7 +35,7 @@ final class ElasticsearchPermission extends PermissionBase {
             refuse("it is not a JSON object with privileges");
             return;
         }
-        checkNothingIsDropped(text, role);
+        EmbeddedJson.loss(text, role).ifPresent(this::refuse);
         checkKeys(role, LISTS);
         for (MapNode.Entry entry : role.entries()) {
             String key = entry.key().text();
@@ -54,30 +51,6 @@ final class ElasticsearchPermission extends PermissionBase {
         if (role.get("run_as") != null) {
             escalates("run_as");
         }
-    }
-
-    /** The parser reads only the first of several objects, and an object keeps one value for each key. */
-    private void checkNothingIsDropped(String text, MapNode role) {
-        StrictJson.Scan scan = StrictJson.scan(text);
-        if (!scan.problem().isEmpty()) {
-            refuse("it is not one JSON object: " + scan.problem());
-        }
-        List<String> repeated = new ArrayList<>(scan.keys());
-        keptKeys(role).forEach(repeated::remove);
-        if (keptKeys(role).count() < scan.keys().size()) {
-            refuse("an object has the key '" + repeated.getFirst() + "' twice");
-        }
-    }
-
-    private static Stream<String> keptKeys(Node node) {
-        return switch (node) {
-            case MapNode map ->
-                Stream.concat(
-                        map.entries().stream().map(entry -> entry.key().text()).distinct(),
-                        map.entries().stream().flatMap(entry -> keptKeys(entry.value())));
-            case ListNode list -> list.items().stream().flatMap(ElasticsearchPermission::keptKeys);
-            default -> Stream.empty();
-        };
     }
 
     /** The server takes an action's name as a prefix, with the wildcards * and ?. Source: elastic/elasticsearch ClusterPrivilegeResolver. */

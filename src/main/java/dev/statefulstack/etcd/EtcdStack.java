@@ -31,7 +31,6 @@ import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
 import dev.statefulstack.stack.Sizing;
 import dev.statefulstack.stack.SupportsBackup;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -221,8 +220,8 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
 
     /** A number of hours, or a duration. Source: etcd-io/etcd server/embed/etcd.go parseCompactionRetention. */
     private static boolean isRetention(String text) {
-        Duration time = GoDuration.parse(text.matches("\\+?[0-9]+") ? text + "h" : text);
-        return time != null && !time.isNegative();
+        Long time = GoDuration.parse(text.matches("\\+?[0-9]+") ? text + "h" : text);
+        return time != null && time >= 0;
     }
 
     private static void checkQuota(Settings settings, Report report) {

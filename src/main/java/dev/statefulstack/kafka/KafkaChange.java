@@ -341,12 +341,7 @@ public final class KafkaChange implements SystemComparison {
             String old = before.interBrokerListener();
             String now = after.interBrokerListener();
             // The rules for secure() know which of its switches are safe.
-            if (old.isEmpty()
-                    || now.isEmpty()
-                    || old.equals(now)
-                    || set.before().document().secureState()
-                            != set.after().document().secureState()
-                    || !mixesBrokers()) {
+            if (old.isEmpty() || now.isEmpty() || old.equals(now) || set.changesSecurity() || !mixesBrokers()) {
                 return;
             }
             boolean isNew = before.lacksListener(now);

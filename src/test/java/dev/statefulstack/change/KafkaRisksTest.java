@@ -17,7 +17,12 @@ class KafkaRisksTest {
     private static final KafkaStack COMBINED =
             StatefulStack.kafka("events").namespace("shop").replicas(3).secure();
 
-    private static final String BROKERS = """
+    private static Change plan(String old, String now) {
+        return Changes.between(Snapshot.ofText("old.yaml", old), Snapshot.ofText("new.yaml", now));
+    }
+
+    private static String brokers(int replicas, String listeners, String between) {
+        return """
             apiVersion: apps/v1
             kind: StatefulSet
             metadata: {name: bus, namespace: shop}
@@ -34,19 +39,12 @@ class KafkaRisksTest {
                     - {name: KAFKA_PROCESS_ROLES, value: broker}
                     - {name: KAFKA_LISTENERS, value: "%s"}
                     - {name: KAFKA_INTER_BROKER_LISTENER_NAME, value: "%s"}
-            """;
-
-    private static Change plan(String old, String now) {
-        return Changes.between(Snapshot.ofText("old.yaml", old), Snapshot.ofText("new.yaml", now));
-    }
-
-    private static String brokers(int replicas, String listeners, String between) {
-        return BROKERS.formatted(
-                replicas,
-                Arrays.stream(listeners.split(" ", -1))
-                        .map(name -> name + "://:909" + name.length())
-                        .collect(Collectors.joining(",")),
-                between);
+            """.formatted(
+                        replicas,
+                        Arrays.stream(listeners.split(" ", -1))
+                                .map(name -> name + "://:909" + name.length())
+                                .collect(Collectors.joining(",")),
+                        between);
     }
 
     @ParameterizedTest

@@ -17,6 +17,8 @@ public final class OptionCalls {
     private static final Pattern ROW_OF_CONNECT = Pattern.compile("Environment\\.only\\(kafka, (connect.*>)\\)");
 
     /**
+     * One call of an option.
+     *
      * @param receiver the variable that the row starts with
      * @param prerequisites the calls that this one needs
      */

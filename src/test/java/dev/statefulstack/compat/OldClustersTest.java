@@ -36,6 +36,10 @@ class OldClustersTest {
             "each rack of Cassandra is a set, and all sets change",
             "automatic-failover-ends",
             "PostgreSQL, Valkey and Redis promote no member that may lack acknowledged writes",
+            "network-closes-by-default",
+            "a stack admits only its namespace",
+            "login-loses-commands",
+            "a login of Valkey or Redis cannot list the keys of others",
             "es-masters-last",
             "the masters of Elasticsearch are a set, and get their new version last");
 

@@ -8,7 +8,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class BitnamiCheckTest {
-    private static final String NODES = """
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            /bitnami/kafka        | KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR             | 3          | ''
+            /bitnami/kafka        | KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR             | 1          | kafka-min-isr-over-replicas kafka-variable-overridden
+            /bitnami/kafka        | KAFKA_MIN_INSYNC_REPLICAS                          | 5          | ''
+            /bitnami/kafka        | KAFKA_CFG_TRANSACTION_STATE_LOG_REPLICATION_FACTOR | 1          | ''
+            /bitnami/kafka        | KAFKA_LISTENER_SECURITY_PROTOCOL_MAP               | QUORUM:SSL | kafka-listener-unmapped kafka-variable-overridden
+            /bitnami/kafka/config | KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR             | 1          | ''
+            """)
+    void theVariableThatTakesEffectIsChecked(String mount, String variable, String value, String expected) {
+        String found =
+                StatefulStack.lint().text("bus.yaml", """
             apiVersion: apps/v1
             kind: StatefulSet
             metadata: {name: bus, namespace: shop}
@@ -33,20 +44,7 @@ class BitnamiCheckTest {
                     - {name: KAFKA_CFG_MIN_INSYNC_REPLICAS, value: "2"}
                     - {name: KAFKA_CFG_OFFSETS_TOPIC_REPLICATION_FACTOR, value: "3"}
                     - {name: %s, value: "%s"}
-            """;
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            /bitnami/kafka        | KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR             | 3          | ''
-            /bitnami/kafka        | KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR             | 1          | kafka-min-isr-over-replicas kafka-variable-overridden
-            /bitnami/kafka        | KAFKA_MIN_INSYNC_REPLICAS                          | 5          | ''
-            /bitnami/kafka        | KAFKA_CFG_TRANSACTION_STATE_LOG_REPLICATION_FACTOR | 1          | ''
-            /bitnami/kafka        | KAFKA_LISTENER_SECURITY_PROTOCOL_MAP               | QUORUM:SSL | kafka-listener-unmapped kafka-variable-overridden
-            /bitnami/kafka/config | KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR             | 1          | ''
-            """)
-    void theVariableThatTakesEffectIsChecked(String mount, String variable, String value, String expected) {
-        String found =
-                StatefulStack.lint().text("bus.yaml", NODES.formatted(mount, variable, value)).run().findings().stream()
+            """.formatted(mount, variable, value)).run().findings().stream()
                         .map(finding -> finding.id())
                         .filter(id -> id.startsWith("kafka-"))
                         .sorted()

@@ -48,7 +48,7 @@ class PostgreSqlScalingNodesTest {
             scenario.file("manifests.yaml", two.yaml());
             scenario.stage(
                     "replication becomes synchronous",
-                    new Applies(scenario, "--accept-risk automatic-failover-ends")::run);
+                    new Applies(scenario, "--accept-risk automatic-failover-ends,network-closes-by-default")::run);
             awaitMode(scenario, members, false, 1);
             scenario.stage(
                     "a rolling restart by kubectl",

@@ -88,7 +88,7 @@ class ValkeyDurabilityNodesTest {
             Servers servers = new Servers(
                     scenario, start(scenario, LastRelease.manifests().get("valkey/three-servers")));
 
-            servers.accept("automatic-failover-ends", "the upgrade", THREE.yaml());
+            servers.accept("automatic-failover-ends,network-closes-by-default", "the upgrade", THREE.yaml());
             servers.assertSettings("4", "always");
             servers.accept(
                     "writes-may-be-lost", "mayLoseWrites", THREE.mayLoseWrites().yaml());

@@ -72,7 +72,7 @@ class OldJournalsTest {
 
     /** Returns the apply of today's manifests, which make an older PostgreSQL synchronous. */
     private static Procedure upgrading(PostgreSqlStack db) {
-        return Procedure.apply("", "", db.yaml(), "automatic-failover-ends");
+        return Procedure.apply("", "", db.yaml(), "automatic-failover-ends", "network-closes-by-default");
     }
 
     private static Operator after(String commit, String name) throws IOException {
@@ -160,8 +160,11 @@ class OldJournalsTest {
 
     @Test
     void aJournalWithTheStepsOfKafkasOwnToolContinues() throws IOException {
-        Procedure grow = Operator.applying(
-                StatefulStack.kafka("kafka").namespace("shop").replicas(3).moreBrokers(1));
+        Procedure grow = Operator.applying(StatefulStack.kafka("kafka")
+                .namespace("shop")
+                .replicas(3)
+                .moreBrokers(1)
+                .clientsFromAnywhere());
 
         assertThat(after("6c90cb7", "own-tool").interrupts(grow, "--generate").finishes(grow))
                 .containsSubsequence("continues at step", "--verify", "applied");

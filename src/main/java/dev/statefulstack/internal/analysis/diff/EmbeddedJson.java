@@ -2,14 +2,18 @@ package dev.statefulstack.internal.analysis.diff;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.text.yaml.Json;
+import dev.statefulstack.internal.text.yaml.StrictJson;
 import dev.statefulstack.internal.text.yaml.YamlDocument;
 import dev.statefulstack.internal.text.yaml.YamlReader;
 import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import dev.statefulstack.tree.ScalarNode;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes JSON in a ConfigMap. */
@@ -37,5 +41,29 @@ public final class EmbeddedJson {
         return scalar.kind() == ScalarNode.Kind.STRING
                 ? Json.write(scalar.text()).strip()
                 : scalar.text();
+    }
+
+    /** Returns what {@link #object} has dropped from the text: it reads only the first of several objects, and one value for each key. */
+    public static Optional<String> loss(String text, MapNode object) {
+        StrictJson.Scan scan = StrictJson.scan(text);
+        if (!scan.problem().isEmpty()) {
+            return Optional.of("it is not one JSON object: " + scan.problem());
+        }
+        List<String> repeated = new ArrayList<>(scan.keys());
+        keptKeys(object).forEach(repeated::remove);
+        return keptKeys(object).count() < scan.keys().size()
+                ? Optional.of("an object has the key '" + repeated.getFirst() + "' twice")
+                : Optional.empty();
+    }
+
+    private static Stream<String> keptKeys(Node node) {
+        return switch (node) {
+            case MapNode map ->
+                Stream.concat(
+                        map.entries().stream().map(entry -> entry.key().text()).distinct(),
+                        map.entries().stream().flatMap(entry -> keptKeys(entry.value())));
+            case ListNode list -> list.items().stream().flatMap(EmbeddedJson::keptKeys);
+            default -> Stream.empty();
+        };
     }
 }

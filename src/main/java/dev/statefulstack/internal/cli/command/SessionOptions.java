@@ -56,7 +56,8 @@ class SessionOptions {
 
     /** Parses the value of {@code --timeout}. */
     static Duration duration(String text) {
-        Duration time = GoDuration.parse(text);
+        Long nanoseconds = GoDuration.parse(text);
+        Duration time = nanoseconds == null ? null : Duration.ofNanos(nanoseconds);
         if (time == null || time.toSeconds() < 1 || time.toHours() >= 100_000) {
             throw new UnusableInputException("--timeout: '" + text + "' is not a duration from 1s to 99999h"
                     + "\n  fix: write numbers with units, such as 90s, 15m or 1h30m");

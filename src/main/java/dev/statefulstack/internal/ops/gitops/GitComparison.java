@@ -9,6 +9,7 @@ import dev.statefulstack.internal.ops.cluster.Cluster;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,10 @@ public final class GitComparison {
         Map<String, List<Document>> inGit = current.stream()
                 .flatMap(commit -> read(commit).stream())
                 .collect(Collectors.groupingBy(Document::name, TreeMap::new, Collectors.toCollection(ArrayList::new)));
-        for (Document manifest : manifests) {
+        // A Service may differ only in its record of the calls, which says less than the workload.
+        for (Document manifest : manifests.stream()
+                .sorted(Comparator.comparing(each -> each.kind().equals("Service")))
+                .toList()) {
             List<Document> named = inGit.getOrDefault(manifest.name(), new ArrayList<>());
             List<Document> same = named.stream()
                     .filter(each -> AppliedManifest.isSame(each, manifest))

@@ -3,7 +3,6 @@ package dev.statefulstack.internal.text.values;
 import dev.statefulstack.annotation.Internal;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -15,11 +14,11 @@ public final class GoDuration {
 
     private GoDuration() {}
 
-    /** Returns null if the text is no duration, or if its nanoseconds do not fit into 64 bits. */
-    public static @Nullable Duration parse(String text) {
+    /** Returns the nanoseconds; null if the text is no duration, or if they do not fit into 64 bits. */
+    public static @Nullable Long parse(String text) {
         String parts = text.replaceFirst("^[-+]", "");
         if (parts.equals("0")) {
-            return Duration.ZERO;
+            return 0L;
         }
         Matcher part = PART.matcher(parts);
         BigDecimal total = BigDecimal.ZERO;
@@ -31,7 +30,7 @@ public final class GoDuration {
             total = total.add(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit)));
         }
         BigInteger signed = (text.startsWith("-") ? total.negate() : total).toBigInteger();
-        return parts.isEmpty() || signed.bitLength() >= Long.SIZE ? null : Duration.ofNanos(signed.longValue());
+        return parts.isEmpty() || signed.bitLength() >= Long.SIZE ? null : Long.valueOf(signed.longValue());
     }
 
     /** Returns 0 for an unknown unit. */

@@ -26,6 +26,6 @@ class GoDurationTest {
         ".s,"
     })
     void aDurationIsReadAsInGo(String text, Duration expected) {
-        assertThat(GoDuration.parse(text)).isEqualTo(expected);
+        assertThat(GoDuration.parse(text)).isEqualTo(expected == null ? null : Long.valueOf(expected.toNanos()));
     }
 }
