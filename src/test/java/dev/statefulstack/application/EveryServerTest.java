@@ -1,5 +1,6 @@
 package dev.statefulstack.application;
 
+import dev.statefulstack.Golden;
 import static dev.statefulstack.application.Servers.application;
 import static dev.statefulstack.application.Servers.variables;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -58,6 +59,11 @@ class EveryServerTest {
         return (server.name().equals("search") ? server.adminPassword("elastic", "password") : server).tls("own-tls");
     }
 
+    /** A grant needs authentication, or the decision against it. */
+    private static ServerBase<?> decided(ServerBase<?> server) {
+        return List.of("db", "rabbit", "cache", "search").contains(server.name()) ? server : server.insecure();
+    }
+
     private static LintResult lint(Environment environment) {
         return StatefulStack.lint().text("shop.yaml", environment.yaml()).run();
     }
@@ -71,7 +77,7 @@ class EveryServerTest {
     void noShapeHasAWarning(ServerBase<?> server) {
         Environment secure = shop(server).secure();
         for (Environment shape :
-                List.of(shop(Servers.open(server)), shop(withTls(server)), secure, secure.development())) {
+                List.of(shop(decided(Servers.open(server))), shop(decided(withTls(server))), secure, secure.development())) {
             assertThat(Stream.concat(shape.manifests().findings().stream(), lint(shape).findings().stream()))
                     .filteredOn(finding -> finding.severity() != Severity.INFO)
                     .isEmpty();
@@ -81,11 +87,11 @@ class EveryServerTest {
     @ParameterizedTest
     @MethodSource("servers")
     void anOpenServerGetsOnlyWhatTheLoginsNeed(ServerBase<?> declared) {
-        ServerBase<?> server = Servers.open(declared);
+        ServerBase<?> server = decided(Servers.open(declared));
         String used = Servers.stack(shop(server), server.name()).yaml();
         boolean keepsData = List.of("db", "rabbit", "cache", "ring").contains(server.name());
-        assertThat(used)
-                .isEqualTo((keepsData ? server.login("orders").login("mailer", Grant.read("orders")) : server).yaml());
+        assertThat(Golden.withoutCalls(used))
+                .isEqualTo(Golden.withoutCalls((keepsData ? server.login("orders").login("mailer", Grant.read("orders")) : server).yaml()));
         if (server instanceof CassandraStack) {
             assertThat(used).contains("\"keyspace\": \"orders\"").doesNotContain("PasswordAuthenticator");
         }
@@ -100,10 +106,8 @@ class EveryServerTest {
     void aSecureServerHasTheLoginsAndAdmitsTheApplications(ServerBase<?> server) {
         Environment shop = shop(server).secure();
         ServerBase<?> byHand = server.login("orders").login("mailer", Grant.read("orders"));
-        assertThat(Servers.stack(shop, server.name()).yaml())
-                .isEqualTo(Environment.only(byHand.clientsFrom(MAILER).clientsFrom(ORDERS))
-                        .secure()
-                        .yaml());
+        assertThat(Golden.withoutCalls(Servers.stack(shop, server.name()).yaml()))
+                .isEqualTo(Golden.withoutCalls(Environment.only(byHand.clientsFrom(MAILER).clientsFrom(ORDERS)).secure().yaml()));
 
         String prefix = server.name().toUpperCase(Locale.ROOT);
         assertThat(variables(shop, "orders")).containsKeys(prefix + "_ADDRESS", prefix + "_CA_FILE");

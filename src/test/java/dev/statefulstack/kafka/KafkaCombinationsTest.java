@@ -20,7 +20,7 @@ class KafkaCombinationsTest {
     private static final List<String> EXPECTED = List.of(
             "image-vulnerable",
             "kafka-scram-without-tls",
-            "kafka-external-plaintext",
+            "kafka-external-unencrypted",
             "option-without-effect",
             "kafka-members-share-ca",
             "server-without-authentication");

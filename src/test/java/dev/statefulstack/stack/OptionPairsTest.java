@@ -224,8 +224,15 @@ class OptionPairsTest {
     /** Returns whether the other call does all that this one asks for, or overrides it as its documentation says. */
     private static boolean isImplied(Call call, Call other) {
         return switch (other.method()) {
-            case "bare" -> call.method().matches("withoutNetworkPolicy|withoutDisruptionBudget|clientsFromAnywhere");
-            case "withoutNetworkPolicy" -> call.method().equals("clientsFromAnywhere");
+            case "bare" -> call.method().matches("withoutNetworkPolicy|withoutDisruptionBudget|clientsFromAnywhere|insecure");
+            case "withoutNetworkPolicy" -> call.method().matches("clientsFromAnywhere|insecure");
+            // Either call waives the probe of NetworkPolicies.
+            case "clientsFromAnywhere" -> call.method().equals("insecure");
+            // The number then decides only whether the pods have a PodDisruptionBudget.
+            case "autoscaled" -> call.method().equals("replicas");
+            // These rows have the same class, and the default exporter.
+            case "storageClass" -> call.method().equals("controllerStorageClass");
+            case "monitoring" -> call.method().equals("metrics");
             case "bootstrapped" -> call.method().equals("initialReplicas");
             case "storage" -> call.method().equals("storageClass");
             // A cache that evicts keys may lose writes anyway.
@@ -260,7 +267,10 @@ class OptionPairsTest {
                 .forEach(pair -> {
                     String lost = lostInUses(pair.base(), pair.with(pair.forward()));
                     for (Call call : List.of(pair.first(), pair.second())) {
-                        boolean onlyRemoves = call.method().equals("withoutRepairs");
+                        if (pair.outcome(call.text()).isRefused()) {
+continue;
+}
+boolean onlyRemoves = call.method().equals("withoutRepairs");
                         if (!onlyRemoves
                                 && lostInUses(pair.base(), pair.with(call.text()))
                                         .isEmpty()) {
