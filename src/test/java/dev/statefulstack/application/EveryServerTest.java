@@ -1,12 +1,12 @@
 package dev.statefulstack.application;
 
-import dev.statefulstack.Golden;
 import static dev.statefulstack.application.Servers.application;
 import static dev.statefulstack.application.Servers.variables;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.statefulstack.Changes;
+import dev.statefulstack.Golden;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.change.Change;
@@ -76,8 +76,8 @@ class EveryServerTest {
     @MethodSource("servers")
     void noShapeHasAWarning(ServerBase<?> server) {
         Environment secure = shop(server).secure();
-        for (Environment shape :
-                List.of(shop(decided(Servers.open(server))), shop(decided(withTls(server))), secure, secure.development())) {
+        for (Environment shape : List.of(
+                shop(decided(Servers.open(server))), shop(decided(withTls(server))), secure, secure.development())) {
             assertThat(Stream.concat(shape.manifests().findings().stream(), lint(shape).findings().stream()))
                     .filteredOn(finding -> finding.severity() != Severity.INFO)
                     .isEmpty();
@@ -91,7 +91,8 @@ class EveryServerTest {
         String used = Servers.stack(shop(server), server.name()).yaml();
         boolean keepsData = List.of("db", "rabbit", "cache", "ring").contains(server.name());
         assertThat(Golden.withoutCalls(used))
-                .isEqualTo(Golden.withoutCalls((keepsData ? server.login("orders").login("mailer", Grant.read("orders")) : server).yaml()));
+                .isEqualTo(Golden.withoutCalls(
+                        (keepsData ? server.login("orders").login("mailer", Grant.read("orders")) : server).yaml()));
         if (server instanceof CassandraStack) {
             assertThat(used).contains("\"keyspace\": \"orders\"").doesNotContain("PasswordAuthenticator");
         }
@@ -107,7 +108,10 @@ class EveryServerTest {
         Environment shop = shop(server).secure();
         ServerBase<?> byHand = server.login("orders").login("mailer", Grant.read("orders"));
         assertThat(Golden.withoutCalls(Servers.stack(shop, server.name()).yaml()))
-                .isEqualTo(Golden.withoutCalls(Environment.only(byHand.clientsFrom(MAILER).clientsFrom(ORDERS)).secure().yaml()));
+                .isEqualTo(Golden.withoutCalls(
+                        Environment.only(byHand.clientsFrom(MAILER).clientsFrom(ORDERS))
+                                .secure()
+                                .yaml()));
 
         String prefix = server.name().toUpperCase(Locale.ROOT);
         assertThat(variables(shop, "orders")).containsKeys(prefix + "_ADDRESS", prefix + "_CA_FILE");

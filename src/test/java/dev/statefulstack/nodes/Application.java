@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.application.ApplicationStack;
 import dev.statefulstack.kube.Await;
+import dev.statefulstack.plan.Grant;
 import dev.statefulstack.stack.ServerBase;
+import dev.statefulstack.valkey.ValkeyStack;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,7 +76,8 @@ final class Application {
                 .scratch("/tmp")
                 .command("sleep", "infinity")
                 .grace(3)
-                .uses(server);
+                // It reads its numbers back with KEYS.
+                .uses(server, server instanceof ValkeyStack ? new Grant[] {Grant.listKeys()} : new Grant[0]);
     }
 
     synchronized Map<String, String> values() {

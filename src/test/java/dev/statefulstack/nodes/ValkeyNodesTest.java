@@ -22,7 +22,7 @@ class ValkeyNodesTest {
     static final ValkeyStack THREE =
             StatefulStack.valkey("cache").namespace("production").replicas(3);
     private static final ValkeyStack SECURE =
-            Refusals.withTestClients(THREE.secure().login("orders"));
+            Refusals.withTestClients(THREE.secure().login("orders", Grant.listKeys()));
     private static final ValkeyStack WITH_MAILER = SECURE.login("mailer", Grant.read("orders"));
 
     /** A change of logins is the rolling update. */

@@ -170,14 +170,14 @@ class ScriptRunnerTest {
                     .image("registry.example.com/broker:1", KafkaImage.apache("4.4.0"))
                     .toleration("dedicated", Toleration.Effect.NO_SCHEDULE)
                     .edit(StatefulSet.class, "kafka", set -> set.getSpec().setMinReadySeconds(60))
-                    .edit(Service.class, "kafka", service -> service.getSpec().setType("LoadBalancer"))
+                    .edit(Service.class, "kafka", service -> service.getSpec().setSessionAffinity("ClientIP"))
                     .edit(NetworkPolicy.class, "kafka", policy -> policy.getMetadata().setAnnotations(Map.of("a", "b")))
                     .edit(PodDisruptionBudget.class, "kafka", budget -> budget.getSpec().setMaxUnavailable(new IntOrString(1)));
                 Container none = new ContainerBuilder().build();
                 emit(stack);
                 """);
 
-        assertThat(outcome.out).contains("minReadySeconds: 60", "type: LoadBalancer", "a: b");
+        assertThat(outcome.out).contains("minReadySeconds: 60", "sessionAffinity: ClientIP", "a: b");
         assertThat(outcome.exitCode).isZero();
     }
 

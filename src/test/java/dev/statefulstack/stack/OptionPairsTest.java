@@ -224,7 +224,8 @@ class OptionPairsTest {
     /** Returns whether the other call does all that this one asks for, or overrides it as its documentation says. */
     private static boolean isImplied(Call call, Call other) {
         return switch (other.method()) {
-            case "bare" -> call.method().matches("withoutNetworkPolicy|withoutDisruptionBudget|clientsFromAnywhere|insecure");
+            case "bare" ->
+                call.method().matches("withoutNetworkPolicy|withoutDisruptionBudget|clientsFromAnywhere|insecure");
             case "withoutNetworkPolicy" -> call.method().matches("clientsFromAnywhere|insecure");
             // Either call waives the probe of NetworkPolicies.
             case "clientsFromAnywhere" -> call.method().equals("insecure");
@@ -268,9 +269,9 @@ class OptionPairsTest {
                     String lost = lostInUses(pair.base(), pair.with(pair.forward()));
                     for (Call call : List.of(pair.first(), pair.second())) {
                         if (pair.outcome(call.text()).isRefused()) {
-continue;
-}
-boolean onlyRemoves = call.method().equals("withoutRepairs");
+                            continue;
+                        }
+                        boolean onlyRemoves = call.method().equals("withoutRepairs");
                         if (!onlyRemoves
                                 && lostInUses(pair.base(), pair.with(call.text()))
                                         .isEmpty()) {

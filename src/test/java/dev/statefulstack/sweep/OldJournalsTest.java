@@ -116,8 +116,11 @@ class OldJournalsTest {
                 .namespace("shop")
                 .backup(Backup.toS3("s3://backups/shop", "s3"))
                 .image("timescale/timescaledb-ha:pg18.7-ts2.32.1-oss");
-        KafkaStack kafka =
-                StatefulStack.kafka("kafka").namespace("shop").replicas(3).image("apache/kafka:4.4.0").clientsFromAnywhere();
+        KafkaStack kafka = StatefulStack.kafka("kafka")
+                .namespace("shop")
+                .replicas(3)
+                .image("apache/kafka:4.4.0")
+                .clientsFromAnywhere();
 
         assertThat(after("913f752", "postgresql-upgrade").finishes(upgrading(db)))
                 .containsSubsequence("vacuumdb", "applied");
