@@ -258,6 +258,7 @@ class ElasticsearchPeersTest {
             assertThat(stack.findings()).extracting(Finding::severity).containsOnly(Severity.INFO);
         }
         assertThat(StatefulStack.elasticsearch("search")
+                        .namespace("production")
                         .tls("t")
                         .adminPassword("search-users", "password")
                         .withoutMemoryMap()
