@@ -116,7 +116,8 @@ class SecretPlanTest {
         stacks.add(StatefulStack.kafka("k")
                 .namespace("a")
                 .tls("t")
-                .external(ExternalAccess.loadBalancers("broker.{id}.example.com")));
+                .external(ExternalAccess.loadBalancers("broker.{id}.example.com"))
+                .allow("kafka-external-plaintext", "behind a firewall"));
         List<String> wrong = new ArrayList<>();
         int certificates = 0;
         for (StackBase<?> stack : stacks) {

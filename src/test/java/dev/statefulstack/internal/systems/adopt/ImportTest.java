@@ -2,6 +2,7 @@ package dev.statefulstack.internal.systems.adopt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.Golden;
 import dev.statefulstack.Main;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.internal.systems.catalog.Systems;
@@ -162,7 +163,8 @@ class ImportTest {
                                 .config("auto.create.topics.enable", "false")
                                 .config("log.retention.hours", "48")
                                 .withoutPlain()
-                                .withoutMemberPasswords());
+                                .withoutMemberPasswords()
+                                .clientsFromAnywhere());
                         """)
                 .contains("// - min.insync.replicas=1, because the stack uses 2: ")
                 .doesNotContain("sasl", "Not part of any stack");
@@ -255,7 +257,8 @@ class ImportTest {
                         """);
         assertThat(script(yaml)).contains("""
                         .tls("east-crt")
-                        .adminPassword("east-users", "elasticsearch-password"));
+                        .adminPassword("east-users", "elasticsearch-password")
+                        .clientsFromAnywhere());
                 """);
         assertThat(made(yaml)).contains("name: ELASTIC_PASSWORD");
         String variable = "{name: ELASTICSEARCH_PASSWORD, valueFrom: {secretKeyRef: {name: users, key: root}}}";
@@ -304,7 +307,8 @@ class ImportTest {
                         .plugin("rabbitmq_shovel")
                         .config("cluster_partition_handling", "ignore")
                         .config("tcp_listen_options.backlog", "4096")
-                        .config("heartbeat", "30"));
+                        .config("heartbeat", "30")
+                        .clientsFromAnywhere());
                 """);
         assertThat(script(set + rabbitMqConfig(lines.replace("= ignore", "= autoheal"))))
                 .doesNotContain("partition");
@@ -714,8 +718,9 @@ class ImportTest {
     @ParameterizedTest
     @MethodSource("golden")
     void theManifestsOfAStackComeBack(Path file) throws IOException {
-        String yaml = Files.readString(file);
-        String made = made(yaml);
+        // Other calls can give the same objects.
+        String yaml = Golden.withoutCalls(Files.readString(file));
+        String made = Golden.withoutCalls(made(Files.readString(file)));
         if (!script(yaml).contains("// Not converted:")) {
             assertThat(made).isEqualTo(yaml);
         }
