@@ -263,7 +263,7 @@ class ImportTest {
         assertThat(made(yaml)).contains("name: ELASTIC_PASSWORD");
         String variable = "{name: ELASTICSEARCH_PASSWORD, valueFrom: {secretKeyRef: {name: users, key: root}}}";
         assertThat(script(yaml.replace("env: [", "env: [" + variable + ", ").replace("-secrets", "-others")))
-                .contains(".adminPassword(\"users\", \"root\"));");
+                .contains(".adminPassword(\"users\", \"root\")");
     }
 
     @Test
