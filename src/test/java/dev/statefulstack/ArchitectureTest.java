@@ -54,6 +54,7 @@ class ArchitectureTest {
             "input",
             "report",
             "change",
+            "stored",
             "drift",
             "live",
             "gitops",
@@ -185,6 +186,9 @@ class ArchitectureTest {
             "files");
 
     @ArchTest
+    static final ArchRule readersOfStoredDataKnowNoCommand = onlyUses("stored", "change", "manifest", "tree", "model");
+
+    @ArchTest
     static final ArchRule theDoctorKnowsNoSystem =
             onlyUses("doctor", "cluster", "action", "health", "change", "manifest", "check", "tree", "model");
 
@@ -194,7 +198,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule liveStacksKnowNoSystem =
-            onlyUses("live", "cluster", "action", "check", "health", "change", "manifest", "tree", "model");
+            onlyUses("live", "stored", "cluster", "action", "check", "health", "change", "manifest", "tree", "model");
 
     @ArchTest
     static final ArchRule driftKnowsNoSystem =
@@ -230,6 +234,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule applyKnowsNoSystem = operates(
             "apply",
+            "stored",
             "record",
             "engine",
             "preflight",
@@ -243,7 +248,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule backupsKnowNoSystem =
-            onlyUses("backups", "action", "cluster", "change", "manifest", "check", "tree", "yaml", "model");
+            onlyUses("backups", "stored", "action", "cluster", "change", "manifest", "check", "tree", "yaml", "model");
 
     /** It is an optional dependency, so everything else must work without it. */
     @ArchTest
@@ -273,6 +278,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule theLintKnowsNoSystem = onlyUses(
             "lint",
+            "stored",
             "kustomize",
             "rules",
             "manifest",
@@ -292,7 +298,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule projectsUseStacksAndScripts =
-            onlyUses("project", "files", "stack", "script", "manifest", "check", "yaml", "tree", "model");
+            onlyUses("project", "stored", "files", "stack", "script", "manifest", "check", "yaml", "tree", "model");
 
     @ArchTest
     static final ArchRule theCommandLineIsThin = onlyUses(

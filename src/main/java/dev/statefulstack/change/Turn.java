@@ -17,8 +17,8 @@ public record Turn(List<Document> objects, List<Step> steps, boolean isProcedure
         return change.turns();
     }
 
-    /** Returns the steps in the order that commit 6c90cb7b gave them: by phase, across all stacks. */
-    public static Turn formerOrder(Change change) {
+    /** Returns all steps as one turn: by phase, across all stacks. Operation records count their position in this order. */
+    public static Turn whole(Change change) {
         return change.inOneTurn();
     }
 

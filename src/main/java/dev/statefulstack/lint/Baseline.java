@@ -4,6 +4,7 @@ import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.stored.BaselineLine;
 import dev.statefulstack.internal.text.files.FileNames;
 import dev.statefulstack.internal.text.files.FileText;
 import dev.statefulstack.internal.text.redact.Redactor;
@@ -24,21 +25,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of known findings, so that only new ones count. It has one finding per line:
- *
- * <pre>
- * kafka.yaml: readiness-probe-missing StatefulSet production/kafka spec.template.spec.containers: 1 finding # why it stays
- * kafka.yaml: sts-service-missing StatefulSet production/kafka spec.serviceName: value 5e1c # why it stays
- * </pre>
- *
- * <p>A line silences one finding with its file, rule and path. With a {@linkplain ValueKeys key}, the value must match too.
- * Two earlier formats still work. A line that has the message in place of the key also silences one finding; the message only
- * selects among several. A line that ends after the path silences all findings there.
+ * A file of known findings, so that only new ones count. Each {@link BaselineLine} silences a finding.
  */
 final class Baseline {
     static final Rule GONE = Rule.fatal(
@@ -47,39 +37,16 @@ final class Baseline {
                     "statefulstack")
             .as(Severity.INFO);
 
-    private static final String REASON = " # ";
     private static final String HEAD = """
             # Known findings that lint ignores, one per line. The reason follows the last #.
             # statefulstack lint --write-baseline PATH... adds the current findings.
             """;
     private static final String NO_REASON_YET = "known when the lint was introduced";
 
-    private static final String KEY = ": value ";
-    private static final String WITHOUT_KEY = ": 1 finding";
-    private static final Pattern KEYED = Pattern.compile(".*" + KEY + "([0-9a-f]{" + ValueKeys.DIGITS + "})");
-
-    /**
-     * A line of the file.
-     *
-     * @param text the part before the reason
-     * @param key empty where the line has none
-     */
-    private record Line(int number, String text, String key, String reason) {
-        String file() {
-            return text.substring(0, text.indexOf(": "));
-        }
-
-        /** Without the message of an earlier version, which may quote a secret. */
-        String shown() {
-            int end = text.indexOf(": ", file().length() + 1);
-            return end < 0 ? text : text.substring(0, end);
-        }
-    }
-
     /** What one line stands for. Findings with the same place, key and message share it. */
     private record Mistake(String place, String key, String message) {
         String text() {
-            return place + (key.isEmpty() ? WITHOUT_KEY : KEY + key);
+            return BaselineLine.textOf(place, key);
         }
     }
 
@@ -93,7 +60,7 @@ final class Baseline {
     record Outcome(List<Finding> findings, String known, String text) {}
 
     private final @Nullable Path file;
-    private final List<Line> lines = new ArrayList<>();
+    private final List<BaselineLine> lines = new ArrayList<>();
     private final List<String> comments = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
 
@@ -133,19 +100,13 @@ final class Baseline {
     }
 
     private void line(String line, int number) {
-        int reason = line.lastIndexOf(REASON);
-        String finding = reason < 0 ? line : line.substring(0, reason).strip();
-        if (reason < 0 || !finding.matches(".+: [a-z0-9-]+ .+")) {
-            failures.add(name() + ":" + number + ": a line is FILE: RULE PLACE # REASON, and this one has no "
-                    + (reason < 0 ? "reason" : "rule and place"));
-            return;
+        String missing = BaselineLine.missingPart(line);
+        if (missing.isEmpty()) {
+            lines.add(BaselineLine.parse(number, line));
+        } else {
+            failures.add(
+                    name() + ":" + number + ": a line is FILE: RULE PLACE # REASON, and this one has no " + missing);
         }
-        Matcher keyed = KEYED.matcher(finding);
-        lines.add(new Line(
-                number,
-                finding,
-                keyed.matches() ? keyed.group(1) : "",
-                line.substring(reason + REASON.length()).strip()));
     }
 
     List<String> failures() {
@@ -161,7 +122,7 @@ final class Baseline {
                 mistakes.put(finding, new Mistake(oneLine(place), keys.of(finding), oneLine(finding.what())));
             }
         }
-        Map<Mistake, Line> silenced = match(new LinkedHashSet<>(mistakes.values()));
+        Map<Mistake, BaselineLine> silenced = match(new LinkedHashSet<>(mistakes.values()));
         extendToSameValue(mistakes, silenced);
 
         List<Finding> left = new ArrayList<>();
@@ -169,26 +130,26 @@ final class Baseline {
         List<String> text = new ArrayList<>();
         for (Finding finding : findings) {
             Mistake mistake = mistakes.get(finding);
-            Line line = silenced.get(mistake);
+            BaselineLine line = silenced.get(mistake);
             if (line == null) {
                 left.add(finding);
             }
             if (mistake != null && finding.severity() != Severity.INFO && listed.add(mistake)) {
-                text.add(mistake.text() + REASON + (line == null ? NO_REASON_YET : line.reason()));
+                text.add(mistake.text() + BaselineLine.REASON + (line == null ? NO_REASON_YET : line.reason()));
             }
         }
         int known = findings.size() - left.size();
 
-        Set<Line> used = new HashSet<>(silenced.values());
+        Set<BaselineLine> used = new HashSet<>(silenced.values());
         Set<String> read = read(findings, files);
-        for (Line line : lines) {
+        for (BaselineLine line : lines) {
             if (used.contains(line)) {
                 continue;
             }
             if (read.contains(line.file()) || !exists(line.file())) {
                 left.add(gone(line));
             } else {
-                text.add(line.text() + REASON + line.reason());
+                text.add(line.text() + BaselineLine.REASON + line.reason());
             }
         }
         Collections.sort(text);
@@ -201,42 +162,42 @@ final class Baseline {
     }
 
     /** Pairs mistakes with lines, exact matches first. Only a line that ends after the path can serve several mistakes. */
-    private Map<Mistake, Line> match(Set<Mistake> mistakes) {
+    private Map<Mistake, BaselineLine> match(Set<Mistake> mistakes) {
         Set<String> places = new HashSet<>();
         mistakes.forEach(mistake -> places.add(mistake.place()));
-        Map<String, Deque<Line>> byText = new HashMap<>();
-        Map<String, Deque<Line>> byPlace = new HashMap<>();
-        Map<String, Deque<Line>> withoutKey = new HashMap<>();
-        for (Line line : lines) {
-            String place = placeOf(line, places);
+        Map<String, Deque<BaselineLine>> byText = new HashMap<>();
+        Map<String, Deque<BaselineLine>> byPlace = new HashMap<>();
+        Map<String, Deque<BaselineLine>> withoutKey = new HashMap<>();
+        for (BaselineLine line : lines) {
+            String place = line.placeAmong(places);
             byText.computeIfAbsent(line.text(), text -> new ArrayDeque<>()).add(line);
             byPlace.computeIfAbsent(place, text -> new ArrayDeque<>()).add(line);
             if (line.key().isEmpty()) {
                 withoutKey.computeIfAbsent(place, text -> new ArrayDeque<>()).add(line);
             }
         }
-        List<Function<Mistake, @Nullable Deque<Line>>> rounds = List.of(
+        List<Function<Mistake, @Nullable Deque<BaselineLine>>> rounds = List.of(
                 mistake -> byText.get((mistake.place() + ": " + mistake.message()).strip()),
                 mistake -> byText.get(mistake.text()),
                 // What counts as secret can change between versions, and a key with it.
                 mistake -> (mistake.key().isEmpty() ? byPlace : withoutKey).get(mistake.place()));
-        Map<Mistake, Line> silenced = new HashMap<>();
-        Set<Line> taken = new HashSet<>();
-        for (Function<Mistake, @Nullable Deque<Line>> round : rounds) {
+        Map<Mistake, BaselineLine> silenced = new HashMap<>();
+        Set<BaselineLine> taken = new HashSet<>();
+        for (Function<Mistake, @Nullable Deque<BaselineLine>> round : rounds) {
             for (Mistake mistake : mistakes) {
-                Deque<Line> candidates = round.apply(mistake);
+                Deque<BaselineLine> candidates = round.apply(mistake);
                 while (candidates != null && !candidates.isEmpty() && !silenced.containsKey(mistake)) {
-                    Line line = candidates.remove();
+                    BaselineLine line = candidates.remove();
                     if (taken.add(line)) {
                         silenced.put(mistake, line);
                     }
                 }
             }
         }
-        Map<String, Line> wholePlaces = new HashMap<>();
+        Map<String, BaselineLine> wholePlaces = new HashMap<>();
         lines.forEach(line -> wholePlaces.putIfAbsent(line.text(), line));
         for (Mistake mistake : mistakes) {
-            Line line = wholePlaces.get(mistake.place());
+            BaselineLine line = wholePlaces.get(mistake.place());
             if (line != null) {
                 silenced.putIfAbsent(mistake, line);
             }
@@ -248,16 +209,16 @@ final class Baseline {
      * Lets a line also silence the other findings at its place that have the same position or the same value. Whether {@link
      * SameCause} merges these depends on their messages, so the version that wrote the line may have counted them as one.
      */
-    private static void extendToSameValue(Map<Finding, Mistake> mistakes, Map<Mistake, Line> silenced) {
-        Map<String, Line> byValue = new HashMap<>();
+    private static void extendToSameValue(Map<Finding, Mistake> mistakes, Map<Mistake, BaselineLine> silenced) {
+        Map<String, BaselineLine> byValue = new HashMap<>();
         mistakes.forEach((finding, mistake) -> {
-            Line line = silenced.get(mistake);
+            BaselineLine line = silenced.get(mistake);
             if (line != null) {
                 byValue.putIfAbsent(valueOf(finding, mistake), line);
             }
         });
         mistakes.forEach((finding, mistake) -> {
-            Line line = byValue.get(valueOf(finding, mistake));
+            BaselineLine line = byValue.get(valueOf(finding, mistake));
             if (line != null) {
                 silenced.putIfAbsent(mistake, line);
             }
@@ -268,18 +229,7 @@ final class Baseline {
         return mistake.key().isEmpty() ? mistake.place() + " " + finding.position() : mistake.text();
     }
 
-    /** Places and messages can both contain colons, so only the places of this run tell where a line's place ends. */
-    private static String placeOf(Line line, Set<String> places) {
-        String text = line.text();
-        for (int end = text.length(); end > 0; end = text.lastIndexOf(':', end - 1)) {
-            if (places.contains(text.substring(0, end))) {
-                return text.substring(0, end);
-            }
-        }
-        return "";
-    }
-
-    private Finding gone(Line line) {
+    private Finding gone(BaselineLine line) {
         return new Finding(
                 GONE,
                 name(),

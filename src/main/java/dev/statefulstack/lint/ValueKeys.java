@@ -3,6 +3,7 @@ package dev.statefulstack.lint;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.internal.analysis.rules.SettingRules;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.stored.BaselineLine;
 import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.internal.text.values.Sha256;
 import dev.statefulstack.tree.ListNode;
@@ -23,9 +24,8 @@ import java.util.Set;
  */
 final class ValueKeys {
     /** Enough to notice an edit, and too few to confirm a guessed value. */
-    static final int DIGITS = 4;
-
     private final Set<Position> wanted = new HashSet<>();
+
     private final Map<Position, String> values = new HashMap<>();
 
     private final Redactor redactor;
@@ -48,7 +48,9 @@ final class ValueKeys {
     String of(Finding finding) {
         String value = values.get(finding.position());
         boolean isSecret = SettingRules.hidesValue(finding.rule()) || redactor.hasSecretAt(finding.position());
-        return value == null || isSecret ? "" : HexFormat.of().formatHex(Sha256.of(value), 0, DIGITS / 2);
+        return value == null || isSecret
+                ? ""
+                : HexFormat.of().formatHex(Sha256.of(value), 0, BaselineLine.KEY_DIGITS / 2);
     }
 
     private void collect(Node node) {

@@ -2,6 +2,7 @@ package dev.statefulstack.internal.cli.project;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.stored.IndexText;
 import dev.statefulstack.internal.text.files.FileNames;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,7 +53,7 @@ public final class FolderContexts {
         }
         Map<String, String> indexes = reader.apply(input, below);
         for (String file : below) {
-            Index.contexts(indexes.getOrDefault(file, ""))
+            IndexText.contexts(indexes.getOrDefault(file, ""))
                     .forEach((environment, context) ->
                             contexts.put(slashes(FileNames.path(file).resolveSibling(environment)), context));
         }
@@ -68,9 +69,9 @@ public final class FolderContexts {
                     .get(Index.FILE);
             if (index != null) {
                 String prefix = slashes(folder.relativize(path)) + "/";
-                Map<String, String> all = Index.contexts(index);
+                Map<String, String> all = IndexText.contexts(index);
                 // An overlay beside the generated files may be for another cluster.
-                if (Index.names(index).stream().anyMatch(name -> (name + "/").startsWith(prefix))) {
+                if (IndexText.names(index).stream().anyMatch(name -> (name + "/").startsWith(prefix))) {
                     contexts.put("", all.getOrDefault(WrittenFiles.environment(prefix, all.keySet()), ""));
                 }
                 all.forEach((environment, context) -> {
@@ -85,7 +86,7 @@ public final class FolderContexts {
 
     /** Returns the context of an environment in the text of an index; empty for none. */
     public static String in(String index, String environment) {
-        return Index.contexts(index).getOrDefault(environment, "");
+        return IndexText.contexts(index).getOrDefault(environment, "");
     }
 
     /** Lets both versions agree: the new one names an environment's context, unless it knows nothing of that environment. */

@@ -4,6 +4,7 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.manifest.ConfigNames;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.stored.IndexText;
 import dev.statefulstack.internal.text.files.FileNames;
 import dev.statefulstack.internal.text.files.FileText;
 import dev.statefulstack.internal.text.yaml.SplitFiles;
@@ -97,8 +98,8 @@ public final class GeneratedFiles {
             String index = index(folder);
             if (!index.isEmpty()) {
                 String name = FileNames.text(folder.relativize(file)).replace('\\', '/');
-                List<String> all = Index.names(index);
-                return all.contains(name) ? new Listed(folder, name, all, Index.contexts(index)) : null;
+                List<String> all = IndexText.names(index);
+                return all.contains(name) ? new Listed(folder, name, all, IndexText.contexts(index)) : null;
             }
         }
         return null;

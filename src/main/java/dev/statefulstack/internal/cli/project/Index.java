@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.cli.project;
 
+import dev.statefulstack.internal.stored.IndexText;
 import dev.statefulstack.internal.text.files.FileNames;
 import dev.statefulstack.internal.text.files.FileText;
 import dev.statefulstack.internal.text.files.OutputFolder;
@@ -7,12 +8,10 @@ import dev.statefulstack.internal.text.values.ShellWords;
 import dev.statefulstack.script.Problem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -24,16 +23,6 @@ import java.util.TreeSet;
 record Index(String owner, List<String> names) {
     /** Hidden, and without an extension that Argo CD, Flux or kubectl would read as a manifest. */
     static final String FILE = ".statefulstack";
-
-    private static final String COMMENT = "#";
-
-    private static final String OWNER = "# owner: ";
-
-    /** Followed by the environment, whose name has neither a space nor a colon. */
-    private static final String CONTEXT = "# kubectl context of ./";
-
-    private static final String HEADER = "# Files that statefulstack wrote here, and deletes when their stack is gone."
-            + " Keep this list with them.\n";
 
     static Index of(String owner, Collection<String> names) {
         return new Index(owner, List.copyOf(new TreeSet<>(names)));
@@ -54,12 +43,10 @@ record Index(String owner, List<String> names) {
             throw Problem.wrong(read.errorMessage(FileNames.text(folder.path().resolve(FILE))));
         }
         String list = read.text();
-        for (String line : list.lines().toList()) {
-            if (line.startsWith(OWNER)) {
-                requireSameOwner(folder, line.substring(OWNER.length()), owner);
-            }
+        for (String found : IndexText.owners(list)) {
+            requireSameOwner(folder, found, owner);
         }
-        List<String> names = names(list);
+        List<String> names = IndexText.names(list);
         for (String name : names) {
             refuseOutside(folder, name);
             if (!Output.isManifest(name)) {
@@ -67,31 +54,6 @@ record Index(String owner, List<String> names) {
             }
         }
         return of(owner, names);
-    }
-
-    /** Returns the file names in the text of an index, in their order. */
-    static List<String> names(String list) {
-        List<String> names = new ArrayList<>();
-        for (String line : list.lines().toList()) {
-            if (!line.startsWith(COMMENT) && !line.isBlank()) {
-                names.add(line);
-            }
-        }
-        return names;
-    }
-
-    /** Returns the kubectl contexts in the text of an index, by environment; empty for one that names none. */
-    static Map<String, String> contexts(String list) {
-        Map<String, String> contexts = new TreeMap<>();
-        for (String line : list.lines().toList()) {
-            int colon = line.indexOf(':');
-            if (line.startsWith(CONTEXT) && colon > 0) {
-                contexts.put(
-                        line.substring(CONTEXT.length(), colon),
-                        line.substring(colon + 1).strip());
-            }
-        }
-        return contexts;
     }
 
     private static void requireSameOwner(OutputFolder folder, String found, String owner) throws Problem {
@@ -104,7 +66,7 @@ record Index(String owner, List<String> names) {
                     + (owner.isEmpty()
                             ? "add --owner " + word
                             : "pass --owner " + word + ", or, if you renamed the project, update" + " the line '"
-                                    + OWNER.strip() + "' in the folder's " + FILE)
+                                    + IndexText.OWNER.strip() + "' in the folder's " + FILE)
                     + "; otherwise use a separate folder for each project");
         }
     }
@@ -123,23 +85,8 @@ record Index(String owner, List<String> names) {
                 + "\n  fix: remove the line");
     }
 
-    /**
-     * Contexts are here and in no object, because their names mean nothing in a cluster.
-     *
-     * @param contexts of all environments, since one without a context may lie in the folder of another
-     */
+    /** Returns the file's content, with the kubectl contexts of all environments. */
     byte[] text(Map<String, String> contexts) {
-        StringBuilder text = new StringBuilder(HEADER);
-        if (!owner.isEmpty()) {
-            text.append(OWNER).append(owner).append('\n');
-        }
-        if (contexts.values().stream().anyMatch(context -> !context.isEmpty())) {
-            contexts.forEach((environment, context) -> text.append((CONTEXT + environment + ": " + context).strip())
-                    .append('\n'));
-        }
-        for (String name : names) {
-            text.append(name).append('\n');
-        }
-        return text.toString().getBytes(StandardCharsets.UTF_8);
+        return IndexText.of(owner, names, contexts).getBytes(StandardCharsets.UTF_8);
     }
 }

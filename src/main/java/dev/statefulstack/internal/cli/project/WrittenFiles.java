@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.cli.project;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.stored.IndexText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -27,7 +28,7 @@ public final class WrittenFiles {
         for (String environment : environments) {
             files.put(environment, new ArrayList<>());
         }
-        for (String name : Index.names(list)) {
+        for (String name : IndexText.names(list)) {
             if (!name.equals(Layout.kustomizationFile()) && !name.endsWith("/" + Layout.kustomizationFile())) {
                 files.computeIfAbsent(environment(name, environments), gone -> new ArrayList<>())
                         .add(name);

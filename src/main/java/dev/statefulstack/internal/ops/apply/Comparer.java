@@ -51,7 +51,7 @@ record Comparer(List<SystemComparison> systems, KubernetesVersion version, Strin
         Snapshot manifests = Snapshot.of(stack.toString(), goal.manifests()).withWholeStacks(file -> goal.isWhole());
         Change change =
                 of(goal.hasFormerSteps()).change(Snapshots.ofCluster(goal.baseline()), manifests, answers(goal));
-        Schedule schedule = new Schedule(Turn.formerOrder(change), Collections.singleton(stack), "", 0);
+        Schedule schedule = new Schedule(Turn.whole(change), Collections.singleton(stack), "", 0);
         return new Alone(change, new Track(schedule, schedule.positions()));
     }
 

@@ -11,6 +11,7 @@ import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.OperationRecord.Section;
 import dev.statefulstack.internal.ops.live.StackName;
 import dev.statefulstack.internal.ops.record.RecordStore;
+import dev.statefulstack.internal.stored.FormerJournal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -30,13 +31,13 @@ import java.util.stream.Collectors;
  */
 record EarlierRuns(
         Map<StackName, UnfinishedApply> operations,
-        Map<FormerJournal, List<Journal.Entry>> converted,
-        List<FormerJournal> kept) {
+        Map<JournalConversion, List<Journal.Entry>> converted,
+        List<JournalConversion> kept) {
     /** Reads their Secrets. It throws if a record is damaged. */
     static EarlierRuns of(Kube kube, Survey survey, Set<StackName> stacks, Comparer comparer, Options options) {
         EarlierRuns found = new EarlierRuns(new TreeMap<>(), new LinkedHashMap<>(), new ArrayList<>());
-        for (Document entry : survey.records().journals()) {
-            FormerJournal journal = new FormerJournal(entry, kube, survey);
+        for (FormerJournal entry : survey.records().journals()) {
+            JournalConversion journal = new JournalConversion(entry, kube, survey);
             if (!journal.stacks().isEmpty()) {
                 journal.convert(comparer)
                         .or(() -> UnfinishedApply.mayDrop(options) ? Optional.of(List.of()) : Optional.empty())
@@ -82,7 +83,7 @@ record EarlierRuns(
 
     /** Throws if the run would change a stack that a kept journal may have left halfway, or would report it as applied. */
     void checkKept(Set<StackName> changed) {
-        for (FormerJournal journal : kept) {
+        for (JournalConversion journal : kept) {
             if (journal.isOfScript() || !Collections.disjoint(journal.stacks(), changed)) {
                 throw journal.refusal();
             }

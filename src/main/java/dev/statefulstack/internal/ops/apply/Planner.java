@@ -210,7 +210,7 @@ final class Planner {
     private Set<StackName> changed(Survey survey) {
         Change change = comparer.change(survey.objects(), target.manifests(), Collections.emptyMap());
         return owners.of(Stream.concat(
-                        Turn.formerOrder(change).objects().stream(),
+                        Turn.whole(change).objects().stream(),
                         change.of(Effect.FAILING).stream()
                                 .map(verdict -> verdict.spot().object().document()))
                 .toList());

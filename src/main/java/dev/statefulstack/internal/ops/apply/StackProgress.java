@@ -75,7 +75,7 @@ record StackProgress(List<String> steps, int action, int actions, Set<Mark> mark
     }
 
     /** Returns 0 for a key that is missing or no number. */
-    static int number(Map<String, String> data, String key) {
+    private static int number(Map<String, String> data, String key) {
         String text = data.getOrDefault(key, "");
         return Names.isDecimal(text, 9) ? Integer.parseInt(text) : 0;
     }

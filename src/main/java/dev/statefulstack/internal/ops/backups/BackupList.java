@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.ops.backups;
 
+import dev.statefulstack.internal.stored.BackupLine;
 import dev.statefulstack.internal.text.values.Names;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,40 +24,12 @@ record BackupList(
         String stack,
         String location,
         String method,
-        List<Entry> entries,
+        List<BackupLine> entries,
         Map<String, History.Archive> archives,
         List<Gap> gaps,
         List<Sample> samples,
-        @Nullable Entry chosen) {
+        @Nullable BackupLine chosen) {
     private static final String PASSED = "passed@";
-
-    /**
-     * @param test {@code none}, or {@code passed} or {@code failed} with an at sign and the time
-     * @param heldUntil the time before which it does not expire; empty for none
-     * @param version that of the servers; empty if it is unknown
-     * @param origin the history and the time that its cluster was restored from, with an at sign; empty for none
-     * @param sample how many of its parts have passed, such as {@code 3/12}; empty if it is tested as a whole
-     */
-    record Entry(
-            String time,
-            String history,
-            String ref,
-            long bytes,
-            String test,
-            boolean isKept,
-            String heldUntil,
-            String version,
-            String origin,
-            boolean hasChecksumErrors,
-            String sample) {
-        String retention() {
-            return isKept ? "; never expires" : heldUntil.isEmpty() ? "" : "; kept until " + heldUntil;
-        }
-
-        boolean hasFailed() {
-            return test.startsWith("failed");
-        }
-    }
 
     record Gap(String history, String from, String until) {}
 
@@ -71,7 +44,7 @@ record BackupList(
     static BackupList parse(String namespace, String stack, String log) {
         String location = "";
         String method = "";
-        List<Entry> entries = new ArrayList<>();
+        List<BackupLine> entries = new ArrayList<>();
         Map<String, History.Archive> archives = new HashMap<>();
         List<Gap> gaps = new ArrayList<>();
         List<Sample> samples = new ArrayList<>();
@@ -81,23 +54,11 @@ record BackupList(
             if (words.length == 3 && words[0].equals("location")) {
                 location = words[1];
                 method = words[2];
-            } else if (words.length >= 7 && words[0].equals("backup") && Names.isDecimal(words[4], 18)) {
-                entries.add(new Entry(
-                        words[1],
-                        words[2],
-                        words[3],
-                        Long.parseLong(words[4]),
-                        words[5],
-                        words[6].equals("yes"),
-                        optional(words, 9),
-                        optional(words, 10),
-                        optional(words, 11),
-                        !optional(words, 12).isEmpty(),
-                        optional(words, 13)));
-                // A ref with this ending is a label of pgBackRest. The scripts of older manifests do not list its
-                // archive.
-                if (words[3].endsWith("F")) {
-                    archives.putIfAbsent(words[2], History.Archive.UNKNOWN);
+            } else if (BackupLine.is(words)) {
+                BackupLine entry = BackupLine.of(words);
+                entries.add(entry);
+                if (entry.hasArchive()) {
+                    archives.putIfAbsent(entry.history(), History.Archive.UNKNOWN);
                 }
             } else if (words.length >= 6 && words[0].equals("archive")) {
                 archives.put(
@@ -105,28 +66,24 @@ record BackupList(
                         new History.Archive(
                                 words[2],
                                 isTime(words[3]) ? words[3] : "",
-                                optional(words, 4),
-                                !optional(words, 5).isEmpty()));
+                                BackupLine.optional(words, 4),
+                                !BackupLine.optional(words, 5).isEmpty()));
             } else if (words.length == 4 && words[0].equals("gap")) {
                 gaps.add(new Gap(words[1], words[2], words[3]));
             } else if (words.length == 6 && words[0].equals("verified") && Names.isDecimal(words[3], 18)) {
                 samples.add(new Sample(
                         words[1],
-                        optional(words, 2),
+                        BackupLine.optional(words, 2),
                         Long.parseLong(words[3]),
                         words[4],
                         List.of(words[5].split(",", -1))));
             }
         }
-        Entry chosen = entries.stream()
+        BackupLine chosen = entries.stream()
                 .filter(entry -> lines.contains("chosen " + entry.time() + " " + entry.history()))
                 .findFirst()
                 .orElse(null);
         return new BackupList(namespace, stack, location, method, entries, archives, gaps, samples, chosen);
-    }
-
-    private static String optional(String[] words, int index) {
-        return index >= words.length || words[index].matches("-|unknown") ? "" : words[index];
     }
 
     private static boolean isTime(String word) {
@@ -156,7 +113,7 @@ record BackupList(
     /** Returns the histories, the one with the newest data first. */
     List<History> histories() {
         return entries.stream()
-                .map(Entry::history)
+                .map(BackupLine::history)
                 .distinct()
                 .map(this::history)
                 .sorted(Comparator.comparing(History::reach).reversed())
@@ -187,7 +144,7 @@ record BackupList(
     /** Returns a warning for each sign that older backups have data that this point lacks. */
     List<String> losses(History.Point point) {
         List<String> warnings = new ArrayList<>();
-        Entry own = point.lastBackup();
+        BackupLine own = point.lastBackup();
         for (History source : histories()) {
             String fork = own.origin().startsWith(source.name() + "@")
                     ? own.origin().substring(source.name().length() + 1)

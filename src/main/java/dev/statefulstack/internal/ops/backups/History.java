@@ -1,6 +1,6 @@
 package dev.statefulstack.internal.ops.backups;
 
-import dev.statefulstack.internal.ops.backups.BackupList.Entry;
+import dev.statefulstack.internal.stored.BackupLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param entries the oldest first; never empty
  * @param archive null if the system archives no WAL
  */
-record History(String name, List<Entry> entries, @Nullable Archive archive) {
+record History(
+        String name, List<BackupLine> entries, @Nullable Archive archive) {
     /** A recovery to a time needs a later commit. The agent commits once a minute, and the WAL is archived within another. */
     private static final Duration BEFORE_GAP = Duration.ofMinutes(2);
 
@@ -30,14 +31,14 @@ record History(String name, List<Entry> entries, @Nullable Archive archive) {
     /** A choice of what to restore, with the time of its newest data. */
     record Point(History history, String time, boolean isEnd) {
         /** Returns the newest backup up to the time, or else the oldest. */
-        Entry lastBackup() {
+        BackupLine lastBackup() {
             return history.entries.stream()
                     .filter(entry -> entry.time().compareTo(time) <= 0)
                     .reduce(history.entries.getFirst(), (older, newer) -> newer);
         }
 
         /** Returns the backup that the restore starts from. */
-        Entry base() {
+        BackupLine base() {
             Archive archive = history.archive;
             return isEnd && archive != null && !archive.base().isEmpty()
                     ? history.at(archive.base()).lastBackup()
@@ -45,12 +46,12 @@ record History(String name, List<Entry> entries, @Nullable Archive archive) {
         }
     }
 
-    Entry newest() {
+    BackupLine newest() {
         return entries.getLast();
     }
 
     /** Returns the backups that have not failed their test, the oldest first. */
-    List<Entry> usable() {
+    List<BackupLine> usable() {
         return entries.stream().filter(entry -> !entry.hasFailed()).toList();
     }
 
@@ -78,7 +79,7 @@ record History(String name, List<Entry> entries, @Nullable Archive archive) {
     /** Returns the choice that restores the most data; null if all backups have failed their test. */
     @Nullable
     Point best() {
-        List<Entry> usable = usable();
+        List<BackupLine> usable = usable();
         if (usable.isEmpty()) {
             return null;
         }
@@ -97,7 +98,7 @@ record History(String name, List<Entry> entries, @Nullable Archive archive) {
     }
 
     /** Returns the servers' version at a backup; empty if it is unknown. Older backups record none, but an archive does. */
-    String version(Entry entry) {
+    String version(BackupLine entry) {
         return archive != null && !archive.version().isEmpty() ? archive.version() : entry.version();
     }
 

@@ -1,8 +1,8 @@
 package dev.statefulstack.internal.ops.backups;
 
 import dev.statefulstack.check.Counts;
-import dev.statefulstack.internal.ops.backups.BackupList.Entry;
 import dev.statefulstack.internal.ops.backups.History.Point;
+import dev.statefulstack.internal.stored.BackupLine;
 import java.util.List;
 import java.util.Locale;
 
@@ -34,7 +34,7 @@ final class ListText {
                 histories.stream().mapToInt(each -> each.name().length()).max().orElse(0);
         String row = "%-20s  %9s  %-7s  " + (histories.size() > 1 ? "%-" + Math.max(width, 7) + "s  " : "%.0s") + "%s";
         add(String.format(Locale.ROOT, row, "time", "size", "version", "history", "restore test"));
-        for (Entry entry : list.entries()) {
+        for (BackupLine entry : list.entries()) {
             String version = list.history(entry.history()).version(entry);
             String test = entry.test().equals("none") ? "-" : entry.test().replace('@', ' ');
             add(String.format(
@@ -48,7 +48,7 @@ final class ListText {
         }
     }
 
-    private String details(Entry entry) {
+    private String details(BackupLine entry) {
         String[] counts = entry.sample().split("/", -1);
         boolean isPartial = counts.length == 2 && !counts[0].equals(counts[1]) && !entry.hasFailed();
         String plural =

@@ -14,6 +14,7 @@ import dev.statefulstack.internal.ops.cluster.ProgressLog;
 import dev.statefulstack.internal.ops.cluster.Read;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.stored.BackupLine;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -109,7 +110,7 @@ public final class RestorePreview {
         }
         List<String> source = settings.sourceStack();
         BackupList list = BackupList.parse(source.get(0), source.get(1), log.text());
-        BackupList.Entry chosen = list.chosen();
+        BackupLine chosen = list.chosen();
         if (log.isSuccess() && chosen != null) {
             return new Outcome(
                     RestoreText.of(stack, list, chosen, settings.restoreTime()),

@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.ops.backups;
 
-import dev.statefulstack.internal.ops.backups.BackupList.Entry;
 import dev.statefulstack.internal.ops.backups.History.Point;
+import dev.statefulstack.internal.stored.BackupLine;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,7 +13,7 @@ final class RestoreText {
      * @param chosen the backup that the restore starts from
      * @param wanted the time of {@code .at}; empty for {@code .toTheEnd()}
      */
-    static String of(String stack, BackupList list, Entry chosen, String wanted) {
+    static String of(String stack, BackupList list, BackupLine chosen, String wanted) {
         History history = list.history(chosen.history());
         Point point = point(list, chosen, wanted);
         String version = history.version(chosen);
@@ -56,11 +56,11 @@ final class RestoreText {
     }
 
     /** Returns whether the bucket certainly has nothing later than the restore that {@link #of} describes. */
-    static boolean isLatest(BackupList list, Entry chosen, String wanted) {
+    static boolean isLatest(BackupList list, BackupLine chosen, String wanted) {
         return laterData(list, point(list, chosen, wanted)).isEmpty();
     }
 
-    private static Point point(BackupList list, Entry chosen, String wanted) {
+    private static Point point(BackupList list, BackupLine chosen, String wanted) {
         History history = list.history(chosen.history());
         return history.archive() == null
                 ? history.at(chosen.time())

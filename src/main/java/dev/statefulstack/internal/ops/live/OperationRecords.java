@@ -6,35 +6,27 @@ import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.live.OperationRecord.Section;
+import dev.statefulstack.internal.stored.FormerJournal;
+import dev.statefulstack.internal.stored.FormerNote;
 import dev.statefulstack.internal.text.values.Lists;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
- * The unfinished operations of some namespaces. It also reads what commits 9945a91a and 6c90cb7b have left: one ConfigMap for each
- * command and stack, and one journal for each script.
- *
- * @param journals the ConfigMaps of those journals
+ * The unfinished operations of some namespaces, also those in a {@link FormerNote} or a {@link FormerJournal}.
  */
 @Internal
-public record OperationRecords(Map<StackName, OperationRecord> records, List<Document> journals) {
-    public static final String JOURNAL_LABEL = Labels.PREFIX + "apply";
-
-    /** The command that can finish any journal. A journal does not tell which of the two wrote it. */
-    public static final String FORMER_CLI = "the statefulstack that began it (commit 6c90cb7b or 9945a91a)";
-
+public record OperationRecords(Map<StackName, OperationRecord> records, List<FormerJournal> journals) {
     private static final Pattern NAME =
             Pattern.compile("configmap/statefulstack-(operation|apply|replace|restart|rebalance)-.+");
-    private static final List<Section> FORMER_NOTES = List.of(Section.REPLACE, Section.REBALANCE, Section.RESTART);
 
     /**
      * Reads them, with one call for a namespace that has none. The older ConfigMaps have no label to select.
@@ -63,8 +55,8 @@ public record OperationRecords(Map<StackName, OperationRecord> records, List<Doc
     /** Adds a ConfigMap. In the order of their names, a record comes before the older ConfigMaps of its stack. */
     private void add(String namespace, Document map) {
         Map<String, String> data = new TreeMap<>(Nodes.strings(map.root(), "data"));
-        if (Nodes.find(map.root(), "metadata", "labels", JOURNAL_LABEL) != null) {
-            journals.add(map);
+        if (FormerJournal.is(map)) {
+            journals.add(new FormerJournal(map));
         } else if (map.name().startsWith(OperationRecord.PREFIX)) {
             if (!OperationRecord.FORMAT.equals(data.get("format"))) {
                 throw new UnusableInputException(
@@ -78,17 +70,15 @@ public record OperationRecords(Map<StackName, OperationRecord> records, List<Doc
                 records.put(stack, new OperationRecord(stack, data, List.of(map.name())));
             }
         }
-        for (Section section : FORMER_NOTES) {
-            String prefix = "statefulstack-" + section + "-";
-            if (map.name().startsWith(prefix)) {
-                OperationRecord known = of(new StackName(namespace, map.name().substring(prefix.length())));
-                OperationRecord merged = known.has(section) ? known : known.with(section, data);
-                records.put(
-                        known.stack(),
-                        new OperationRecord(
-                                known.stack(), merged.data(), Lists.concat(known.sources(), List.of(map.name()))));
-            }
-        }
+        FormerNote.named(map.name()).ifPresent(note -> {
+            Section section = Section.valueOf(note.command().toUpperCase(Locale.ROOT));
+            OperationRecord known = of(new StackName(namespace, note.stack()));
+            OperationRecord merged = known.has(section) ? known : known.with(section, data);
+            records.put(
+                    known.stack(),
+                    new OperationRecord(
+                            known.stack(), merged.data(), Lists.concat(known.sources(), List.of(map.name()))));
+        });
     }
 
     /** Returns a stack's record, which is empty if nothing is unfinished. */
@@ -100,7 +90,7 @@ public record OperationRecords(Map<StackName, OperationRecord> records, List<Doc
     public OperationRecord of(StackName stack, List<Workload> workloads) {
         OperationRecord record = of(stack);
         boolean isListed = journals.stream()
-                .anyMatch(journal -> workloads.stream().anyMatch(each -> lists(journal, each.document())));
+                .anyMatch(journal -> workloads.stream().anyMatch(each -> journal.lists(each.document())));
         return isListed && !record.has(Section.APPLY) ? withJournal(record) : record;
     }
 
@@ -112,10 +102,7 @@ public record OperationRecords(Map<StackName, OperationRecord> records, List<Doc
     public List<OperationRecord> unfinished(String namespace, List<Workload> live) {
         Map<StackName, OperationRecord> all = new TreeMap<>(records);
         journals.stream()
-                .flatMap(OperationRecords::workloads)
-                .filter(line -> line.startsWith("StatefulSet ")
-                        && (namespace.isEmpty() || !line.contains("/") || line.contains(" " + namespace + "/")))
-                .map(line -> line.replaceFirst(".*[ /]", ""))
+                .flatMap(journal -> journal.statefulSets(namespace))
                 .map(name -> live.stream()
                         .filter(each -> each.name().equals(name))
                         .map(LiveStacks::name)
@@ -132,15 +119,5 @@ public record OperationRecords(Map<StackName, OperationRecord> records, List<Doc
     private static OperationRecord withJournal(OperationRecord record) {
         return record.with(
                 Section.APPLY, Collections.singletonMap(OperationRecord.PHASE, "an older statefulstack began it"));
-    }
-
-    /** Whether the script of a journal has this workload. */
-    public static boolean lists(Document journal, Document workload) {
-        return workloads(journal).anyMatch(workload.toString()::equals);
-    }
-
-    /** Returns the workloads of a journal's script, as {@link Document#toString} names them. */
-    public static Stream<String> workloads(Document journal) {
-        return Nodes.text(journal.root(), "data", "workloads").lines();
     }
 }

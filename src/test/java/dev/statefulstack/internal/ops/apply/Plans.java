@@ -25,7 +25,7 @@ record Plans(Change change, Target target, Schedule schedule) {
         KubernetesVersion version = Objects.requireNonNull(KubernetesVersion.parse(KubernetesVersion.DEFAULT));
         Target target = new Target(Snapshot.ofText("new.yaml", now));
         Change change = Systems.change(Snapshot.ofText("old.yaml", old), target.manifests(), version, version);
-        Turn turn = Turn.formerOrder(change);
+        Turn turn = Turn.whole(change);
         return new Plans(change, target, new Schedule(turn, target.owners().of(turn.objects()), target.digest(), 0));
     }
 

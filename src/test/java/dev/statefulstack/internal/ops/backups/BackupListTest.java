@@ -3,7 +3,7 @@ package dev.statefulstack.internal.ops.backups;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.statefulstack.internal.ops.backups.BackupList.Entry;
+import dev.statefulstack.internal.stored.BackupLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -194,14 +194,20 @@ class BackupListTest {
         assertThat(list.location()).isEqualTo("s3://backups/eu1/shop/cache");
         assertThat(list.method()).isEqualTo("restoredFrom");
         assertThat(list.entries())
-                .extracting(Entry::time, Entry::history, Entry::bytes, Entry::test, Entry::isKept)
+                .extracting(
+                        BackupLine::time, BackupLine::history, BackupLine::bytes, BackupLine::test, BackupLine::isKept)
                 .containsExactly(
                         tuple("2026-12-28T04:25:02Z", "e3b0c442", 4266L, "none", true),
                         tuple("2026-12-28T04:25:23Z", "e3b0c442", 182L, "passed@2026-12-28T04:25:55Z", false),
                         tuple("2026-12-28T04:26:22Z", "e3b0c442", 182L, "failed@2026-12-28T04:26:27Z", false),
                         tuple("2026-12-28T04:26:37Z", "e3b0c442", 182L, "none", false));
         assertThat(list.entries())
-                .extracting(Entry::heldUntil, Entry::version, Entry::origin, Entry::hasChecksumErrors, Entry::sample)
+                .extracting(
+                        BackupLine::heldUntil,
+                        BackupLine::version,
+                        BackupLine::origin,
+                        BackupLine::hasChecksumErrors,
+                        BackupLine::sample)
                 .containsOnly(tuple("", "", "", false, ""));
     }
 }

@@ -12,7 +12,6 @@ import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.action.ResourceType;
 import dev.statefulstack.internal.model.action.Write;
 import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.apply.StackProgress.Mark;
 import dev.statefulstack.internal.ops.cluster.Kube;
@@ -21,8 +20,9 @@ import dev.statefulstack.internal.ops.engine.Owners;
 import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.internal.ops.engine.Survey;
 import dev.statefulstack.internal.ops.engine.Target;
-import dev.statefulstack.internal.ops.live.OperationRecords;
 import dev.statefulstack.internal.ops.live.StackName;
+import dev.statefulstack.internal.stored.FormerConfig;
+import dev.statefulstack.internal.stored.FormerJournal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -30,51 +30,46 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts a journal of commit 9945a91a or 6c90cb7b to operation records. It has a baseline and a position for a whole script, but not
- * the manifests. Its signature covers the title and the number of actions of each step.
+ * Converts a {@link FormerJournal} to operation records, which need the manifests that the journal lacks.
  *
  * <p>The script confirms the journal's target if it gives the signed steps. This version may generate other bytes, so the steps that only
  * apply, await and prune objects may differ. The cluster confirms the target if it shows what the finished actions have written.
  */
-final class FormerJournal {
+final class JournalConversion {
     /** Bounds the search for the signed steps to about a second. */
     private static final int MOST_SIGNATURES = 100_000;
 
+    private final FormerJournal journal;
     private final Document entry;
     private final Kube kube;
     private final Survey survey;
     private final Owners owners;
-    private final Map<String, String> data;
     private final Position signed;
-    private final String digest;
     private int signatures;
 
-    FormerJournal(Document entry, Kube kube, Survey survey) {
-        this.entry = entry;
+    JournalConversion(FormerJournal journal, Kube kube, Survey survey) {
+        this.journal = journal;
         this.kube = kube;
         this.survey = survey;
+        entry = journal.configMap();
         owners = survey.target().owners();
-        data = Nodes.strings(entry.root(), "data");
-        signed = new Position(StackProgress.number(data, "step") - 1, StackProgress.number(data, "command") - 1);
-        digest = entry.name().substring(entry.name().lastIndexOf('-') + 1);
+        signed = new Position(journal.step(), journal.action());
     }
 
     /** Returns the stacks of the script that the journal lists. It does not tell which of them it changes. */
     Set<StackName> stacks() {
-        return owners.of(survey.target().documents().stream()
-                .filter(each -> OperationRecords.lists(entry, each))
-                .toList());
+        return owners.of(
+                survey.target().documents().stream().filter(journal::lists).toList());
     }
 
     /** Whether the script has all of its workloads. Jobs are named by their content. */
     boolean isOfScript() {
-        return OperationRecords.workloads(entry)
+        return journal.workloads()
                 .allMatch(name -> name.startsWith("Job ")
                         || survey.target().workloadNames().contains(name));
     }
@@ -84,7 +79,10 @@ final class FormerJournal {
         for (Document secret :
                 isOfScript() ? kube.get(entry.namespace(), "secret/" + entry.name()) : List.<Document>of()) {
             try {
-                return convert(comparer, SigningKey.in(secret), Goal.unpacked(secret, "baseline"));
+                return convert(
+                        comparer,
+                        SigningKey.in(secret),
+                        FormerJournal.Baseline.parse(Goal.unpacked(secret, "baseline")));
             } catch (IOException | IllegalArgumentException damaged) {
                 break;
             }
@@ -92,17 +90,17 @@ final class FormerJournal {
         return Optional.empty();
     }
 
-    /** The first line of the baseline has the indexes of the manifests that passed the dry run. */
-    private Optional<List<Journal.Entry>> convert(Comparer comparer, SigningKey key, String baseline) {
+    private Optional<List<Journal.Entry>> convert(Comparer comparer, SigningKey key, FormerJournal.Baseline baseline) {
         Target target = survey.target();
-        int end = baseline.indexOf('\n') + 1;
-        List<String> indexes = List.of(baseline.substring(0, end).strip().split(" ", -1));
         Set<String> accepted = IntStream.range(
-                        0, digest.equals(target.digest()) ? target.documents().size() : 0)
-                .filter(index -> indexes.contains(String.valueOf(index)))
+                        0,
+                        journal.digest().equals(target.digest())
+                                ? target.documents().size()
+                                : 0)
+                .filter(index -> baseline.accepted().contains(String.valueOf(index)))
                 .mapToObj(index -> target.documents().get(index).toString())
                 .collect(Collectors.toSet());
-        Snapshot objects = Snapshot.ofCluster(List.of(baseline.substring(end)));
+        Snapshot objects = Snapshot.ofCluster(List.of(baseline.objects()));
         Set<StackName> stacks = stacks();
         List<Document> manifests = target.documents().stream()
                 .filter(each -> owners.of(each).isEmpty() || owners.isIn(each, stacks))
@@ -123,7 +121,7 @@ final class FormerJournal {
                                 objects,
                                 Snapshots.with(target.manifests(), manifests, each -> isWhole),
                                 Comparer.answers(goal));
-                Turn turn = Turn.formerOrder(change);
+                Turn turn = Turn.whole(change);
                 Schedule schedule = new Schedule(turn, owners.of(turn.objects()), "", 0);
                 signatures = 0;
                 Position position = change.isApplicable() ? search(key, turn.steps(), new ArrayList<>()) : null;
@@ -146,12 +144,11 @@ final class FormerJournal {
                 .boxed()
                 .toList();
         if (counts.size() == steps.size()) {
-            StringJoiner text = new StringJoiner("\n")
-                    .add(signed.step() + " " + signed.action())
-                    .add(digest);
-            present.forEach(i -> text.add(counts.get(i) + " " + steps.get(i).title()));
+            String text = journal.signedText(present.stream()
+                    .map(i -> counts.get(i) + " " + steps.get(i).title())
+                    .toList());
             signatures++;
-            if (!key.sign(text.toString()).equals(data.get("signature"))) {
+            if (!key.sign(text).equals(journal.signature())) {
                 return null;
             }
             if (signed.step() >= present.size()) {
@@ -247,14 +244,14 @@ final class FormerJournal {
         return UnfinishedApply.refusal(
                 Printable.line("an older statefulstack has left the unfinished apply " + entry.name()
                         + ", and these manifests and the cluster do not confirm its target. It has stopped at: "
-                        + data.getOrDefault("remaining", "").lines().findFirst().orElse("")),
-                "finish or revert it with " + OperationRecords.FORMER_CLI);
+                        + journal.stoppedAt()),
+                "finish or revert it with " + FormerJournal.CLI);
     }
 
     /** Throws if the older CLI has continued since the plan was made. */
     void checkUnchanged() {
         if (kube.get(entry.namespace(), "configmap/" + entry.name()).stream()
-                .noneMatch(now -> Nodes.strings(now.root(), "data").equals(data))) {
+                .noneMatch(now -> new FormerJournal(now).data().equals(journal.data()))) {
             throw RunningStack.refusal(entry + " has changed since the plan was made", "run the same command again");
         }
     }
@@ -262,7 +259,7 @@ final class FormerJournal {
     /** Deletes the journal with its Secret. The label keeps a forged one from naming any other Secret. */
     void delete() {
         String kinds = "configmaps,secrets";
-        String label = "--selector=" + OperationRecords.JOURNAL_LABEL;
+        String label = "--selector=" + FormerJournal.LABEL;
         String named = "--field-selector=metadata.name=" + entry.name();
         kube.write(
                 "delete the journal " + entry.name(),

@@ -1,5 +1,6 @@
-package dev.statefulstack.internal.ops.apply;
+package dev.statefulstack.internal.stored;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.internal.model.manifest.ConfigNames;
 import dev.statefulstack.internal.model.manifest.Document;
@@ -10,25 +11,31 @@ import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Gives manifests the configuration files that their servers had when an older CLI began an operation. This version may generate other
  * files, which a major upgrade does not accept beside its image. They follow in a rolling update when the operation has finished.
  */
-final class FormerConfig {
+@Internal
+public final class FormerConfig {
     /** Those that a later version generates differently. */
     private static final List<String> POD_FIELDS =
             List.of("volumes", "terminationGracePeriodSeconds", "affinity", "topologySpreadConstraints");
 
     private FormerConfig() {}
 
-    /** @param baseline the live objects before the operation */
-    static List<Document> in(List<Document> manifests, List<Document> baseline) {
+    /**
+     * Returns the manifests with the former files.
+     *
+     * @param baseline the live objects before the operation
+     */
+    public static List<Document> in(List<Document> manifests, List<Document> baseline) {
         List<Document> result = new ArrayList<>();
         for (Document manifest : manifests) {
             Document live = manifest.kind().equals("StatefulSet") && manifest.isGenerated()
-                    ? Footprint.find(baseline, manifest).orElse(null)
+                    ? find(baseline, manifest).orElse(null)
                     : null;
             if (live == null) {
                 result.add(manifest);
@@ -40,8 +47,8 @@ final class FormerConfig {
                         .filter(each -> each.kind().equals("ConfigMap")
                                 && each.stackId().equals(live.stackId())
                                 && each.name().equals(name))
-                        .filter(each -> Footprint.find(manifests, each).isEmpty()
-                                && Footprint.find(result, each).isEmpty())
+                        .filter(each -> find(manifests, each).isEmpty()
+                                && find(result, each).isEmpty())
                         .findFirst()
                         .ifPresent(each -> result.add(beside(
                                 manifest, AppliedManifest.asManifest(each).root())));
@@ -75,6 +82,12 @@ final class FormerConfig {
             }
         }
         return new ListNode(all);
+    }
+
+    private static Optional<Document> find(List<Document> documents, Document object) {
+        return documents.stream()
+                .filter(each -> AppliedManifest.isSame(each, object))
+                .findFirst();
     }
 
     private static Document beside(Document manifest, MapNode root) {
