@@ -168,6 +168,7 @@ public final class Change {
         new StopOrder(versions, systems).addTo(verdicts);
         CertificateChange.check(versions, systems, verdicts);
         DescriptionChange.check(applied, versions, verdicts);
+        SkippedRelease.check(versions, verdicts);
         Overlays.check(applied, versions, systems, verdicts);
         List<Document> both = new ArrayList<>(before.documents());
         both.addAll(after.documents());
@@ -326,6 +327,7 @@ public final class Change {
                 LostClients.class,
                 EnvironmentChange.class,
                 DescriptionChange.class,
+                SkippedRelease.class,
                 Overlays.class,
                 Applier.class,
                 ClusterState.class,

@@ -2,12 +2,16 @@ package dev.statefulstack.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.Changes;
+import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.change.Verdict;
 import dev.statefulstack.internal.model.manifest.Description;
 import dev.statefulstack.internal.model.manifest.Document;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -70,6 +74,40 @@ class OldManifestsTest {
         assertThat(result.out())
                 .containsPattern("events\\W+statefulstack upgrade")
                 .containsPattern("orders\\W+statefulstack upgrade");
+    }
+
+    @Test
+    void planSaysToUpgradeThroughTheLastRelease() {
+        Cli.Result result = cli.run("plan --scripts=./scripts --environment=production ./generated");
+
+        assertThat(result.exitCode()).isOne();
+        assertThat(result.out())
+                .contains(
+                        "production/events [manifests-too-old]",
+                        "production/orders [manifests-too-old]",
+                        "upgrade through 0.3.0");
+    }
+
+    @Test
+    void otherManifestsNeedNoSuchUpgrade() throws IOException {
+        String old = Files.readString(generated.resolve("production/events.yaml"));
+        String today = StatefulStack.kafka("events")
+                .namespace("production")
+                .replicas(3)
+                .yaml();
+
+        assertThat(rules(old, today)).contains("manifests-too-old");
+        assertThat(List.of(
+                        rules(old, old.replace("replicas: 3", "replicas: 4")),
+                        rules(old.replace("managed-by: statefulstack", "managed-by: Helm"), today),
+                        rules(old.replaceAll(".*managed-by: statefulstack\n", ""), today)))
+                .allSatisfy(rules -> assertThat(rules).isNotEmpty().doesNotContain("manifests-too-old"));
+    }
+
+    private static List<String> rules(String live, String manifests) {
+        return Changes.between(Snapshot.ofCluster(List.of(live)), Snapshot.ofText("new", manifests)).verdicts().stream()
+                .map(Verdict::id)
+                .toList();
     }
 
     @Test

@@ -34,7 +34,8 @@ class BackupCompatibilityNodesTest {
             List<String> old = times(run.succeeds("--now"));
             assertThat(old).hasSize(3);
 
-            run.scenario.update("today's manifests", etcd.replicas(1).yaml());
+            run.scenario.updateFromSnapshot(
+                    "today's manifests", etcd.replicas(1).yaml());
             assertThat(times(run.succeeds("--test"))).isEqualTo(old.subList(1, 3));
 
             run.in("etcd-0", "etcdctl put order new");
@@ -106,7 +107,7 @@ class BackupCompatibilityNodesTest {
             scenario.start(StoredData.read("913f752", "backups/shop-and-ring.yaml.gz"));
             List<String> oldPacks = run.objects("ring/catalog/data");
 
-            scenario.update(
+            scenario.updateFromSnapshot(
                     "today's manifests", scenario.type("statefulstack run " + scenario.file("new.jsh", script)));
             assertThat(run.succeeds("--test").lines().filter(line -> line.matches("  [0-9]{4}-.* passed .*")))
                     .as("the old backups restore")
@@ -157,7 +158,7 @@ class BackupCompatibilityNodesTest {
 
             // doctor would report the failed restore test after the update.
             run.scenario.type("kubectl -n production delete jobs --field-selector=status.successful=0");
-            run.scenario.update("today's manifests", OpenShiftNodesTest.yaml(shop.backup(STORE)));
+            run.scenario.updateFromSnapshot("today's manifests", OpenShiftNodesTest.yaml(shop.backup(STORE)));
             assertThat(times(run.succeeds("--test"))).isEqualTo(old.subList(1, 3));
             assertThat(run.objects("shop/pgbackrest/backup"))
                     .filteredOn(name -> name.endsWith("F/backup.manifest"))

@@ -123,7 +123,7 @@ class CassandraRacksNodesTest {
 
             scenario.expecting("the container cassandra keeps exiting")
                     .restarting("cassandra-dc1-r[12]-1/cassandra")
-                    .update(
+                    .updateFromSnapshot(
                             "the current manifests",
                             two.image("cassandra:5.0.7").yaml());
             List<String> ring = ring(scenario);

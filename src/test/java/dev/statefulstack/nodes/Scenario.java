@@ -289,7 +289,14 @@ public final class Scenario extends Workspace {
         stage(what, applies::run);
     }
 
-    /** The same, but {@code apply} is killed at each of these lines of its progress, and started again. */
+    /** The same from manifests older than 0.3.0. It skips that release, because these tests are about the data that the pods have stored. */
+    void updateFromSnapshot(String what, String yaml) {
+        file("manifests.yaml", yaml);
+        String risks = "manifests-too-old,network-closes-by-default,automatic-failover-ends";
+        stage(what, new Applies(this, "--delete-data --end-rollback --accept-risk " + risks)::run);
+    }
+
+    /** As {@link #update(String, String)}, but {@code apply} is killed at each of these lines of its progress, and started again. */
     public void updateWithKills(String what, String yaml, String... lines) {
         file("manifests.yaml", yaml);
         stage(what + ", with a kill", () -> {

@@ -122,10 +122,20 @@ class OldJournalsTest {
                 .image("apache/kafka:4.4.0")
                 .clientsFromAnywhere();
 
-        assertThat(after("913f752", "postgresql-upgrade").finishes(upgrading(db)))
-                .containsSubsequence("vacuumdb", "applied");
-        assertThat(after("913f752", "kafka-upgrade").finishes(Operator.applying(kafka)))
-                .containsSubsequence("kafka-features.sh", "applied");
+        finishesAndStops(after("913f752", "postgresql-upgrade"), db.yaml(), "vacuumdb");
+        finishesAndStops(after("913f752", "kafka-upgrade"), kafka.yaml(), "kafka-features.sh");
+    }
+
+    /** The operation finishes. The rest of today's manifests follows only after 0.3.0, or if the user accepts the risk. */
+    private static void finishesAndStops(Operator user, String yaml, String... progress) {
+        assertThat(user.fails(Procedure.apply("", "", yaml, "automatic-failover-ends", "network-closes-by-default")))
+                .containsSubsequence(progress)
+                .containsSubsequence(
+                        progress[progress.length - 1], "upgrade through 0.3.0", "--accept-risk manifests-too-old");
+        assertThat(user.records()).isEmpty();
+        assertThat(user.finishes(Procedure.apply(
+                        "", "", yaml, "automatic-failover-ends", "network-closes-by-default", "manifests-too-old")))
+                .contains("applied");
     }
 
     @Test
@@ -163,14 +173,15 @@ class OldJournalsTest {
 
     @Test
     void aJournalWithTheStepsOfKafkasOwnToolContinues() throws IOException {
-        Procedure grow = Operator.applying(StatefulStack.kafka("kafka")
+        String yaml = StatefulStack.kafka("kafka")
                 .namespace("shop")
                 .replicas(3)
                 .moreBrokers(1)
-                .clientsFromAnywhere());
+                .clientsFromAnywhere()
+                .yaml();
+        Operator user = after("6c90cb7", "own-tool").interrupts(Procedure.apply("", "", yaml), "--generate");
 
-        assertThat(after("6c90cb7", "own-tool").interrupts(grow, "--generate").finishes(grow))
-                .containsSubsequence("continues at step", "--verify", "applied");
+        finishesAndStops(user, yaml, "continues at step", "--verify");
     }
 
     @Test

@@ -137,7 +137,7 @@ class StackOverlaysTest extends RepositoryBase {
 
     @Test
     void anOverlayThatIsAlreadyInUseBlocksNoOtherChange() throws IOException {
-        version("old", yaml("older kafka"), "namespace: staging");
+        version("old", Golden.withoutCalls(yaml("kafka")), "namespace: staging");
         version("new", yaml("kafka"), "namespace: staging");
 
         assertThat(plan(0)).contains("Warning: StatefulSet staging/db [" + RULE + "]", ".namespace(\"staging\")");

@@ -7,7 +7,6 @@ import dev.statefulstack.Golden;
 import dev.statefulstack.Samples;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Change;
-import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.Step;
 import dev.statefulstack.change.Verdict;
@@ -96,7 +95,7 @@ class DescriptionTest {
 
         Change change = plan(older, DB.yaml());
 
-        assertThat(change.verdicts()).extracting(Verdict::effect).containsExactly(Effect.NOTHING);
+        assertThat(change.verdicts()).extracting(Verdict::id).containsExactly("manifests-too-old", "change-metadata");
         assertThat(change.steps()).extracting(Step::key).containsExactly("apply");
     }
 
