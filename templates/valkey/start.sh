@@ -80,19 +80,6 @@ may_start_with_data() {
   fi
 }
 
-# A primary from older manifests has upstream's limits, which cut off this replica's resync under writes.
-# Its maxmemory is 60% of its memory, so a fifth of that is the share that the current manifests give to the buffer.
-prepare_old_primary() {
-  ask "$primary" 6379 config get client-output-buffer-limit | grep -qE '(slave|replica) 268435456 67108864 60' || return 0
-  limit=$(ask "$primary" 6379 info memory | field maxmemory)
-  limit=$((${limit:-0} / 5))
-  ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
-  # Its hook lets it ping after the handover, which forces a full resync: see before-stop.sh. Sentinel's messages keep the links alive.
-  ask "$primary" 6379 config set repl-ping-replica-period 1000000 >/dev/null || true
-  # It has no room for a fork that copies all pages. One that waits for neither the network nor compression ends much sooner.
-  ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no rdbcompression no >/dev/null || true
-}
-
 may_start=may_start_with_data waited=0 priority='' yield_until=''
 if [ -e "$marker" ] || ! $has_disk || ! { exists /data/*/*.manifest || exists /data/*.rdb; }; then
   may_start=may_start_empty
@@ -102,7 +89,6 @@ fi
 until sleep 1 && find_primary 2 && $may_start; do :; done
 
 echo "the primary is $primary"
-[ "$primary" = "$SELF" ] || ! $raises_buffer || prepare_old_primary
 [ "$primary" = "$SELF" ] || set -- --replicaof "$primary" 6379
 [ -z "$priority" ] || set -- "$@" --replica-priority "$priority"
 if $is_durable; then

@@ -12,11 +12,9 @@ import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.model.stack.BackupPaths;
 import dev.statefulstack.internal.model.stack.BackupSchedule;
-import dev.statefulstack.internal.text.values.Sha256;
 import dev.statefulstack.internal.text.values.Version;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -126,8 +124,7 @@ final class BackupChange {
         }
         Spot spot = scripts.spot("data", BackupPaths.SETTINGS);
         if (!from.place().equals(to.place())) {
-            List<Action> commands = agentsHave(now, cronJob);
-            commands.addAll(firstBackupEnds(cronJob));
+            List<Action> commands = new ArrayList<>(firstBackupEnds(cronJob));
             commands.addAll(Actions.runOnce(cronJob, "-new-location"));
             verdicts.add(
                     Effect.AT_RISK,
@@ -161,36 +158,6 @@ final class BackupChange {
                         + kept.applyAsLong(now),
                 "set " + (kept.applyAsLong(old) > old.keep() ? ".keepDays(" + old.keepDays() : ".keep(" + old.keep())
                         + "), unless nobody needs the older backups");
-    }
-
-    /**
-     * Waits until the kubelet has updated the file in each agent. In manifests from before 0.3.0, an agent does not check which
-     * location a request is for, and would write the data to the old location.
-     */
-    private List<Action> agentsHave(BackupSettingsFile settings, Document cronJob) {
-        String script = "until $0 sha256sum " + BackupPaths.SCRIPTS + "/" + BackupPaths.SETTINGS + " | $0 grep -q ^"
-                + HexFormat.of().formatHex(Sha256.of(settings.text()), 0, 6) + "; do $0 sleep 2; done";
-        String busybox = BackupPaths.BUSYBOX;
-        List<Action> waits = new ArrayList<>();
-        for (Workload set : Workload.statefulSetsIn(versions.after().ofStack(cronJob.stackId()))) {
-            if (BackupJobs.hasAgent(set)) {
-                for (String pod : set.pods()) {
-                    waits.add(Actions.exec(
-                            set,
-                            pod,
-                            BackupPaths.AGENT,
-                            busybox,
-                            "timeout",
-                            "600",
-                            busybox,
-                            "sh",
-                            "-c",
-                            script,
-                            busybox));
-                }
-            }
-        }
-        return waits;
     }
 
     /** The Job of the first backup creates the catalog. It takes no backup if the stack returns to a location that has some. */

@@ -37,7 +37,7 @@ final class Declarations {
     private final Map<String, String> certificates = new TreeMap<>();
     private final List<String> grants = new ArrayList<>();
 
-    private String defaultFactor = "";
+    private String defaultFactor = "default";
     private String minInSync = "";
     private boolean setsMinInSync;
     private boolean hasAuthorizer;
@@ -122,7 +122,7 @@ final class Declarations {
         quotas.put(quota.type() + " " + quota.name() + " " + quota.key(), quota);
     }
 
-    /** Returns the default replication factor; empty in the manifests of older versions. */
+    /** Returns the default replication factor, or the word {@code default} if the text has none. */
     String defaultFactor() {
         return defaultFactor;
     }

@@ -123,11 +123,11 @@ final class TopicChange {
                         .add(name + " " + old.partitions() + " -> " + now.partitions());
             }
             if (!Objects.equals(old.factor(), now.factor())
-                    && !factor(old, before, was).equals(factor(now, after, broker))) {
+                    && !factor(old, before).equals(factor(now, after))) {
                 factors.add(new FactorChange.Topic(
                         name,
-                        factor(old, before, was),
-                        factor(now, after, broker),
+                        factor(old, before),
+                        factor(now, after),
                         after.config(name).getOrDefault(TopicKeys.MIN_IN_SYNC, broker.setting(ConfigKey.MIN_IN_SYNC))));
             }
             List<String> losses =
@@ -175,12 +175,8 @@ final class TopicChange {
         report(Effect.IGNORED, COLLIDES, "not created: ", pairs, "use another name, or delete the old topic first");
     }
 
-    /** Older manifests declare no default, and give their internal topics the same one. */
-    private static String factor(KafkaOptions.Topic topic, Declarations declared, Server server) {
-        String standard = declared.defaultFactor().isEmpty()
-                ? server.setting(ConfigKey.OFFSETS_FACTOR)
-                : declared.defaultFactor();
-        return topic.factor() != null ? topic.factor().toString() : standard.isEmpty() ? "default" : standard;
+    private static String factor(KafkaOptions.Topic topic, Declarations declared) {
+        return topic.factor() != null ? topic.factor().toString() : declared.defaultFactor();
     }
 
     private void report(Effect effect, Rule rule, String what, List<String> topics, String fix) {

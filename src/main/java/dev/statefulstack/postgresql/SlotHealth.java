@@ -14,12 +14,12 @@ final class SlotHealth {
 
     private SlotHealth() {}
 
-    /** The primary answers for all members. The script of older manifests needs the argument. */
+    /** The primary answers for all members. */
     static List<HealthCheck> checks(Workload set) {
         return FailoverSlots.areIn(set)
                 ? List.of(HealthCheck.of(
                         Server.of(set).text("name"),
-                        List.of("python3", FailoverSlots.SCRIPT, "check"),
+                        List.of("python3", FailoverSlots.SCRIPT),
                         "slots checked",
                         SlotHealth::facts))
                 : List.of();

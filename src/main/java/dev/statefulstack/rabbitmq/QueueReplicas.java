@@ -51,7 +51,7 @@ final class QueueReplicas {
                 .readiness(new CatchUp(serves, "bash " + CHECK).probe("bash").timeout(60));
     }
 
-    /** Returns the check of one pod's replicas. It carries its script, which pods of earlier manifests lack. */
+    /** Returns the check of one pod's replicas. It carries its script, because the probe's does not count the replicas. */
     static List<HealthCheck> healthChecks(Workload set) {
         return check(set, lag(part("placement") + "\n" + part("count") + "\nlisted"));
     }

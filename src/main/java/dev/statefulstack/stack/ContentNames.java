@@ -95,9 +95,7 @@ final class ContentNames {
             rename(data, checksum(rolling));
             rename(moved, programs.checksum());
         } else if (isOfBackups(config)) {
-            // Servers of older manifests run their programs from the plain name until they restart, so that ConfigMap
-            // must
-            // stay whole. This one has a constant hash, because it changes in place.
+            // It changes in place, so its hash is constant. Running pods mount it by this name.
             rename(data, checksum(new ConfigMap()));
         }
     }

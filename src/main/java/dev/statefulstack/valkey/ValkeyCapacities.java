@@ -97,13 +97,9 @@ final class ValkeyCapacities {
             super(CLIENTS, ValkeySizing.MAXCLIENTS, Usage.Resource.CONNECTIONS);
         }
 
-        /** Older stacks set only {@code maxmemory}. */
         @Override
         protected long limit(Documents all, Workload set) {
-            return directive(all, set, ValkeySizing.MAXMEMORY).isEmpty()
-                    ? 0
-                    : ConfigContract.number(
-                            directive(all, set, ValkeySizing.MAXCLIENTS), ValkeySizing.UPSTREAM_CLIENTS);
+            return ConfigContract.number(directive(all, set, ValkeySizing.MAXCLIENTS), 0);
         }
 
         @Override

@@ -225,7 +225,6 @@ final class ValkeyFiles {
         }
         return durability
                 + BackupMethod.setting("has_disk", hasDisk)
-                + BackupMethod.setting("raises_buffer", sizing.customBuffer() == null)
                 + BackupMethod.setting("replica_priority", priority.replaceAll("[\"'\\s]", ""));
     }
 

@@ -25,7 +25,7 @@ record ValkeySizing(Settings settings) implements Sizing {
     static final String BUFFER_LIMIT = "client-output-buffer-limit";
     static final String SENTINEL = "sentinel";
 
-    static final long UPSTREAM_CLIENTS = 10_000;
+    private static final long UPSTREAM_CLIENTS = 10_000;
 
     /** Measured with idle connections. */
     private static final long TLS_CONNECTION_BYTES = 48 << 10;
@@ -137,7 +137,7 @@ record ValkeySizing(Settings settings) implements Sizing {
 
     /** Returns the user's hard limit for replicas, or null. */
     @Nullable
-    String customBuffer() {
+    private String customBuffer() {
         String limit = null;
         for (KeyValue line : settings.options().values(ValkeyStack.CONFIG)) {
             String[] words = line.value().strip().split("\\s+", -1);

@@ -118,13 +118,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack>
      */
     @Override
     public ValkeyStack adminPassword(String secret, String key) {
-        return adminPassword("adminPassword", secret, key, OF_PASSWORD);
-    }
-
-    /** @deprecated use {@link #adminPassword}, which generates the same manifests */
-    @Deprecated
-    public ValkeyStack password(String secret, String key) {
-        return adminPassword("password", secret, key, OF_PASSWORD);
+        return adminPassword(secret, key, OF_PASSWORD);
     }
 
     /**

@@ -138,7 +138,7 @@ class WrongTargetTest {
     }
 
     @Test
-    void aNewBackupLocationIsARiskAndGetsABackupOnceTheAgentsKnowIt() {
+    void aNewBackupLocationIsARiskAndGetsABackup() {
         Change change = files(
                 DB.backup(STORE).yaml(),
                 DB.backup(Backup.toS3("s3://backups/staging", "s3-keys")).yaml());
@@ -151,8 +151,6 @@ class WrongTargetTest {
                 .orElseThrow();
         assertThat(String.join("\n", first.commands()))
                 .containsSubsequence(
-                        "exec db-2 -c backup-agent",
-                        "exec db-0 -c backup-agent",
                         "job/db-first-backup-",
                         "create job db-backup-new-location --from=cronjob/db-backup",
                         "wait --for=condition=Complete");

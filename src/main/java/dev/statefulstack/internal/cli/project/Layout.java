@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** How manifests are split into files. In every layout, each named environment has a separate folder. */
 @Internal
@@ -38,7 +37,6 @@ public enum Layout {
     private static final String KUSTOMIZATION = "kustomization";
 
     /** The files of {@code Environment.with} in any layout, with or without a namespace in their name. */
-    private static final Pattern OF_CUSTOM_OBJECTS = Pattern.compile("(.*/)?objects(\\.[a-z0-9-]+)?(/[^/]+)?\\.yaml");
 
     /** Returns the value of {@code --layout}. */
     @Override
@@ -83,11 +81,6 @@ public enum Layout {
     /** Whether the text begins with the heading of generated files. */
     static boolean hasHeading(String text) {
         return text.startsWith(SplitFiles.HEADING);
-    }
-
-    /** Whether this is a path generated for the objects of {@code Environment.with}. */
-    static boolean isOfCustomObjects(String name) {
-        return OF_CUSTOM_OBJECTS.matcher(name).matches();
     }
 
     /** The file or the folder that holds the manifests of a stack. */

@@ -116,10 +116,8 @@ final class Output {
 
     /** Generated files whose stack or object was removed. */
     List<String> obsolete() throws IOException {
-        Set<String> left = new TreeSet<>(lostFromIndex());
-        left.addAll(before.names());
         List<String> generated = new ArrayList<>();
-        for (String name : left) {
+        for (String name : before.names()) {
             if (!kept.matches(name) && isObsolete(name)) {
                 generated.add(name);
             }
@@ -141,35 +139,6 @@ final class Output {
     /** The file itself must be marked as generated, because the index could list any manifest. */
     private boolean isObsolete(String name) throws IOException {
         return !wanted.contains(name) && text(name).filter(Output::isGenerated).isPresent();
-    }
-
-    /**
-     * Earlier versions removed the files of {@code Environment.with} from the index, and left them in the folder. They are
-     * recognized by name and heading. A subfolder with its own index belongs to another project.
-     */
-    private List<String> lostFromIndex() throws IOException {
-        List<String> lost = new ArrayList<>();
-        if (indexed.isEmpty()) {
-            return lost;
-        }
-        for (String name : folder.list()) {
-            if (!wanted.contains(name)
-                    && Layout.isOfCustomObjects(name)
-                    && text(name).filter(Layout::hasHeading).isPresent()
-                    && !isOfOtherProject(name)) {
-                lost.add(name);
-            }
-        }
-        return lost;
-    }
-
-    private boolean isOfOtherProject(String name) throws IOException {
-        for (int slash = name.indexOf('/'); slash >= 0; slash = name.indexOf('/', slash + 1)) {
-            if (folder.read(name.substring(0, slash + 1) + Index.FILE).isPresent()) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private Optional<String> text(String name) throws IOException {

@@ -41,7 +41,7 @@ final class Inference {
         }
         Comparator<MapNode> order = Comparator.comparingInt(each -> traits(workload, each));
         if (workload.document().isGenerated()) {
-            // A generated server mounts all generated volumes.
+            // Its pods have no description, but a generated server mounts all generated volumes.
             order = order.thenComparingInt(
                     each -> Nodes.items(each, "volumeMounts").size());
         }
@@ -109,7 +109,8 @@ final class Inference {
 
     /** Reads a store from its part of a {@link BackupSettingsFile}; null if that is empty. */
     static @Nullable BackupLocation backup(String settings) {
-        // Older manifests name no root, because they know only S3.
+        // Manifests from before 0.3.0 name no root, because they know only S3. Their backups and operation records
+        // still open.
         String root = BackupSettingsFile.value(settings, "root");
         return settings.isEmpty()
                 ? null

@@ -144,19 +144,6 @@ public class UsersFilesTest {
         assertThat(files()).isEqualTo(without);
     }
 
-    @ParameterizedTest
-    @EnumSource(Layout.class)
-    void whatAnEarlierVersionLostFromTheIndexIsDeleted(Layout chosen) throws Exception {
-        layout = chosen;
-        generate(PLAIN);
-        Map<String, String> without = files();
-        generate(PLAIN.with(map("a", "prod") + map("a", "other")));
-        write(Index.FILE, without.get(Index.FILE));
-
-        assertThat(generate(PLAIN)).endsWith("2 deleted");
-        assertThat(files()).isEqualTo(without);
-    }
-
     @Test
     void copiesAndOtherProjectsFilesAreNotDeleted() throws Exception {
         generate(PLAIN.with(map("a", "prod")));
