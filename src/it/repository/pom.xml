@@ -21,8 +21,6 @@
     <module>layout</module>
     <module>keep</module>
     <module>twice</module>
-    <module>older-library</module>
-    <module>older</module>
   </modules>
 
   <properties>

@@ -78,9 +78,6 @@ failed('check', 'keep', 'the parameter keep has an empty item')
 assert log.contains("the executions 'more' and 'manifests' have the same outputDirectory ")
 assert log.contains(' and different stacks: providers it.More, and providers it.Stacks')
 
-failed('check', 'older', "Unmatched argument at index 0: 'check'")
-said('  fix: give both the same version, for example with a property statefulstack.version')
-
 // The goal secrets, with the kubectl of src/it/bin. The project itself lacks Bouncy Castle.
 def created = new File(basedir, 'kubectl.created').text
 assert created.findAll(/(?m)^  name: .*/).sort() == ['  name: db', '  name: db-ca', '  name: db-tls']

@@ -55,6 +55,7 @@ final class ApiComparison {
                 .addAll(List.of(
                         (ClassFilter) type -> !isApi(type),
                         (BehaviorFilter) ApiComparison::namesInternalType,
+                        (BehaviorFilter) member -> member.hasAnnotation(Deprecated.class),
                         (FieldFilter) ApiComparison::namesInternalType));
 
         List<String> found = new ArrayList<>();

@@ -58,22 +58,20 @@ public class ProjectCommandTest {
     }
 
     @Test
-    void checkPrintsTheFixHintUnderBothOptionNames(@TempDir Path folder) {
-        for (String option : List.of("--fix-hint", "--mend")) {
-            ByteArrayOutputStream output = new ByteArrayOutputStream();
-            PrintStream stream = new PrintStream(output, true, StandardCharsets.UTF_8);
+    void checkPrintsTheFixHint(@TempDir Path folder) {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        PrintStream stream = new PrintStream(output, true, StandardCharsets.UTF_8);
 
-            int exitCode = Main.run(
-                    stream,
-                    stream,
-                    "check",
-                    "--provider=" + WithObjects.class.getName(),
-                    "--output=" + folder,
-                    option + "=make manifests");
+        int exitCode = Main.run(
+                stream,
+                stream,
+                "check",
+                "--provider=" + WithObjects.class.getName(),
+                "--output=" + folder,
+                "--fix-hint=make manifests");
 
-            assertThat(exitCode).as(option).isEqualTo(1);
-            assertThat(output.toString(StandardCharsets.UTF_8)).contains("fix: make manifests");
-        }
+        assertThat(exitCode).isEqualTo(1);
+        assertThat(output.toString(StandardCharsets.UTF_8)).contains("fix: make manifests");
     }
 
     /** Ends the JVM as if all were well. */

@@ -50,9 +50,7 @@ import org.junit.jupiter.api.Test;
 class PublicApiTest {
     private static final Path RELEASED = Path.of("golden/released");
     private static final String LOST =
-            "golden/released has this, and the code does not. Users' code, scripts or manifests name it:"
-                    + " keep it, with @Deprecated if there is something better; put the id of a rule that is gone into"
-                    + " Rule.RETIRED";
+            "golden/released has this, and the code does not. Users' code, scripts or manifests name it, so keep it";
 
     private static final List<Class<?>> BEGINNINGS = List.of(
             StatefulStack.class,
@@ -62,7 +60,7 @@ class PublicApiTest {
             Env.Self.class,
             InvalidStackException.class,
             UnusableInputException.class,
-            // Maven's goals call it in another version of the library, and builds with Gradle do.
+            // Maven's goals and builds with Gradle call it.
             Main.class);
 
     /** A method with one of these is public only because another package of ours calls it. */
@@ -118,7 +116,6 @@ class PublicApiTest {
     void idsOfRulesStay() throws Exception {
         SortedMap<String, Set<String>> now = new TreeMap<>();
         rules().forEach(id -> now.put(id, Set.of()));
-        Rule.RETIRED.forEach(id -> now.put(id, Set.of()));
         assertThat(lost(released("rules.txt", now), now)).as(LOST).isEmpty();
     }
 

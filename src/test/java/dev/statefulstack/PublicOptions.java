@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Finds the types of the API, and their options: the methods that return a modified copy, without deprecated ones. */
+/** Finds the types of the API, and their options: the methods that return a modified copy. */
 public final class PublicOptions {
 
     /** Generated manifests, and the types of the commands {@code plan} and {@code lint}. They describe no stack. */
@@ -52,7 +52,6 @@ public final class PublicOptions {
         return Modifier.isPublic(method.getModifiers())
                 && !Modifier.isStatic(method.getModifiers())
                 && !method.isSynthetic()
-                && !method.isAnnotationPresent(Deprecated.class)
                 && (method.getReturnType() == method.getDeclaringClass()
                         || method.getGenericReturnType().getTypeName().equals("S"));
     }

@@ -88,12 +88,6 @@ public final class CassandraStack extends ServerBase<CassandraStack>
         return set(CassandraOptions.INITIAL_REPLICAS, replicas);
     }
 
-    /** @deprecated use {@link #initialReplicas(int)}, which generates the same manifests */
-    @Deprecated
-    public CassandraStack foundingReplicas(int replicas) {
-        return set(CassandraOptions.INITIAL_REPLICAS.called("foundingReplicas"), replicas);
-    }
-
     /** Sets {@code cluster_name}. Nodes join only a cluster with the same name. Default: the stack's name. */
     public CassandraStack clusterName(String name) {
         return set(CassandraOptions.CLUSTER_NAME, name);

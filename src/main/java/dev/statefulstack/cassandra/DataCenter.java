@@ -82,13 +82,6 @@ public final class DataCenter {
         return new DataCenter(name, racks, this.replicas, replicas, complete);
     }
 
-    /** @deprecated use {@link #initialReplicas(int)}, which generates the same manifests */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public DataCenter foundingReplicas(int replicas) {
-        return initialReplicas(replicas);
-    }
-
     private DataCenter with(Rack rack, boolean isComplete) {
         List<Rack> more = new ArrayList<>(racks);
         more.add(rack);

@@ -163,7 +163,7 @@ final class Procedure {
     }
 
     /** A completed Job runs again only if it is deleted. */
-    static Step rerun(Document job) {
+    private static Step rerun(Document job) {
         List<Action> commands = List.of(Actions.delete(job, Flag.IF_PRESENT), applyAlone(job));
         return new Step(
                 "rerun-job:" + job.name(),

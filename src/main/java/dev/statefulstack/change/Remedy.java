@@ -68,7 +68,6 @@ public final class Remedy {
     private boolean needsPodsAfter;
     private @Nullable StatefulSetPair leftUnready;
     private String downtime = "";
-    private ShellLine shell = ShellLine.PLAIN;
 
     private Remedy(String fix) {
         this.fix = fix;
@@ -401,7 +400,6 @@ public final class Remedy {
 
     /** Removes the secrets of the manifests from each sentence. Actions keep theirs, and are redacted when printed. */
     Remedy redact(ShellLine printer) {
-        shell = printer;
         UnaryOperator<String> redaction = printer.redaction();
         // A command in a fix must reach the same cluster as the steps.
         fix = KubectlText.inContext(printer.context(), redaction.apply(fix));
@@ -420,27 +418,6 @@ public final class Remedy {
     /** The fix that is not a step; empty for none. */
     public String fix() {
         return fix;
-    }
-
-    /** The steps of this verdict alone, in order. Lines that start with {@code #} are comments. */
-    List<String> lines() {
-        List<String> lines = new ArrayList<>();
-        if (!fix.isEmpty()) {
-            lines.add("# " + fix);
-        }
-        before.forEach(step -> add(step, lines));
-        justBefore.forEach(step -> add(step, lines));
-        notes.forEach(note -> lines.add("# " + note));
-        List.of(stop, replace, start, then).forEach(actions -> lines.addAll(shell.of(actions)));
-        reruns.forEach(job -> add(Procedure.rerun(job), lines));
-        awaited.forEach(step -> add(step, lines));
-        after.forEach(step -> add(step, lines));
-        return lines;
-    }
-
-    private void add(Step step, List<String> lines) {
-        lines.add("# " + step.title());
-        lines.addAll(shell.of(step.actions()));
     }
 
     public List<Step> before() {

@@ -76,8 +76,7 @@ public final class Reports {
                 CommonRules.isPlain(verdict.rule()),
                 verdict.what(),
                 verdict.remedy().fix(),
-                verdict.allowed(),
-                verdict.remedy()::lines);
+                verdict.allowed());
     }
 
     private static Risk risk(Verdict verdict, ReportEntry entry, String label) {

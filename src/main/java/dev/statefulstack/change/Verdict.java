@@ -7,7 +7,6 @@ import dev.statefulstack.internal.model.action.ShellLine;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.text.redact.Redactor;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -23,16 +22,6 @@ public record Verdict(Effect effect, Rule rule, Spot spot, String what, Remedy r
 
     public Severity severity() {
         return rule.severity();
-    }
-
-    /**
-     * The steps of this verdict, in order. Lines that start with {@code #} are comments; the others are shell commands.
-     *
-     * @deprecated {@link Change#steps()} has the steps of the whole change in a safe order
-     */
-    @Deprecated
-    public List<String> todo() {
-        return remedy.lines();
     }
 
     /** The reason given in the annotation that allows this verdict; empty if there is none. */

@@ -36,12 +36,6 @@ public record Finding(Rule rule, String path, Position position, String what, St
         return rule.source();
     }
 
-    /** @deprecated use {@link #origin()} */
-    @Deprecated
-    public String line() {
-        return origin;
-    }
-
     /** Returns the file and the affected object, or an empty string for a stack option, which affects all its objects. */
     String object() {
         if (path.isEmpty() || !Character.isUpperCase(path.charAt(0))) {

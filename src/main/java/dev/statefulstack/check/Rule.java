@@ -25,10 +25,6 @@ public record Rule(
         boolean canBeSilenced,
         String fixInJava,
         List<String> replaced) {
-    /** Ids of removed rules. Users' annotations and {@code .allow} calls may still name them. */
-    public static final List<String> RETIRED =
-            List.of("kafka-scram-job-immutable", "sts-selector-misses-template", "grant-case-differs");
-
     public static Rule error(String id, String why, String source) {
         return new Rule(id, Severity.ERROR, why, source, true, "", List.of());
     }

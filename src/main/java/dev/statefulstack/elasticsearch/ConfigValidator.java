@@ -45,7 +45,6 @@ final class ConfigValidator extends ChecksBase {
         clusterName();
         config();
         secureSettings();
-        jvmOptions();
     }
 
     private void clusterName() {
@@ -175,13 +174,5 @@ final class ConfigValidator extends ChecksBase {
     private static String secureSetting(String key) {
         String word = key.substring(key.lastIndexOf('.') + 1);
         return "call .secureSetting(\"" + key + "\", \"my-secret\", \"" + word + "\")";
-    }
-
-    private void jvmOptions() {
-        Setting<String> setting = settings.options().setting(ElasticsearchOptions.JVM_OPTIONS);
-        String flags = setting == null ? null : setting.value();
-        if (flags != null && (flags.contains("-Xmx") || flags.contains("-Xms"))) {
-            add(COMPUTED, setting, "the heap is computed", "call .heap(size) or .memory(size)");
-        }
     }
 }

@@ -289,13 +289,12 @@ final class ElasticsearchModeler {
         }
         security(env);
         env.addAll(backup.env());
-        String more = settings.options().find(ElasticsearchOptions.JVM_OPTIONS);
         String options =
                 set.heap() + " " + ElasticsearchImage.GC_LOG + " " + Storage.Scratch.NO_HEAP_DUMP + backup.jvmOptions();
         StringJoiner all = new StringJoiner(" ").add(options).add(DNS_CACHE);
         // The image selects G1. Source: elastic/elasticsearch distribution/src/config/jvm.options.
         new ServerJvm(new Advisories(ElasticsearchImage.RELEASES, version), ServerJvm.G1, List.of())
-                .options(settings, more == null ? List.of() : List.of(more))
+                .options(settings)
                 .forEach(all::add);
         env.add(Env.of("ES_JAVA_OPTS", all.toString()));
         for (Map.Entry<String, String> line : config().entrySet()) {
@@ -325,7 +324,7 @@ final class ElasticsearchModeler {
     }
 
     private List<ConfigData> bootstrapConfig() {
-        if (topology.singleNode() || settings.options().get(ElasticsearchOptions.FOUNDED)) {
+        if (topology.singleNode() || settings.options().get(ElasticsearchOptions.BOOTSTRAPPED)) {
             return List.of();
         }
         Map<String, String> data = new TreeMap<>();

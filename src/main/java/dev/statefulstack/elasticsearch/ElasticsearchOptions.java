@@ -6,7 +6,6 @@ import dev.statefulstack.plan.SecretKeys;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.NamedImage;
 import dev.statefulstack.stack.Option;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 final class ElasticsearchOptions {
     static final Option<Env.SecretKey> MONITORING_PASSWORD = Option.of("monitoringPassword");
     static final Option<String> CLUSTER_NAME = Option.of("clusterName");
-    static final Option<Integer> FOUNDING_REPLICAS = Option.of("initialReplicas");
-    static final Option<Boolean> FOUNDED = Option.of("bootstrapped");
+    static final Option<Integer> INITIAL_REPLICAS = Option.of("initialReplicas");
+    static final Option<Boolean> BOOTSTRAPPED = Option.of("bootstrapped");
     static final Option<Integer> MASTERS = Option.of("dedicatedMasters");
     static final Option<String> MASTER_MEMORY = Option.of("masterMemory");
     static final Option<String> MASTER_CPU = Option.of("masterCpu");
@@ -24,7 +23,6 @@ final class ElasticsearchOptions {
     static final Option<NodeConstraints> MASTER_NODES = Option.of("masterNodes");
     static final Option<List<String>> DATA_ROLES = Option.holding("dataRoles", "roles", roles -> roles);
     static final Option<String> HEAP = Option.of("heap");
-    static final Option<String> JVM_OPTIONS = Option.holding("jvmOptions", "flags", ElasticsearchOptions::flags);
     static final Option<Boolean> MEMORY_MAP = Option.of("withoutMemoryMap");
     static final Option<KeyValue> CONFIG = Option.of("config");
     static final Option<SecureSetting> SECURE_SETTING = Option.of("secureSetting");
@@ -39,16 +37,6 @@ final class ElasticsearchOptions {
         public List<Env.SecretKey> secretKeys() {
             return List.of(value);
         }
-    }
-
-    /** The flags without their values, so that a changed value is not reported as a dropped flag: {@code -Dname}, {@code -Xss}. */
-    private static List<String> flags(String options) {
-        return Arrays.stream(options.split("\\s+"))
-                .filter(flag -> flag.startsWith("-"))
-                .map(flag -> flag.replaceFirst("=.*", "")
-                        .replaceFirst("^-XX:[+-]", "-XX:")
-                        .replaceFirst("^(-X[a-z]+)[0-9].*", "$1"))
-                .toList();
     }
 
     private ElasticsearchOptions() {}

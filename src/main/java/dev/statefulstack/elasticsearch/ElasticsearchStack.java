@@ -66,9 +66,8 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
         super(withPreparation(
                 (isTakenOver(options) ? options.withDefault(ElasticsearchOptions.CLUSTER_NAME, "elastic") : options)
                         .withDefault(
-                                ElasticsearchOptions.FOUNDED,
-                                isTakenOver(options)
-                                        && options.setting(ElasticsearchOptions.FOUNDING_REPLICAS) == null),
+                                ElasticsearchOptions.BOOTSTRAPPED,
+                                isTakenOver(options) && options.setting(ElasticsearchOptions.INITIAL_REPLICAS) == null),
                 Preparation.ONLY_WITH_TLS));
     }
 
@@ -126,13 +125,7 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
      */
     @Override
     public ElasticsearchStack adminPassword(String secret, String key) {
-        return adminPassword("adminPassword", secret, key, OF_PASSWORD);
-    }
-
-    /** @deprecated use {@link #adminPassword}, which generates the same manifests */
-    @Deprecated
-    public ElasticsearchStack password(String secret, String key) {
-        return adminPassword("password", secret, key, OF_PASSWORD);
+        return adminPassword(secret, key, OF_PASSWORD);
     }
 
     /**
@@ -166,18 +159,8 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
      * @param masters from 1 to the number of masters
      */
     public ElasticsearchStack initialReplicas(int masters) {
-        return bootstrapWith("initialReplicas", masters);
-    }
-
-    /** @deprecated use {@link #initialReplicas(int)}, which generates the same manifests */
-    @Deprecated
-    public ElasticsearchStack foundingReplicas(int masters) {
-        return bootstrapWith("foundingReplicas", masters);
-    }
-
-    private ElasticsearchStack bootstrapWith(String method, int masters) {
-        return cancel(ElasticsearchOptions.FOUNDED, method + "(...)")
-                .set(ElasticsearchOptions.FOUNDING_REPLICAS.called(method), masters);
+        return cancel(ElasticsearchOptions.BOOTSTRAPPED, "initialReplicas(...)")
+                .set(ElasticsearchOptions.INITIAL_REPLICAS, masters);
     }
 
     /**
@@ -185,13 +168,7 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
      * existing one. The pod template does not change, so no pod restarts.
      */
     public ElasticsearchStack bootstrapped() {
-        return record(ElasticsearchOptions.FOUNDED, true);
-    }
-
-    /** @deprecated use {@link #bootstrapped()}, which generates the same manifests */
-    @Deprecated
-    public ElasticsearchStack founded() {
-        return record(ElasticsearchOptions.FOUNDED.called("founded"), true);
+        return record(ElasticsearchOptions.BOOTSTRAPPED, true);
     }
 
     /** Sets {@code cluster.name}. Default: the stack's name. Nodes with different cluster names never join each other. */
@@ -318,12 +295,6 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
         return unset(JvmOptions.OPTION, option, "withoutJvmOption");
     }
 
-    /** @deprecated call {@link #jvmOption} for each option, which generates the same manifests. A second call of this method replaces the first */
-    @Deprecated
-    public ElasticsearchStack jvmOptions(String options) {
-        return set(ElasticsearchOptions.JVM_OPTIONS, options);
-    }
-
     /**
      * Disables memory mapping ({@code node.store.allow_mmap: false}). That is slower, but the Kubernetes nodes need no
      * {@code vm.max_map_count} of at least 262144. Default: memory mapping is enabled, and the nodes need that sysctl.
@@ -432,7 +403,7 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
 
     @Override
     protected boolean forbidsBootstrap(Settings settings) {
-        return Boolean.TRUE.equals(settings.options().find(ElasticsearchOptions.FOUNDED));
+        return Boolean.TRUE.equals(settings.options().find(ElasticsearchOptions.BOOTSTRAPPED));
     }
 
     /** The other built-in users have an underscore in their names. */
@@ -487,9 +458,9 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
                         ElasticsearchOptions.MASTER_STORAGE,
                         ElasticsearchOptions.MASTER_NODES,
                         ElasticsearchOptions.DATA_ROLES,
-                        ElasticsearchOptions.FOUNDING_REPLICAS,
+                        ElasticsearchOptions.INITIAL_REPLICAS,
                         ElasticsearchOptions.HEAP)
-                .set(ElasticsearchOptions.FOUNDED, false)
+                .set(ElasticsearchOptions.BOOTSTRAPPED, false)
                 .resetKeys(
                         ElasticsearchOptions.CONFIG,
                         "cluster\\.routing\\.allocation\\.awareness\\..*|gateway\\..*_nodes")

@@ -137,8 +137,8 @@ final class MemberValidator extends ChecksBase {
     }
 
     private void initialMasters() {
-        Setting<Integer> setting = settings.options().setting(ElasticsearchOptions.FOUNDING_REPLICAS);
-        boolean founded = Boolean.TRUE.equals(settings.options().find(ElasticsearchOptions.FOUNDED));
+        Setting<Integer> setting = settings.options().setting(ElasticsearchOptions.INITIAL_REPLICAS);
+        boolean founded = Boolean.TRUE.equals(settings.options().find(ElasticsearchOptions.BOOTSTRAPPED));
         Integer founders = setting == null ? null : setting.value();
         Integer dedicated = settings.options().find(ElasticsearchOptions.MASTERS);
         Setting<Integer> replicas = settings.replicasSetting();
@@ -177,7 +177,7 @@ final class MemberValidator extends ChecksBase {
     }
 
     private void restore() {
-        Setting<Boolean> bootstrapped = settings.options().setting(ElasticsearchOptions.FOUNDED);
+        Setting<Boolean> bootstrapped = settings.options().setting(ElasticsearchOptions.BOOTSTRAPPED);
         if (bootstrapped != null && Boolean.TRUE.equals(bootstrapped.value()) && settings.restore() != null) {
             add(
                     RESTORE_BOOTSTRAPPED,

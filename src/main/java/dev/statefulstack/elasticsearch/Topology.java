@@ -57,8 +57,8 @@ record Topology(List<NodeSet> sets, boolean singleNode) {
     static boolean isSingleNode(Settings settings) {
         return settings.replicas() == 1
                 && settings.options().find(ElasticsearchOptions.MASTERS) == null
-                && settings.options().find(ElasticsearchOptions.FOUNDING_REPLICAS) == null
-                && !Boolean.TRUE.equals(settings.options().find(ElasticsearchOptions.FOUNDED));
+                && settings.options().find(ElasticsearchOptions.INITIAL_REPLICAS) == null
+                && !Boolean.TRUE.equals(settings.options().find(ElasticsearchOptions.BOOTSTRAPPED));
     }
 
     NodeSet masterSet() {
@@ -73,7 +73,7 @@ record Topology(List<NodeSet> sets, boolean singleNode) {
     /** The initial master nodes. */
     List<Member> initialMasters(Settings settings) {
         Identity masters = masterSet().identity();
-        Integer count = settings.options().find(ElasticsearchOptions.FOUNDING_REPLICAS);
+        Integer count = settings.options().find(ElasticsearchOptions.INITIAL_REPLICAS);
         Identity founders = new Identity(
                 masters.group(),
                 masters.role(),

@@ -123,12 +123,6 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
         return record(BOOTSTRAPPED, true);
     }
 
-    /** @deprecated use {@link #bootstrapped()}, which generates the same manifests */
-    @Deprecated
-    public EtcdStack founded() {
-        return record(BOOTSTRAPPED.called("founded"), true);
-    }
-
     /**
      * Migrates a release of Bitnami's Helm chart in place: reuses its PVCs and replaces its pods in a rolling update. Name
      * the stack after the release's client Service, and set {@link #image} to the version that is running.

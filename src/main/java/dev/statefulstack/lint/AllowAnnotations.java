@@ -13,10 +13,6 @@ import java.util.function.Supplier;
 final class AllowAnnotations {
     private static final Rule UNKNOWN = Rule.warning(
             "allow-unknown-rule", "the id does not match any rule, so nothing is silenced", "statefulstack");
-    private static final Rule RETIRED = Rule.info(
-            "allow-retired-rule",
-            "this version no longer has the rule, so there is nothing to silence",
-            "statefulstack");
     private static final Rule IMPOSSIBLE = Rule.warning(
             "allow-impossible",
             "this rule cannot be silenced, because a manifest that violates it is unusable",
@@ -47,9 +43,7 @@ final class AllowAnnotations {
             // The stack has validated the id, also against the rules for options and environments.
             return;
         }
-        if (rule == null && Rule.RETIRED.contains(id)) {
-            document.report(RETIRED, entry.key(), path, "the rule '" + id + "' was removed", "remove the annotation");
-        } else if (rule == null) {
+        if (rule == null) {
             String near = Nearest.to(id, known.keySet());
             document.report(
                     UNKNOWN,

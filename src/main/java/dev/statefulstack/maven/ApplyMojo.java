@@ -45,13 +45,9 @@ public final class ApplyMojo extends ProcedureMojoBase {
     @Override
     void run(Library library) throws MojoExecutionException, MojoFailureException {
         List<String> command = clusterCommand("apply");
-        command.addAll(List.of("--delete-data=" + deleteData, "--end-rollback=" + endRollback));
+        command.addAll(List.of("--delete-data=" + deleteData, "--end-rollback=" + endRollback, "--details=" + details));
         items("done", done, "3fa9c1").forEach(id -> command.add("--done=" + id));
         items("acceptRisk", acceptRisk, "sts-even-voters").forEach(rule -> command.add("--accept-risk=" + rule));
-        // The project's version of the library may be too old for this flag.
-        if (details) {
-            command.add("--details");
-        }
         if (throttle != null) {
             command.add("--throttle=" + throttle);
         }

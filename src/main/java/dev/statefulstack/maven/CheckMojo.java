@@ -42,8 +42,7 @@ public final class CheckMojo extends FolderMojoBase {
     @Override
     void run(Library library) throws MojoExecutionException, MojoFailureException {
         List<String> command = folderCommand("check");
-        // The deprecated name of --fix-hint: the project may depend on an older library than the plugin.
-        command.addAll(List.of("--mend", isInBuildDirectory() ? COMMITTED : fixHint()));
+        command.addAll(List.of("--fix-hint", isInBuildDirectory() ? COMMITTED : fixHint()));
         String summary = run(library, command);
         if (isInBuildDirectory() && !summary.startsWith(Project.NO_STACKS)) {
             throw new MojoExecutionException("the goal check has nothing to compare with: outputDirectory is "

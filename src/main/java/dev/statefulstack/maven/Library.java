@@ -30,7 +30,6 @@ final class Library implements AutoCloseable {
     private static final String COORDINATES = "META-INF/maven/dev.statefulstack/statefulstack/pom.properties";
 
     private final URLClassLoader loader;
-    private final String pluginVersion;
 
     /**
      * The result of a command.
@@ -40,9 +39,8 @@ final class Library implements AutoCloseable {
      */
     record Outcome(int exitCode, String out, String warnings, String failure) {}
 
-    private Library(URLClassLoader loader, String pluginVersion) {
+    private Library(URLClassLoader loader) {
         this.loader = loader;
-        this.pluginVersion = pluginVersion;
     }
 
     /**
@@ -50,16 +48,18 @@ final class Library implements AutoCloseable {
      *
      * @param classPath the project's class path
      * @param own the plugin's class path, used if the project does not depend on the library, which scripts do not require
+     * @throws MojoExecutionException if the project depends on another version than the plugin's
      */
     static Library on(List<File> classPath, List<File> own, String pluginVersion) throws MojoExecutionException {
-        Library projects = new Library(loader(classPath), pluginVersion);
-        if (projects.loader.getResource(MAIN.replace('.', '/') + ".class") != null) {
-            return projects;
+        try (Library projects = new Library(loader(classPath))) {
+            if (projects.loader.getResource(MAIN.replace('.', '/') + ".class") != null) {
+                projects.requireVersion(pluginVersion);
+                return new Library(loader(classPath));
+            }
         }
-        projects.close();
         List<File> both = new ArrayList<>(classPath);
         both.addAll(own);
-        return new Library(loader(both), pluginVersion);
+        return new Library(loader(both));
     }
 
     static URLClassLoader loader(List<File> classPath) throws MojoExecutionException {
@@ -90,7 +90,7 @@ final class Library implements AutoCloseable {
     byte[] resource(String name) throws MojoExecutionException {
         try (InputStream stream = loader.getResourceAsStream(name)) {
             if (stream == null) {
-                throw new MojoExecutionException(name + " is not in the library" + versions());
+                throw new MojoExecutionException(name + " is not in the library");
             }
             return stream.readAllBytes();
         } catch (IOException e) {
@@ -131,15 +131,13 @@ final class Library implements AutoCloseable {
                 failed = remarks;
                 remarks = "";
             }
-            return new Outcome(
-                    exitCode, out.toString(StandardCharsets.UTF_8), remarks, exitCode == 0 ? "" : failed + versions());
+            return new Outcome(exitCode, out.toString(StandardCharsets.UTF_8), remarks, exitCode == 0 ? "" : failed);
         } catch (InvocationTargetException e) {
             throw new MojoExecutionException(
-                    "the library failed: " + e.getCause() + versions()
-                            + "\n  fix: run with -e, and report the stack trace",
+                    "the library failed: " + e.getCause() + "\n  fix: run with -e, and report the stack trace",
                     e.getCause());
         } catch (ReflectiveOperationException | LinkageError e) {
-            throw new MojoExecutionException("the project's statefulstack cannot be run: " + e + versions(), e);
+            throw new MojoExecutionException("the project's statefulstack cannot be run: " + e, e);
         } finally {
             thread.setContextClassLoader(before);
         }
@@ -154,27 +152,23 @@ final class Library implements AutoCloseable {
                 .getMethod("run", PrintStream.class, PrintStream.class, PrintStream.class, String[].class);
     }
 
-    /** Returns advice if the library and the plugin have different versions; otherwise an empty string. */
-    private String versions() {
-        String version = version();
-        if (version.equals(pluginVersion)) {
-            return "";
-        }
-        return "\n  the project depends on statefulstack " + version + ", and the plugin is " + pluginVersion
-                + "\n  fix: give both the same version, for example with a property statefulstack.version";
-    }
-
-    private String version() {
-        try (InputStream stream = loader.getResourceAsStream(COORDINATES)) {
-            if (stream == null) {
-                // Classes in a directory, as in the build of the library itself.
-                return pluginVersion;
+    /** Goals pass flags that only their own version is sure to have. */
+    private void requireVersion(String pluginVersion) throws MojoExecutionException {
+        Properties coordinates = new Properties();
+        // Classes in a directory have none, as in the build of the library itself.
+        if (loader.getResource(COORDINATES) != null) {
+            try (InputStream stream = loader.getResourceAsStream(COORDINATES)) {
+                coordinates.load(stream);
+            } catch (IOException e) {
+                throw new MojoExecutionException(COORDINATES + " cannot be read from the library: " + e, e);
             }
-            Properties coordinates = new Properties();
-            coordinates.load(stream);
-            return String.valueOf(coordinates.getProperty("version"));
-        } catch (IOException e) {
-            return "that cannot be read (" + e + ")";
+        }
+        String version = coordinates.getProperty("version", pluginVersion);
+        if (!version.equals(pluginVersion)) {
+            throw new MojoExecutionException(
+                    "the project depends on statefulstack " + version + ", and the plugin is " + pluginVersion
+                            + "\n  why: the goals run the project's copy of the library"
+                            + "\n  fix: give both the same version, for example with a property statefulstack.version");
         }
     }
 

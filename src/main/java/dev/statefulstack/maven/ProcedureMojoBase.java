@@ -30,11 +30,11 @@ abstract class ProcedureMojoBase extends ClusterMojoBase {
 
     final void runProcedure(Library library, List<String> command) throws MojoExecutionException, MojoFailureException {
         command.addAll(List.of(
-                "--yes=" + yes, "--repair=" + repair, "--ignore-gitops=" + ignoreGitops, "--timeout=" + timeout));
-        // The project's version of the library may be too old for this flag.
-        if (skipHealthChecks) {
-            command.add("--skip-health-checks");
-        }
+                "--yes=" + yes,
+                "--repair=" + repair,
+                "--skip-health-checks=" + skipHealthChecks,
+                "--ignore-gitops=" + ignoreGitops,
+                "--timeout=" + timeout));
         // The user must see the plan before the question, also with mvn -q.
         Library.Outcome outcome = library.run(command, new LineStream(line -> show(withProperties(line))));
         report(outcome, null);

@@ -57,14 +57,10 @@ public final class SecretsMojo extends ProcedureMojoBase {
     @Override
     void run(Library library) throws MojoExecutionException, MojoFailureException {
         List<String> command = clusterCommand("secrets");
-        command.addAll(List.of("--print-steps=" + printSteps, "--pause=" + pause));
+        command.addAll(List.of("--print-steps=" + printSteps, "--pause=" + pause, "--check=" + check));
         command.addAll(List.of("--create=" + create, "--print=" + print, "--renew=" + renew, "--offline=" + offline));
         for (String secret : items("ignoreData", ignoreData, "shop/db")) {
             command.add("--ignore-data=" + secret);
-        }
-        // The project's version of the library may be too old for this flag.
-        if (check) {
-            command.add("--check");
         }
         if (rotate != null) {
             // The goal apply shares this property, and may run in the same build.

@@ -176,13 +176,7 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
      */
     @Override
     public PostgreSqlStack adminPassword(String secret, String key) {
-        return adminPassword("adminPassword", secret, key, OF_SUPERUSER);
-    }
-
-    /** @deprecated use {@link #adminPassword}, which generates the same manifests */
-    @Deprecated
-    public PostgreSqlStack superuserPassword(String secret, String key) {
-        return adminPassword("superuserPassword", secret, key, OF_SUPERUSER);
+        return adminPassword(secret, key, OF_SUPERUSER);
     }
 
     /**
@@ -353,12 +347,6 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
         return record(SYNCHRONOUS_REPLICATION, true);
     }
 
-    /** @deprecated use {@link #mayLoseWrites()}, which generates the same manifests */
-    @Deprecated
-    public PostgreSqlStack withoutSynchronousReplication() {
-        return unset(SYNCHRONOUS_REPLICATION).record(WriteLoss.ACCEPTED.called("withoutSynchronousReplication"), true);
-    }
-
     /**
      * Sets how much WAL a standby may have left to replay, such as {@code 1Gi}. Above that, it becomes unready, and leaves the read
      * Service. Default: {@code 64Mi}.
@@ -383,12 +371,6 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
     /** Undoes {@link #failoverSlots}, also where {@code wal_level} implies it, and so accepts that a failover loses logical slots. */
     public PostgreSqlStack withoutFailoverSlots() {
         return record(FailoverSlots.OPTION.called("withoutFailoverSlots"), false);
-    }
-
-    /** @deprecated use {@link #synchronousReplication()}, which generates the same manifests */
-    @Deprecated
-    public PostgreSqlStack noLostWrites() {
-        return record(SYNCHRONOUS_REPLICATION.called("noLostWrites"), true);
     }
 
     /**

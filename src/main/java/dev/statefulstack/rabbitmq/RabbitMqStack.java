@@ -130,7 +130,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
      */
     @Override
     public RabbitMqStack adminPassword(String secret, String key) {
-        return adminPassword("adminPassword", secret, key, PASSWORD_DESCRIPTION);
+        return adminPassword(secret, key, PASSWORD_DESCRIPTION);
     }
 
     /** Like {@link #adminPassword}, and also names the default user. Default: {@code admin}. */

@@ -11,14 +11,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The public methods of some of this library's types, without the deprecated ones. */
+/** The public methods of some of this library's types. */
 record ApiMethods(List<Method> methods) {
     private static final Pattern TYPE = Pattern.compile("\\b(dev\\.statefulstack(?:\\.[a-z]\\w*)*)\\.([A-Z]\\w*)");
 
     static ApiMethods of(Stream<Class<?>> types) {
         return new ApiMethods(types.flatMap(type -> Stream.of(type.getMethods()))
-                .filter(method ->
-                        method.getDeclaringClass() != Object.class && !method.isAnnotationPresent(Deprecated.class))
+                .filter(method -> method.getDeclaringClass() != Object.class)
                 // Users create stacks with the factory class.
                 .filter(method -> !Modifier.isStatic(method.getModifiers())
                         || !AnyStack.class.isAssignableFrom(method.getDeclaringClass()))

@@ -2,7 +2,7 @@ package dev.statefulstack.script;
 
 import java.util.List;
 
-/** Translates the terms of Helm charts, Kubernetes and the operators into this library's methods. */
+/** Translates the terms of Helm charts, Kubernetes and the operators, and removed names, into this library's methods. */
 final class MethodTerms {
     /**
      * One meaning of some terms.
@@ -40,7 +40,7 @@ final class MethodTerms {
                     "a login gets a generated password, and its own database where the system has databases. An application's .uses(server) declares one too"),
             meaning("tls|ssl|mtls|auth|authentication|authorization|sasl|security", "secure"),
             meaning("certManager|issuer|issuerRef", "certificateFrom"),
-            meaning("existingSecret|password|rootPassword|superuserSecret", "adminPassword"),
+            meaning("existingSecret|password|rootPassword|superuserSecret|superuserPassword", "adminPassword"),
             meaning(
                     "metrics|prometheus|serviceMonitor|podMonitor|exporter|metricsConfig",
                     "monitoring",
@@ -83,7 +83,11 @@ final class MethodTerms {
             meaning("extraDeploy|extraObject|extraManifest", "with"),
             meaning("pgbouncer|connectionPooler", "pooler"),
             meaning("pgHba", "hba"),
-            meaning("synchronous|minSyncReplicas", "synchronousReplication"),
+            meaning("synchronous|minSyncReplicas|noLostWrites", "synchronousReplication"),
+            meaning("withoutSynchronousReplication", "mayLoseWrites"),
+            meaning("founded", "bootstrapped"),
+            meaning("foundingReplicas", "initialReplicas"),
+            meaning("once|onceWith", "job jobWith"),
             meaning("scheduledBackup|snapshot|barmanObjectStore", "backup"),
             meaning("restore|recovery", "restoredFrom"),
             meaning("hibernate|hibernation|suspend|pause|stop", "stopped"),

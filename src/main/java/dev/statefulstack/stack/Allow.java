@@ -14,10 +14,6 @@ import java.util.TreeSet;
 final class Allow {
     private static final Rule UNKNOWN =
             Rule.fatal("allow-unknown-rule", "the id does not match any rule, so nothing is silenced", "statefulstack");
-    private static final Rule RETIRED = Rule.info(
-            "allow-retired-rule",
-            "this version no longer has the rule, so there is nothing to silence",
-            "statefulstack");
     private static final Rule IMPOSSIBLE = Rule.fatal(
             "allow-impossible",
             "this rule cannot be silenced, because no usable manifest can be generated while it is violated",
@@ -40,10 +36,7 @@ final class Allow {
         for (Setting<KeyValue> allow : settings.options().given(CommonOptions.ALLOW)) {
             KeyValue entry = allow.get();
             Rule rule = byId.get(entry.key());
-            if (rule == null && Rule.RETIRED.contains(entry.key())) {
-                report.add(settings.finding(
-                        RETIRED, allow, "the rule '" + entry.key() + "' was removed", "remove the call"));
-            } else if (rule == null) {
+            if (rule == null) {
                 report.add(settings.finding(
                         UNKNOWN,
                         allow,

@@ -156,16 +156,6 @@ public final class Manifests {
         return images;
     }
 
-    /**
-     * Returns the namespaces in the fully qualified Service names that the manifests contain, including their own namespace.
-     *
-     * @deprecated {@link Environment#manifests()} validates the references between stacks.
-     */
-    @Deprecated
-    public Set<String> namedNamespaces() {
-        return new ServiceReferences(roots()).namespaces();
-    }
-
     /** Returns a copy with additional findings. */
     Manifests with(List<Finding> more) {
         if (more.isEmpty()) {

@@ -159,18 +159,6 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
         return unset(ProcessOptions.JOB, name, "withoutJob");
     }
 
-    /** @deprecated Use {@link #job}, which generates the same Job. Despite this name, the Job runs again when its template changes. */
-    @Deprecated
-    public S once(String name, String... command) {
-        return step(ProcessOptions.JOB.called("once"), name, null, command, name);
-    }
-
-    /** @deprecated Use {@link #jobWith}, which generates the same Job. */
-    @Deprecated
-    public S onceWith(String name, String image, String... command) {
-        return step(ProcessOptions.JOB.called("onceWith"), name, image, command, name, image);
-    }
-
     /** @param typed the arguments of the user's call that precede the command */
     private S step(
             Option<Container.Step> option,

@@ -247,7 +247,7 @@ public abstract class ServerBase<S extends ServerBase<S>> extends BuiltInBase<S>
 
     /** Reads the administrator's password from this key of a Secret. Default with {@link #secure}: {@code password} in {@code <name>-admin}. */
     public S adminPassword(String secret, String key) {
-        return adminPassword("adminPassword", secret, key, "the administrator's password");
+        return adminPassword(secret, key, "the administrator's password");
     }
 
     /** Undoes {@link #adminPassword}. */
@@ -256,15 +256,15 @@ public abstract class ServerBase<S extends ServerBase<S>> extends BuiltInBase<S>
     }
 
     /**
-     * The same for a system's older name of the option.
+     * Sets the administrator's password with a system's own description.
      *
      * @param holds the description of the key in the list of prerequisites
      */
-    protected final S adminPassword(String method, @Nullable String secret, @Nullable String key, String holds) {
-        return recordAdminPassword(method, Env.SecretKey.of(secret, key, holds), secret, key);
+    protected final S adminPassword(@Nullable String secret, @Nullable String key, String holds) {
+        return record(CommonOptions.ADMIN_PASSWORD, Env.SecretKey.of(secret, key, holds), secret, key);
     }
 
-    /** The same for an older option that has further arguments. */
+    /** The same for another option, which has further arguments. */
     protected final S recordAdminPassword(
             String method, Env.@Nullable SecretKey password, @Nullable Object... arguments) {
         return record(CommonOptions.ADMIN_PASSWORD.called(method), password, arguments);

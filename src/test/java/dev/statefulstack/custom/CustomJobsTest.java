@@ -29,18 +29,9 @@ class CustomJobsTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation")
-    void theDeprecatedNamesGenerateTheSameJobsAndFindingsQuoteThem() {
-        assertThat(withoutCalls(STACK.once("a", "true")
-                        .onceWith("b", "busybox:1.37", "true")
-                        .yaml()))
-                .isEqualTo(withoutCalls(STACK.job("a", "true")
-                        .jobWith("b", "busybox:1.37", "true")
-                        .yaml()));
-        assertThat(withoutCalls(STACK.once("a", "false").job("a", "true").yaml()))
+    void aJobReplacesOneOfTheSameName() {
+        assertThat(withoutCalls(STACK.job("a", "false").job("a", "true").yaml()))
                 .isEqualTo(withoutCalls(STACK.job("a", "true").yaml()));
-        assertThat(STACK.once("A", "true").findings())
-                .anyMatch(finding -> finding.where().contains(".once(\"A\""));
     }
 
     @Test

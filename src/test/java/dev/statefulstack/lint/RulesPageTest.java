@@ -3,7 +3,6 @@ package dev.statefulstack.lint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.systems.catalog.RuleCatalog;
 import dev.statefulstack.internal.systems.catalog.RuleEntry;
 import dev.statefulstack.internal.systems.catalog.RuleEntry.Reporter;
@@ -102,14 +101,7 @@ class RulesPageTest {
 
                 """);
         table(rules, page);
-        page.append("""
-                ## Retired rules
-
-                No command reports these any more. Remove the `.allow` calls and annotations that name them.
-
-                """);
-        Rule.RETIRED.forEach(id -> page.append("- `" + id + "`\n"));
-        return page.toString();
+        return page.toString().stripTrailing() + "\n";
     }
 
     /** Removes the matching rules and returns them, so that each rule appears once. */

@@ -67,7 +67,7 @@ final class Javadocs {
         }
     }
 
-    /** The documented public methods of a class, in source order, without deprecated ones. */
+    /** The documented public methods of a class, in source order. */
     static List<Method> of(Path source) throws IOException {
         try (Source parsed = new Source(source)) {
             List<Method> methods = new ArrayList<>();
@@ -88,10 +88,7 @@ final class Javadocs {
         Set<Modifier> modifiers = method.getModifiers().getFlags();
         return (modifiers.contains(Modifier.PUBLIC) || type.getKind() == Tree.Kind.INTERFACE)
                 && !modifiers.contains(Modifier.STATIC)
-                && method.getReturnType() != null
-                && method.getModifiers().getAnnotations().stream()
-                        .noneMatch(annotation ->
-                                annotation.getAnnotationType().toString().equals("Deprecated"));
+                && method.getReturnType() != null;
     }
 
     /** The Javadoc of an enum constant. */

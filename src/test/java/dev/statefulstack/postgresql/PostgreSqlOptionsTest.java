@@ -113,14 +113,6 @@ class PostgreSqlOptionsTest {
         assertThat(withoutCalls(SHOP.maxReadLag("64Mi").yaml())).isEqualTo(withoutCalls(SHOP.yaml()));
     }
 
-    @Test
-    @SuppressWarnings("deprecation")
-    void theDeprecatedNameOfSynchronousReplicationGeneratesTheSameManifests() {
-        assertThat(withoutCalls(SHOP.noLostWrites().yaml()))
-                .isEqualTo(withoutCalls(SHOP.synchronousReplication().yaml()))
-                .isNotEqualTo(withoutCalls(SHOP.yaml()));
-    }
-
     @ParameterizedTest(name = "{1}")
     @MethodSource("mistakes")
     void aMistakeHasOneFinding(PostgreSqlStack stack, String words) {

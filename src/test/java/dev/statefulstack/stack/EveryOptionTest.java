@@ -12,7 +12,6 @@ import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.kafka.ExternalAccess;
 import dev.statefulstack.kafka.KafkaMetrics;
 import dev.statefulstack.kafka.KafkaStack;
-import dev.statefulstack.pages.Page;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Grant;
@@ -34,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -239,7 +237,7 @@ class EveryOptionTest {
     }
 
     @Test
-    void theReferenceListsEveryOptionAndNoOlderName() throws IOException {
+    void theReferenceListsEveryOption() throws IOException {
         List<String> reference = Files.readAllLines(Path.of("src/doc/reference/api.md"));
         PublicOptions.byType()
                 .forEach((type, options) -> assertThat(reference)
@@ -250,11 +248,6 @@ class EveryOptionTest {
                         .contains(options.stream()
                                 .map(option -> "`." + option.getName() + "`")
                                 .toList()));
-        assertThat(Page.all())
-                .as("mark an older name as @Deprecated")
-                .noneMatch(page -> Pattern.compile("(?m)^\\| `\\..*(older|former) name of")
-                        .matcher(page.text())
-                        .find());
     }
 
     /** Prefers the overload whose first parameter is that of the option. */

@@ -40,7 +40,6 @@ class RepeatedCallsTest {
         }
     }
 
-    @SuppressWarnings("deprecation") // jvmOptions
     static List<Row> rows() {
         return List.of(
                 new Row(
@@ -94,8 +93,6 @@ class RepeatedCallsTest {
                         CASSANDRA.dataCenter("east", dc -> dc.rack("a")).dataCenter("west", dc -> dc.rack("b")),
                         ""),
                 new Row("dataRoles", SEARCH.dataRoles("data", "ingest").dataRoles("data"), "roles: ingest"),
-                new Row("jvmOptions", SEARCH.jvmOptions("-Da=1 -Db=1").jvmOptions("-Db=2"), "flags: -Da"),
-                new Row("jvmOptions", SEARCH.jvmOptions("-Xss1m -XX:+UseG1GC").jvmOptions("-Xss2m -XX:-UseG1GC"), ""),
                 new Row("database", DB.database("shop", "a", "s-a", "k").database("shop", "b", "s-a", "k"), "roles: a"),
                 new Row("database", DB.database("shop", "a", "s-a", "k").database("shop", "a", "s-b", "k"), ""),
                 new Row("admin", RABBIT.admin("a", "s-a", "k").admin("b", "s-a", "k"), "users: a"),

@@ -41,7 +41,6 @@ class ServerJvmTest {
             StatefulStack.elasticsearch("search").namespace("shop").insecure().image("elasticsearch:9.4.10");
 
     /** Each row has a stack, its image's command line of flags and variables, and the collector that must run. */
-    @SuppressWarnings("deprecation")
     static List<Arguments> commandLines() {
         String apache = "KAFKA_JVM_PERFORMANCE_OPTS EXTRA_ARGS";
         return List.of(
@@ -59,7 +58,6 @@ class ServerJvmTest {
                         G1 + " -XX:G1HeapRegionSize=16m -XX:MaxTenuringThreshold=1 JVM_EXTRA_OPTS",
                         Z),
                 arguments(SEARCH.jvmOption(Z), G1 + " ES_JAVA_OPTS", Z),
-                arguments(SEARCH.jvmOptions("-Da=b " + PARALLEL), G1 + " ES_JAVA_OPTS", PARALLEL),
                 arguments(ZOOKEEPER.jvmOption(Z), "SERVER_JVMFLAGS", Z),
                 arguments(ZOOKEEPER.env("SERVER_JVMFLAGS", Z), "SERVER_JVMFLAGS JVMFLAGS", Z));
     }

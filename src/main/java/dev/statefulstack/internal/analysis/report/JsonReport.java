@@ -129,9 +129,7 @@ public final class JsonReport {
                 "what", entry.what(),
                 "why", entry.rule().why(),
                 "fix", entry.fix(),
-                "source", entry.rule().source(),
-                // Kept for compatibility: "steps" replaces it.
-                "do", entry.todo().get());
+                "source", entry.rule().source());
         if (entry.outcome().isRollout()) {
             object.put("pods", entry.outcome().pods());
         }

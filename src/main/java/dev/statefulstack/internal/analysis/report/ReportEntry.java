@@ -4,8 +4,6 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.tree.Position;
-import java.util.List;
-import java.util.function.Supplier;
 
 /**
  * One verdict, as the reports show it.
@@ -14,18 +12,10 @@ import java.util.function.Supplier;
  * @param what the old and new values, and their consequence; one or several lines
  * @param fix empty if there is none
  * @param allowed the reason in the annotation that allows it; empty if there is none
- * @param todo supplies the verdict's own steps as shell lines; only JSON has them, so they are printed on demand
  */
 @Internal
 public record ReportEntry(
-        Place place,
-        Outcome outcome,
-        Rule rule,
-        boolean isPlain,
-        String what,
-        String fix,
-        String allowed,
-        Supplier<List<String>> todo) {
+        Place place, Outcome outcome, Rule rule, boolean isPlain, String what, String fix, String allowed) {
     /**
      * A field of an object, with its source position in both versions.
      *

@@ -3,7 +3,6 @@ package dev.statefulstack.internal.cli.command;
 import dev.statefulstack.internal.cli.project.Project;
 import dev.statefulstack.script.Problem;
 import java.io.IOException;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,13 +26,10 @@ final class CheckCommand extends ProjectCommand {
             names = "--fix-hint",
             paramLabel = "COMMAND",
             description = "The command to suggest if the directory is out of date. It is printed, never run.")
-    private @Nullable String fixHint;
-
-    @Option(names = "--mend", paramLabel = "COMMAND", description = "Deprecated: use --fix-hint.")
-    private String defaultFixHint = "the command generate with the same options";
+    private String fixHint = "the command generate with the same options";
 
     @Override
     String run(Project project) throws Problem, IOException {
-        return line(project.check(target.target(), fixHint == null ? defaultFixHint : fixHint));
+        return line(project.check(target.target(), fixHint));
     }
 }

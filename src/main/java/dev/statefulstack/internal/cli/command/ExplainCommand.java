@@ -1,7 +1,6 @@
 package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.check.Printable;
-import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.systems.catalog.RuleCatalog;
 import dev.statefulstack.internal.systems.catalog.RuleEntry;
@@ -52,10 +51,6 @@ final class ExplainCommand implements Callable<Integer> {
         RuleEntry rule = catalog.find(wanted);
         if (rule != null) {
             explain(rule);
-        } else if (Rule.RETIRED.contains(wanted)) {
-            main.out.println(wanted);
-            row("retired", List.of("this version no longer has the rule, and no command reports it"));
-            row("fix", List.of("remove the .allow calls, annotations and baseline lines that name it"));
         } else {
             main.failure.println("there is no rule '" + Printable.line(wanted) + "'\n  fix: "
                     + suggestion(wanted.isEmpty() ? List.of() : catalog.similar(wanted)));

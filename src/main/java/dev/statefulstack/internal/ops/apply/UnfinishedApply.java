@@ -64,9 +64,9 @@ record UnfinishedApply(StackName stack, SigningKey key, Goal goal, StackProgress
                 fix + "\n  If you have ended the operation by hand, --accept-risk " + RISK + " drops its record.");
     }
 
-    /** Whether the user accepts that an operation is dropped. Commit 6c90cb7b had this flag only for moves. */
+    /** Whether the user accepts that an operation is dropped. */
     static boolean mayDrop(Options options) {
-        return options.acceptedRisks().contains(RISK) || options.acceptedRisks().contains("unfinished-move");
+        return options.acceptedRisks().contains(RISK);
     }
 
     UnfinishedApply with(StackProgress other) {

@@ -69,7 +69,7 @@ public final class RuleCatalog {
         return List.copyOf(entries.values());
     }
 
-    /** Returns null for an unknown or {@linkplain Rule#RETIRED retired} id. */
+    /** Returns null for an unknown id. */
     public @Nullable RuleEntry find(String id) {
         return entries.get(id);
     }

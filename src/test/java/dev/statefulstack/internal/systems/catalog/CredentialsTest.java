@@ -306,8 +306,8 @@ class CredentialsTest {
     void everyOptionThatTakesASecretIsCalled() throws IOException {
         String test = Files.readString(
                 Path.of("src/test/java/dev/statefulstack/internal/systems/catalog/CredentialsTest.java"));
-        // A deprecated name has the row of its successor, and an option that undoes another adds no Secret.
-        Pattern option = Pattern.compile("(?<!@Deprecated\n    )public \\w+ (?!without)(\\w+)\\([^)]*String secret\\b");
+        // An option that undoes another adds no Secret.
+        Pattern option = Pattern.compile("public \\w+ (?!without)(\\w+)\\([^)]*String secret\\b");
         try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
             for (Path file : files.filter(path -> path.toString().matches(".*(Stack|Base)\\.java"))
                     .toList()) {

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Main;
-import dev.statefulstack.check.Rule;
 import dev.statefulstack.lint.RulePairs;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -73,13 +72,6 @@ class ExplainCommandTest {
         assertThat(result.exitCode()).isEqualTo(2);
         assertThat(result.out()).isEmpty();
         assertThat(result.err()).contains("there is no rule '" + id + "'", suggestion);
-    }
-
-    @Test
-    void explainsARetiredId() {
-        Result result = explain(Rule.RETIRED.getFirst());
-        assertThat(result.exitCode()).isZero();
-        assertThat(result.out()).contains("retired:", "remove the .allow calls");
     }
 
     @Test

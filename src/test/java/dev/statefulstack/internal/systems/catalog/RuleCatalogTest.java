@@ -59,11 +59,10 @@ class RuleCatalogTest {
     }
 
     @Test
-    void containsEveryReleasedIdThatIsNotRetired() throws IOException {
+    void containsEveryReleasedId() throws IOException {
         Set<String> ids = new TreeSet<>(Files.readAllLines(Path.of("golden/released/rules.txt")));
         ids.removeIf(line -> line.startsWith("#"));
-        assertThat(missing(ids)).isSubsetOf(Rule.RETIRED);
-        assertThat(entries).extracting(RuleEntry::id).doesNotContainAnyElementsOf(Rule.RETIRED);
+        assertThat(missing(ids)).isEmpty();
     }
 
     @Test

@@ -1,3 +1,0 @@
-package it;
-
-public final class Nothing {}
