@@ -162,6 +162,7 @@ class PruningTest {
         var kafka = StatefulStack.kafka("kafka")
                 .dedicatedControllers(3)
                 .tls("tls")
+                .insecure()
                 .external(ExternalAccess.loadBalancers("kafka-{id}.example.com"));
         var cache = StatefulStack.valkey("cache");
         List<Change> changes = new ArrayList<>(List.of(
