@@ -27,7 +27,6 @@ class ApiCompatibilityTest {
 
         assertThat(ApiComparison.incompatibilities(baseline, jar(Path.of("target/classes"))))
                 .as("these changes break users of %s: keep the old member", LastRelease.COMMIT)
-                .filteredOn(change -> !change.contains("PostgreSqlStack#withoutSynchronousReplication()"))
                 .isEmpty();
     }
 

@@ -347,6 +347,11 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
         return record(SYNCHRONOUS_REPLICATION, true);
     }
 
+    /** Replicates asynchronously, as {@link #mayLoseWrites} does, and cancels {@link #synchronousReplication} without a warning. */
+    public PostgreSqlStack withoutSynchronousReplication() {
+        return unset(SYNCHRONOUS_REPLICATION).record(WriteLoss.ACCEPTED.called("withoutSynchronousReplication"), true);
+    }
+
     /**
      * Sets how much WAL a standby may have left to replay, such as {@code 1Gi}. Above that, it becomes unready, and leaves the read
      * Service. Default: {@code 64Mi}.

@@ -84,7 +84,6 @@ final class MethodTerms {
             meaning("pgbouncer|connectionPooler", "pooler"),
             meaning("pgHba", "hba"),
             meaning("synchronous|minSyncReplicas|noLostWrites", "synchronousReplication"),
-            meaning("withoutSynchronousReplication", "mayLoseWrites"),
             meaning("founded", "bootstrapped"),
             meaning("foundingReplicas", "initialReplicas"),
             meaning("once|onceWith", "job jobWith"),

@@ -86,6 +86,9 @@ class ReplicationTest {
                 .contains("\"synchronous_mode\": \"off\"", "\"synchronous_mode_strict\": false")
                 .isEqualTo(
                         withoutCalls(DB.synchronousReplication().mayLoseWrites().yaml()))
+                .isEqualTo(withoutCalls(DB.synchronousReplication()
+                        .withoutSynchronousReplication()
+                        .yaml()))
                 .isEqualTo(withoutCalls(Environment.only(DB).mayLoseWrites().yaml()));
         assertThat(withoutCalls(DB.synchronousReplication().yaml()))
                 .contains("\"synchronous_mode_strict\": true")
