@@ -145,7 +145,7 @@
       <artifactId>java-diff-utils</artifactId>
       <version>${diffutils.version}</version>
     </dependency>
-    <!-- Reads other people's YAML; nothing that writes a stack loads it. -->
+    <!-- Decodes manifests and scripts, parses YAML, and writes it. -->
     <dependency>
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>

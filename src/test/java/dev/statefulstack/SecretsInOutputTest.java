@@ -131,8 +131,9 @@ class SecretsInOutputTest {
     private static String block(List<String> manifests) {
         StringBuilder yaml = new StringBuilder();
         for (String json : manifests) {
-            YamlWriter.write(
-                    YamlReader.read("", json).documents().getFirst().root(), yaml.append(YamlWriter.SEPARATOR));
+            yaml.append(YamlWriter.SEPARATOR)
+                    .append(YamlWriter.write(List.of(
+                            YamlReader.read("", json).documents().getFirst().root())));
         }
         return yaml.toString();
     }

@@ -257,7 +257,7 @@ final class Edits {
 
     private void checkWritable(HasMetadata resource, MapNode tree) {
         try {
-            YamlWriter.write(tree, new StringBuilder());
+            YamlWriter.write(List.of(tree));
         } catch (IllegalArgumentException e) {
             unwritable(resource, e);
         }

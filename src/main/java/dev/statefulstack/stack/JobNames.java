@@ -8,14 +8,13 @@ import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.internal.model.stack.StackModel;
 import dev.statefulstack.internal.model.stack.Task;
 import dev.statefulstack.internal.text.values.Names;
-import dev.statefulstack.internal.text.yaml.YamlWriter;
+import dev.statefulstack.internal.text.yaml.ChecksumText;
 import dev.statefulstack.tree.MapNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -36,7 +35,7 @@ final class JobNames {
                 && Nodes.find(root, "spec", "template") instanceof MapNode template
                 && isTask(name, model)) {
             String files = model.labels().podAnnotations().getOrDefault(Labels.CONFIG_CHECKSUM, "");
-            complete = name(name, Names.LABEL, files, YamlWriter.write(List.of(template)));
+            complete = name(name, Names.LABEL, files, ChecksumText.of(template));
             Map<String, String> annotations = new LinkedHashMap<>(Nodes.strings(root, "metadata", "annotations"));
             annotations.putAll(Pruning.ofJob(annotations));
             resource.getMetadata().setAnnotations(annotations);

@@ -5,7 +5,7 @@ import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.text.values.Sha256;
-import dev.statefulstack.internal.text.yaml.YamlWriter;
+import dev.statefulstack.internal.text.yaml.ChecksumText;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -33,10 +33,7 @@ public final class Target {
                 named.add(document.namespace());
             }
             // The digest is public, and would let anybody test guesses of a password.
-            text.append(
-                    document.kind().equals("Secret")
-                            ? document.toString()
-                            : YamlWriter.write(List.of(document.root())));
+            text.append(document.kind().equals("Secret") ? document.toString() : ChecksumText.of(document.root()));
         }
         namespaces = named.isEmpty() ? List.of("") : List.copyOf(named);
         digest = Sha256.hex(text.toString(), 8);

@@ -1,21 +1,19 @@
 package dev.statefulstack.internal.text.yaml;
 
+import dev.statefulstack.tree.ScalarNode;
+import java.util.HexFormat;
+import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
+
 /**
- * Decides how a string is written so that every reader gets the same string back.
+ * Chooses a scalar's style, so that every reader gets the same string back.
  *
  * <p>The readers are those of YAML 1.1 (snakeyaml, PyYAML), of YAML 1.2 (core and JSON schema) and Kubernetes' own
  * (go-yaml v2, resolve.go), plus whatever Kubernetes' KYAML printer calls ambiguous (KEP-5295). Where they differ, or
  * where their patterns are long, the rule here is the shorter and stricter one: unnecessary quotes do no harm.
+ *
+ * <p>The style is part of {@link ChecksumText}, so a changed rule can rename Jobs.
  */
 final class Scalars {
-    enum Form {
-        PLAIN,
-        QUOTED,
-        LITERAL,
-        /** Has half of a surrogate pair, which UTF-8 cannot hold. */
-        UNWRITABLE
-    }
-
     // Traits of a character anywhere in a string.
     private static final int DIGIT = 1;
     private static final int LETTER = 1 << 1;
@@ -27,11 +25,10 @@ final class Scalars {
     private static final int VISIBLE = 1 << 7;
     private static final int NEVER_PLAIN = 1 << 8;
     private static final int ESCAPED = 1 << 9;
-    private static final int HALF_PAIR = 1 << 10;
     // Traits of the first character.
-    private static final int INDICATOR = 1 << 11;
-    private static final int NUMBER_START = 1 << 12;
-    private static final int WORD_START = 1 << 13;
+    private static final int INDICATOR = 1 << 10;
+    private static final int NUMBER_START = 1 << 11;
+    private static final int WORD_START = 1 << 12;
 
     /** All letters and marks of numbers, sexagesimals, dates and times, in any notation of any reader. */
     private static final String IN_NUMBERS = "0123456789abcdefABCDEFxXoOpPtTzZ+-._,: ";
@@ -61,23 +58,41 @@ final class Scalars {
 
     private Scalars() {}
 
-    static Form formOf(String text) {
+    static ScalarStyle styleOfKey(ScalarNode key) {
+        return styleOf(key, false);
+    }
+
+    /**
+     * Returns the style of a map's value or a list's item.
+     *
+     * @param last whether it ends the document. Editors trim blank lines there, which would change a literal block
+     */
+    static ScalarStyle styleOfValue(ScalarNode value, boolean last) {
+        return styleOf(value, !(last && value.text().endsWith("\n\n")));
+    }
+
+    private static ScalarStyle styleOf(ScalarNode scalar, boolean mayBeBlock) {
+        if (scalar.kind() != ScalarNode.Kind.STRING) {
+            return ScalarStyle.PLAIN;
+        }
+        String text = scalar.text();
         int seen = 0;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
-            seen |= c < 128 ? ASCII[c] : wideTraits(text, i);
-        }
-        if ((seen & HALF_PAIR) != 0) {
-            return Form.UNWRITABLE;
+            seen |= c < 128 ? ASCII[c] : wideTraits(c);
         }
         if ((seen & VISIBLE) == 0 || (seen & ESCAPED) != 0) {
-            return Form.QUOTED;
+            return ScalarStyle.DOUBLE_QUOTED;
         }
         if ((seen & LINE_FEED) != 0) {
-            return Form.LITERAL;
+            return mayBeBlock ? ScalarStyle.LITERAL : ScalarStyle.DOUBLE_QUOTED;
         }
         boolean plain = (seen & NEVER_PLAIN) == 0 && !isSyntax(text, seen) && !isOtherType(text, seen);
-        return plain ? Form.PLAIN : Form.QUOTED;
+        return plain ? ScalarStyle.PLAIN : ScalarStyle.DOUBLE_QUOTED;
+    }
+
+    static String unicodeEscape(char c) {
+        return "\\u" + HexFormat.of().withUpperCase().toHexDigits(c);
     }
 
     /** Whether a character must be escaped, or should be because it is invisible in code review. */
@@ -161,19 +176,6 @@ final class Scalars {
         traits |= NUMBER_STARTS.indexOf(c) >= 0 ? NUMBER_START : 0;
         traits |= WORD_STARTS.indexOf(c) >= 0 ? WORD_START : 0;
         return traits;
-    }
-
-    private static int wideTraits(String text, int at) {
-        char c = text.charAt(at);
-        if (Character.isHighSurrogate(c)) {
-            boolean paired = at + 1 < text.length() && Character.isLowSurrogate(text.charAt(at + 1));
-            return paired ? VISIBLE | OUTSIDE_NUMBERS : HALF_PAIR;
-        }
-        if (Character.isLowSurrogate(c)) {
-            boolean paired = at > 0 && Character.isHighSurrogate(text.charAt(at - 1));
-            return paired ? VISIBLE | OUTSIDE_NUMBERS : HALF_PAIR;
-        }
-        return wideTraits(c);
     }
 
     /** Uses fixed ranges: {@link Character#getType} depends on the JVM's Unicode version, and the output must not. */

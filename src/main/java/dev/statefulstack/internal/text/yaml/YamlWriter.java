@@ -1,195 +1,160 @@
 package dev.statefulstack.internal.text.yaml;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import dev.statefulstack.tree.ScalarNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.util.List;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.DumperOptions.FlowStyle;
+import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
+import org.yaml.snakeyaml.emitter.Emitter;
+import org.yaml.snakeyaml.events.DocumentEndEvent;
+import org.yaml.snakeyaml.events.DocumentStartEvent;
+import org.yaml.snakeyaml.events.ImplicitTuple;
+import org.yaml.snakeyaml.events.MappingEndEvent;
+import org.yaml.snakeyaml.events.MappingStartEvent;
+import org.yaml.snakeyaml.events.ScalarEvent;
+import org.yaml.snakeyaml.events.SequenceEndEvent;
+import org.yaml.snakeyaml.events.SequenceStartEvent;
+import org.yaml.snakeyaml.events.StreamStartEvent;
 
 /**
- * Writes trees as YAML, the same bytes for the same tree.
+ * Writes trees as YAML with SnakeYAML's emitter, the same bytes for the same tree.
  *
- * <p>Block style, two spaces per level, dashes under their key, no folding. How a string is written is decided by
- * {@link Scalars}. A library's emitter would do the layout as well, but it costs more than all the rest of a warm run.
+ * <p>Block style, two spaces per level, dashes under their key, no folding. {@link Scalars} chooses each scalar's style.
+ * The emitter quotes a literal block that has a tab, or a space at the end of a line.
  */
 @Internal
 public final class YamlWriter {
     /** The line between two documents. */
     public static final String SEPARATOR = "---\n";
 
-    static final int STEP = 2;
-
     /**
      * A longer key is written in the explicit form, {@code ? key}. YAML lets a reader give up on a simple key after 1024
      * characters (YAML 1.2.2, 7.4.2), and an escape turns one character into six.
      */
-    private static final int LONGEST_SIMPLE_KEY = 128;
+    static final int LONGEST_SIMPLE_KEY = 128;
 
-    /** An initial capacity that fits most stacks. */
-    private static final int USUAL_LENGTH = 1 << 14;
+    private static final ImplicitTuple NO_TAG = new ImplicitTuple(true, true);
 
-    /** The indentation for the usual depths; deeper levels are written in parts. */
-    private static final String[] BLANKS = new String[16];
+    private final Emitter emitter;
 
-    static {
-        for (int level = 0; level < BLANKS.length; level++) {
-            BLANKS[level] = " ".repeat(level * STEP);
-        }
-    }
-
-    private final MapNode document;
-    private final StringBuilder out;
-
-    private YamlWriter(MapNode document, StringBuilder out) {
-        this.document = document;
-        this.out = out;
+    private YamlWriter(StringBuilder out) {
+        DumperOptions options = new DumperOptions();
+        options.setSplitLines(false);
+        options.setMaxSimpleKeyLength(LONGEST_SIMPLE_KEY + 1);
+        emitter = new Emitter(new Output(out), options);
     }
 
     /**
-     * The documents as one string that ends in one line feed; empty for no documents.
+     * Returns the documents as one string that ends in one line feed; empty for no documents.
      *
      * @throws IllegalArgumentException if a string or key has an unpaired surrogate
      */
     public static String write(List<MapNode> documents) {
-        StringBuilder out = new StringBuilder(USUAL_LENGTH);
-        for (MapNode document : documents) {
-            if (out.length() > 0) {
-                out.append(SEPARATOR);
+        StringBuilder out = new StringBuilder();
+        try {
+            for (MapNode document : documents) {
+                // The emitter's own separator can share its line with the document, which kubectl rejects.
+                out.append(out.isEmpty() ? "" : SEPARATOR);
+                new YamlWriter(out).document(document);
             }
-            write(document, out);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         return out.toString();
     }
 
-    /**
-     * Appends one document, without a separator.
-     *
-     * @throws IllegalArgumentException if a string or key has an unpaired surrogate; the appended output is then incomplete
-     */
-    public static void write(MapNode document, StringBuilder out) {
-        if (document.entries().isEmpty()) {
-            out.append("{}\n");
-        } else {
-            new YamlWriter(document, out).map(document, 0, true);
-        }
+    private void document(MapNode root) throws IOException {
+        emitter.emit(new StreamStartEvent(null, null));
+        emitter.emit(new DocumentStartEvent(null, null, false, null, null));
+        node(root, "", true);
+        emitter.emit(new DocumentEndEvent(null, null, false));
     }
 
     /**
-     * Writes the entries; the first continues the current line.
+     * Emits a node and everything below it.
      *
+     * @param field the nearest key, for errors
      * @param last whether nothing follows in this document
      */
-    private void map(MapNode map, int indent, boolean last) {
-        List<MapNode.Entry> entries = map.entries();
-        int end = entries.size() - 1;
-        for (int i = 0; i <= end; i++) {
-            if (i > 0) {
-                pad(indent, out);
-            }
-            MapNode.Entry entry = entries.get(i);
-            key(entry.key(), indent);
-            value(entry.value(), indent, last && i == end);
-        }
-    }
-
-    private void key(ScalarNode key, int indent) {
-        boolean explicit = key.text().length() > LONGEST_SIMPLE_KEY;
-        if (explicit) {
-            out.append("? ");
-        }
-        if (key.kind() != ScalarNode.Kind.STRING || formOf(key) == Scalars.Form.PLAIN) {
-            out.append(key.text());
-        } else {
-            DoubleQuotes.write(key.text(), out);
-        }
-        if (explicit) {
-            out.append('\n');
-            pad(indent, out);
-        }
-        out.append(':');
-    }
-
-    /** Writes the value after a key's colon. */
     @SuppressWarnings("IfChainToSwitch") // linking a pattern switch would slow down every start
-    private void value(Node value, int indent, boolean last) {
-        if (value instanceof ScalarNode scalar) {
-            out.append(' ');
-            scalar(scalar, indent, last);
-        } else if (value instanceof MapNode map && !map.entries().isEmpty()) {
-            out.append('\n');
-            pad(indent + STEP, out);
-            map(map, indent + STEP, last);
-        } else if (value instanceof ListNode list && !list.items().isEmpty()) {
-            out.append('\n');
-            pad(indent, out);
-            list(list, indent, last);
-        } else {
-            out.append(' ');
-            empty(value);
-        }
-    }
-
-    private void list(ListNode list, int indent, boolean last) {
-        List<Node> items = list.items();
-        int end = items.size() - 1;
-        for (int i = 0; i <= end; i++) {
-            if (i > 0) {
-                pad(indent, out);
+    private void node(Node node, String field, boolean last) throws IOException {
+        if (node instanceof ScalarNode scalar) {
+            scalar(scalar, Scalars.styleOfValue(scalar, last), field);
+        } else if (node instanceof MapNode map) {
+            emitter.emit(new MappingStartEvent(null, null, true, null, null, FlowStyle.BLOCK));
+            int left = map.entries().size();
+            for (MapNode.Entry entry : map.entries()) {
+                left--;
+                scalar(entry.key(), Scalars.styleOfKey(entry.key()), field);
+                node(entry.value(), entry.key().text(), last && left == 0);
             }
-            out.append("- ");
-            item(items.get(i), indent, last && i == end);
+            emitter.emit(new MappingEndEvent(null, null));
+        } else if (node instanceof ListNode list) {
+            emitter.emit(new SequenceStartEvent(null, null, true, null, null, FlowStyle.BLOCK));
+            int left = list.items().size();
+            for (Node item : list.items()) {
+                left--;
+                node(item, field, last && left == 0);
+            }
+            emitter.emit(new SequenceEndEvent(null, null));
         }
     }
 
-    /** Writes the item after a dash: maps and lists begin on the same line. */
-    @SuppressWarnings("IfChainToSwitch") // linking a pattern switch would slow down every start
-    private void item(Node item, int indent, boolean last) {
-        if (item instanceof ScalarNode scalar) {
-            scalar(scalar, indent, last);
-        } else if (item instanceof MapNode map && !map.entries().isEmpty()) {
-            map(map, indent + STEP, last);
-        } else if (item instanceof ListNode list && !list.items().isEmpty()) {
-            list(list, indent + STEP, last);
-        } else {
-            empty(item);
+    private void scalar(ScalarNode scalar, ScalarStyle style, String field) throws IOException {
+        // The emitter would join half of a pair with the next character.
+        if (!Names.isUnicode(scalar.text())) {
+            throw new IllegalArgumentException("a string in '" + field + "' has half of a surrogate pair."
+                    + " UTF-8 cannot encode it: write the whole character or remove it.");
         }
+        emitter.emit(new ScalarEvent(null, null, NO_TAG, scalar.text(), null, null, style));
     }
 
-    private void empty(Node value) {
-        out.append(value instanceof MapNode ? "{}\n" : "[]\n");
-    }
+    /** Appends to a builder without locks or copies, and escapes invisible characters in double quotes. */
+    private static final class Output extends Writer {
+        private final StringBuilder out;
 
-    private void scalar(ScalarNode scalar, int indent, boolean last) {
-        String text = scalar.text();
-        Scalars.Form form = scalar.kind() == ScalarNode.Kind.STRING ? formOf(scalar) : Scalars.Form.PLAIN;
-        if (form == Scalars.Form.LITERAL && !(last && text.endsWith("\n\n"))) {
-            LiteralBlock.write(text, indent + STEP, out);
-            return;
+        Output(StringBuilder out) {
+            this.out = out;
         }
-        // A literal block that keeps its blank lines would end the document in more than one line feed.
-        if (form == Scalars.Form.PLAIN) {
-            out.append(text);
-        } else {
-            DoubleQuotes.write(text, out);
-        }
-        out.append('\n');
-    }
 
-    private Scalars.Form formOf(ScalarNode scalar) {
-        Scalars.Form form = Scalars.formOf(scalar.text());
-        if (form == Scalars.Form.UNWRITABLE) {
-            throw UnpairedSurrogate.in(document);
+        /**
+         * The emitter passes each non-ASCII character in double quotes by itself. Its only option is to escape all of them
+         * or none, and kubectl rejects an unescaped U+FEFF.
+         */
+        @Override
+        public void write(String text) {
+            if (text.length() == 1 && Scalars.isEscapedInQuotes(text.charAt(0))) {
+                out.append(Scalars.unicodeEscape(text.charAt(0)));
+            } else if (text.equals("\\L") || text.equals("\\P")) {
+                // SnakeYAML Engine, which is Jackson's parser, lacks these two escapes.
+                out.append(Scalars.unicodeEscape(text.equals("\\L") ? '\u2028' : '\u2029'));
+            } else {
+                out.append(text);
+            }
         }
-        return form;
-    }
 
-    static void pad(int indent, StringBuilder out) {
-        int level = indent / STEP;
-        while (level >= BLANKS.length) {
-            out.append(BLANKS[BLANKS.length - 1]);
-            level -= BLANKS.length - 1;
+        @Override
+        public void write(String text, int offset, int length) {
+            out.append(text, offset, offset + length);
         }
-        out.append(BLANKS[level]);
+
+        @Override
+        public void write(char[] text, int offset, int length) {
+            out.append(text, offset, length);
+        }
+
+        @Override
+        public void flush() {}
+
+        @Override
+        public void close() {}
     }
 }

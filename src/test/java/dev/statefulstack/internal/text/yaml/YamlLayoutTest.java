@@ -76,13 +76,6 @@ class YamlLayoutTest {
     }
 
     @Test
-    void aDocumentIsAppendedToWhatIsThere() {
-        StringBuilder out = new StringBuilder("# head\n");
-        YamlWriter.write(map("a", 1), out);
-        assertThat(out).hasToString("# head\na: 1\n");
-    }
-
-    @Test
     void otherTypesAreWrittenAsTheirText() {
         ScalarNode half = new ScalarNode(ScalarNode.Kind.FLOAT, "0.50", Position.NONE);
         assertThat(yaml(map("i", 9092, "b", true, "n", ScalarNode.nil(), "half", half, "s", "9092")))
@@ -103,14 +96,14 @@ class YamlLayoutTest {
 
     @Test
     void aTextOfSeveralLinesIsABlock() {
-        assertThat(yaml(map("data", map("start.sh", "#!/bin/sh\n\nif true; then\n\techo \"a: #b\"\nfi\n", "b", "x"))))
+        assertThat(yaml(map("data", map("start.sh", "#!/bin/sh\n\nif true; then\n  echo \"a: #b\"\nfi\n", "b", "x"))))
                 .isEqualTo("""
                         data:
                           start.sh: |
                             #!/bin/sh
 
                             if true; then
-                            \techo "a: #b"
+                              echo "a: #b"
                             fi
                           b: x
                         """);
@@ -136,7 +129,7 @@ class YamlLayoutTest {
 
     @Test
     void aBlockThatStartsInABlankTellsItsIndentation() {
-        assertThat(yaml(map("a", "  x\ny\n", "b", "\n\n x", "c", "\tx\n\n", "d", "\nx\n")))
+        assertThat(yaml(map("a", "  x\ny\n", "b", "\n\n x", "c", " x\n\n", "d", "\nx\n")))
                 .isEqualTo("""
                 a: |2
                     x
@@ -146,9 +139,9 @@ class YamlLayoutTest {
 
                    x
                 c: |2+
-                  \tx
+                   x
 
-                d: |
+                d: |2
 
                   x
                 """);
@@ -173,8 +166,11 @@ class YamlLayoutTest {
     }
 
     @Test
-    void blanksAtTheEndOfALineKeepTheBlock() {
-        assertThat(yaml(map("k", "a = b \n \t\nc\t\n"))).isEqualTo("k: |\n  a = b \n   \t\n  c\t\n");
+    void aTextWithTabsOrTrailingSpacesIsQuoted() {
+        assertThat(yaml(map("a", "a = b \nc\n", "b", "a\n\tb\n"))).isEqualTo("""
+                a: "a = b \\nc\\n"
+                b: "a\\n\\tb\\n"
+                """);
     }
 
     /** A file would end in more than one line feed, and tools that tidy files would change the text. */
@@ -205,25 +201,26 @@ class YamlLayoutTest {
         assertThat(yaml(map("a", "x\r\ny", "b", "\u0085\u2028\u2029\uFEFF\u007F\0\n", "c", "\"\\\b\f\u001B\tx")))
                 .isEqualTo("""
                         a: "x\\r\\ny"
-                        b: "\\u0085\\u2028\\u2029\\uFEFF\\u007F\\u0000\\n"
-                        c: "\\"\\\\\\b\\f\\u001B\\tx"
+                        b: "\\N\\u2028\\u2029\\uFEFF\\x7f\\0\\n"
+                        c: "\\"\\\\\\b\\f\\e\\tx"
                         """);
     }
 
     @Test
     void whatHidesInReviewIsEscapedOrKeptInABlock() {
-        assertThat(yaml(map("a", "x\u00A0y", "b", "x\u202Ey\n", "c", "x\u00A0y\n")))
+        assertThat(yaml(map("a", "x\u00A0y", "b", "x\u202Ey\n", "c", "x\u00A0y\n", "d", "é\u200B")))
                 .isEqualTo("""
-                a: "x\\u00A0y"
+                a: "x\\_y"
                 b: "x\\u202Ey\\n"
                 c: |
                   x\u00A0y
+                d: "é\\u200B"
                 """);
     }
 
     @Test
     void aKeyOfSeveralLinesIsQuoted() {
-        assertThat(yaml(map("a\nb\n", "v"))).isEqualTo("\"a\\nb\\n\": v\n");
+        assertThat(yaml(map("a\nb\n", "v"))).isEqualTo("? \"a\\nb\\n\"\n: v\n");
     }
 
     @Test
@@ -240,11 +237,9 @@ class YamlLayoutTest {
         assertThat(yaml(document)).isEqualTo("""
                 %s: 1
                 ? %s
-                :
-                  a:
+                : a:
                   - ? "%s:"
-                    :
-                    - x
+                    : - x
                 """.formatted(longest, longer, longer));
         assertThat(Readers.values())
                 .allSatisfy(reader -> assertThat(reader.read(yaml(document))).containsExactly(document));
@@ -255,7 +250,7 @@ class YamlLayoutTest {
         MapNode document = map("data", map("app.conf", list("fine", "ab\uD83D")));
         assertThatThrownBy(() -> yaml(document))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("data.app.conf[1]: the string has half of a surrogate pair, \\uD83D at index 2."
+                .hasMessage("a string in 'app.conf' has half of a surrogate pair."
                         + " UTF-8 cannot encode it: write the whole character or remove it.");
     }
 
@@ -264,8 +259,7 @@ class YamlLayoutTest {
         MapNode document = map("data", map("\uD83D\uDE00\uDE00", "v"));
         assertThatThrownBy(() -> yaml(document))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith(
-                        "data.\uD83D\uDE00\\uDE00: the key has half of a surrogate pair, \\uDE00 at index 2.");
+                .hasMessageStartingWith("a string in 'data' has half of a surrogate pair.");
     }
 
     private static String yaml(MapNode... documents) {

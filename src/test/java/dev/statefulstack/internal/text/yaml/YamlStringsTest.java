@@ -53,7 +53,9 @@ class YamlStringsTest {
     @ParameterizedTest
     @MethodSource
     void anotherTypeToAnyReaderIsQuoted(String text) {
-        assertThat(yaml(entry(text, text))).isEqualTo("\"" + text + "\": \"" + text + "\"\n");
+        String quoted = "\"" + text + "\"";
+        String key = text.isEmpty() ? "? " + quoted + "\n" : quoted;
+        assertThat(yaml(entry(text, text))).isEqualTo(key + ": " + quoted + "\n");
     }
 
     static Stream<String> anotherTypeToAnyReaderIsQuoted() {
