@@ -13,8 +13,8 @@ import dev.statefulstack.internal.analysis.kustomize.Kustomize;
 import dev.statefulstack.internal.analysis.kustomize.Rendering;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.text.files.FileNames;
-import dev.statefulstack.internal.text.files.FileText;
 import dev.statefulstack.internal.text.yaml.Source;
+import dev.statefulstack.internal.text.yaml.SourceText;
 import dev.statefulstack.internal.text.yaml.Sources;
 import dev.statefulstack.internal.text.yaml.SplitFiles;
 import dev.statefulstack.internal.text.yaml.YamlReader;
@@ -246,14 +246,14 @@ public final class Snapshot {
         if (!Files.exists(path) && folder.indexOf(':') > 0) {
             Set<String> wanted = new HashSet<>(names);
             reading(() -> new Git(Path.of(".")).read(folder, wanted::contains))
-                    .forEach((name, bytes) -> texts.put(name, FileText.of(bytes).text()));
+                    .forEach((name, bytes) -> texts.put(name, SourceText.lenient(bytes)));
             return texts;
         }
         for (String name : names) {
             Path file = path.resolve(FileNames.path(name));
             try {
                 if (Files.isRegularFile(file)) {
-                    texts.put(name, FileText.of(Files.readAllBytes(file)).text());
+                    texts.put(name, SourceText.lenient(Files.readAllBytes(file)));
                 }
             } catch (IOException e) {
                 throw new UnusableInputException(file + ": cannot be read: " + e.getMessage());

@@ -5,10 +5,10 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.text.files.FileNames;
-import dev.statefulstack.internal.text.files.FileText;
 import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.tree.Position;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -112,13 +112,9 @@ final class Baseline {
             return baseline;
         }
         try {
-            FileText read = FileText.of(Files.readAllBytes(file));
-            if (!read.fault().isEmpty()) {
-                baseline.failures.add(read.errorMessage(FileNames.text(file)));
-                return baseline;
-            }
             int number = 0;
-            for (String line : read.text().split("\\R", -1)) {
+            // Files.readString keeps a byte order mark.
+            for (String line : Files.readString(file).replace("\uFEFF", "").split("\\R", -1)) {
                 number++;
                 if (line.startsWith("#")) {
                     baseline.comments.add(line);
@@ -126,6 +122,8 @@ final class Baseline {
                     baseline.line(line.strip(), number);
                 }
             }
+        } catch (CharacterCodingException e) {
+            baseline.failures.add(FileNames.text(file) + ": the file is not UTF-8 text; save it as UTF-8");
         } catch (IOException e) {
             baseline.failures.add(FileNames.text(file) + ": " + e.getMessage());
         }

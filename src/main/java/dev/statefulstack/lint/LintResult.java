@@ -8,11 +8,11 @@ import dev.statefulstack.internal.analysis.diagram.Diagram;
 import dev.statefulstack.internal.analysis.kustomize.Rendering;
 import dev.statefulstack.internal.analysis.rules.SettingRules;
 import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.text.files.FileText;
 import dev.statefulstack.internal.text.redact.RedactedSource;
 import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.internal.text.yaml.Source;
+import dev.statefulstack.internal.text.yaml.SourceText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -234,7 +234,9 @@ public final class LintResult {
 
     private RedactedSource linesOf(String file) {
         byte[] bytes = texts.get(file);
-        return new RedactedSource(bytes == null ? "" : FileText.of(bytes).text(), redactor);
+        String text = bytes == null ? "" : SourceText.lenient(bytes);
+        // In another encoding, NUL characters would hide secrets from the redactor.
+        return new RedactedSource(text.indexOf(0) >= 0 ? "" : text, redactor);
     }
 
     private static String coloured(String text, String shade, boolean colour) {

@@ -14,8 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Rules for YAML syntax and structure. */
 final class YamlRules {
-    private static final Rule SYNTAX =
-            Rule.fatal("yaml-syntax", "kubectl rejects the whole file", "sigs.k8s.io/yaml goyaml.v2");
+    private static final Rule SYNTAX = Rule.fatal(
+            "yaml-syntax",
+            "the document was not checked, and kubectl rejects a file with invalid YAML",
+            "sigs.k8s.io/yaml goyaml.v2");
     private static final Rule ENCODING = Rule.fatal(
             "yaml-syntax",
             "kubectl rejects the whole file, or replaces each character that it cannot decode",

@@ -1,10 +1,11 @@
 package dev.statefulstack.script;
 
 import dev.statefulstack.internal.text.files.FileNames;
-import dev.statefulstack.internal.text.files.FileText;
 import dev.statefulstack.internal.text.redact.RedactedSource;
 import dev.statefulstack.internal.text.redact.Redactor;
+import dev.statefulstack.internal.text.yaml.SourceText;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -39,7 +40,6 @@ record Script(String file, String text) {
 
     /** @throws Problem if the file does not exist, or is not UTF-8 text */
     static Script read(String file) throws Problem {
-        byte[] bytes;
         try {
             Path path = FileNames.path(file);
             if (Files.isDirectory(path)) {
@@ -49,17 +49,19 @@ record Script(String file, String text) {
                 throw Problem.unreadable(file + ": there is no such file; paths are relative to "
                         + Path.of("").toAbsolutePath());
             }
-            bytes = Files.readAllBytes(path);
+            String text = SourceText.decode(Files.readAllBytes(path));
+            // The compiler would quote such lines, in which the redactor finds no secret.
+            if (text.indexOf(0) >= 0) {
+                throw new CharacterCodingException();
+            }
+            return of(file, text);
+        } catch (CharacterCodingException e) {
+            throw Problem.unreadable(file + ": the script is not UTF-8 text; save it as UTF-8");
         } catch (InvalidPathException e) {
             throw Problem.unreadable(file + ": the script cannot be read: " + e.getReason());
         } catch (IOException e) {
             throw Problem.unreadable(file + ": the script cannot be read: " + e);
         }
-        FileText read = FileText.of(bytes);
-        if (!read.fault().isEmpty()) {
-            throw Problem.unreadable(read.errorMessage(file));
-        }
-        return of(file, read.text());
     }
 
     /** The next offset that is neither whitespace nor a comment, or the text's length. */

@@ -9,6 +9,7 @@ import dev.statefulstack.check.Severity;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,6 +49,15 @@ class BaselineTest {
         assertThat(result.findings()).isEmpty();
         assertThat(result.exitCode(Severity.WARNING)).isZero();
         assertThat(result.summary()).endsWith("1 more is listed in " + baseline);
+    }
+
+    @Test
+    void aBaselineFromWindowsIsReadOrItsEncodingIsNamed() throws IOException {
+        String text = "\uFEFF" + Files.readString(baseline).replace("\n", "\r\n");
+        Files.writeString(baseline, text);
+        assertThat(lint().exitCode(Severity.WARNING)).isZero();
+        Files.writeString(baseline, text, StandardCharsets.UTF_16LE);
+        assertThat(lint().failures()).containsExactly(baseline + ": the file is not UTF-8 text; save it as UTF-8");
     }
 
     @Test

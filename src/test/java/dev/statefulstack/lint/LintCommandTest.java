@@ -8,6 +8,7 @@ import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Severity;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
@@ -199,6 +202,15 @@ class LintCommandTest {
         assertThat(serious(lint(""))).containsExactly("yaml-syntax");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-32"})
+    void aManifestInAnUnmarkedEncodingIsNeitherSkippedNorQuoted(String charset) throws IOException {
+        Files.writeString(folder.resolve("db.yaml"), "password: hunter2\n" + SERVICE, Charset.forName(charset));
+        LintResult result = lint("");
+        assertThat(serious(result)).containsExactly("yaml-syntax");
+        assertThat(result.text(false)).contains("save the file as UTF-8").doesNotContain("\\u0000");
+    }
+
     @Test
     void jsonThatOnlyNewerKubectlsReadIsAnErrorInAManifestAndIsLookedAt() throws IOException {
         write("settings.json", "{\"strict\": true,}\n");
@@ -221,7 +233,7 @@ class LintCommandTest {
         assertThat(StatefulStack.lint().text("db.yaml", copied).run().findings())
                 .filteredOn(Finding::id, "unknown-field")
                 .extracting(Finding::what)
-                .containsExactly("there is a non-breaking space, U+00A0, which only looks like a space");
+                .containsExactly("there is no field '\\u00A0 namespace' here");
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What becomes of a script: the exit code, the documents, and what is said beside them. */
 @Tag("exhaustive")
@@ -457,15 +459,20 @@ class ScriptRunnerTest {
     }
 
     @Test
-    void aScriptInAnotherEncodingIsRefused() throws IOException {
-        Path file = Files.write(folder.resolve("latin.jsh"), "// J\u00f6rg\n".getBytes(StandardCharsets.ISO_8859_1));
+    void aScriptFromPowerShellIsRead() throws IOException {
+        String script = "emit(StatefulStack.kafka(\"a\").namespace(\"p\").env(\"A\", \"J\u00f6rg\"));\r\n";
+        Path file = Files.writeString(folder.resolve("wide.jsh"), "\uFEFF" + script, StandardCharsets.UTF_16LE);
+
+        assertThat(runFile(file).out()).contains("value: J\u00f6rg\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ISO-8859-1", "UTF-16LE", "X-UTF-32LE-BOM"})
+    void aScriptInAnotherEncodingIsRefused(String charset) throws IOException {
+        Path file = Files.writeString(folder.resolve("other.jsh"), "// J\u00f6rg\n", Charset.forName(charset));
 
         assertThat(runFile(file))
-                .isEqualTo(new Outcome(
-                        2,
-                        "",
-                        file + ":1: the byte F6 is not valid UTF-8; the file is probably Latin-1 or Windows-1252;"
-                                + " save the file as UTF-8\n"));
+                .isEqualTo(new Outcome(2, "", file + ": the script is not UTF-8 text; save it as UTF-8\n"));
     }
 
     @Test

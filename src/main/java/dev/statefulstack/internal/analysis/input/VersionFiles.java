@@ -8,10 +8,10 @@ import dev.statefulstack.internal.model.manifest.Clusters;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.text.files.FileText;
 import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.internal.text.yaml.ParsedFile;
 import dev.statefulstack.internal.text.yaml.Source;
+import dev.statefulstack.internal.text.yaml.SourceText;
 import dev.statefulstack.internal.text.yaml.SplitFiles;
 import dev.statefulstack.internal.text.yaml.YamlProblem;
 import dev.statefulstack.tree.MapNode;
@@ -214,7 +214,7 @@ public final class VersionFiles {
     }
 
     private static String text(Source source) {
-        return FileText.of(source.bytes()).text() + "\n";
+        return SourceText.lenient(source.bytes()) + "\n";
     }
 
     private void add(SkippedFile skipped) {

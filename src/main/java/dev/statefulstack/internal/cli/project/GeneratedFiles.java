@@ -5,7 +5,6 @@ import dev.statefulstack.internal.model.manifest.ConfigNames;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.internal.text.files.FileNames;
-import dev.statefulstack.internal.text.files.FileText;
 import dev.statefulstack.internal.text.yaml.SplitFiles;
 import dev.statefulstack.script.Problem;
 import java.io.IOException;
@@ -107,10 +106,7 @@ public final class GeneratedFiles {
     private String index(Path folder) throws IOException {
         String text = indexes.get(folder);
         if (text == null) {
-            Path file = folder.resolve(Index.FILE);
-            text = Files.isRegularFile(file)
-                    ? FileText.of(Files.readAllBytes(file)).text()
-                    : "";
+            text = Index.text(folder);
             indexes.put(folder, text);
         }
         return text;

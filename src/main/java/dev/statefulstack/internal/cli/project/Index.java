@@ -1,17 +1,17 @@
 package dev.statefulstack.internal.cli.project;
 
-import dev.statefulstack.internal.text.files.FileNames;
-import dev.statefulstack.internal.text.files.FileText;
 import dev.statefulstack.internal.text.files.OutputFolder;
 import dev.statefulstack.internal.text.values.ShellWords;
 import dev.statefulstack.script.Problem;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -45,15 +45,7 @@ record Index(String owner, List<String> names) {
      * @throws Problem if it has another owner, or lists a file outside the folder
      */
     static Index read(OutputFolder folder, String owner) throws Problem, IOException {
-        Optional<byte[]> bytes = folder.read(FILE);
-        if (bytes.isEmpty()) {
-            return new Index(owner, List.of());
-        }
-        FileText read = FileText.of(bytes.get());
-        if (!read.fault().isEmpty()) {
-            throw Problem.wrong(read.errorMessage(FileNames.text(folder.path().resolve(FILE))));
-        }
-        String list = read.text();
+        String list = text(folder.path());
         for (String line : list.lines().toList()) {
             if (line.startsWith(OWNER)) {
                 requireSameOwner(folder, line.substring(OWNER.length()), owner);
@@ -67,6 +59,17 @@ record Index(String owner, List<String> names) {
             }
         }
         return of(owner, names);
+    }
+
+    /** Returns the text of the folder's index; empty if there is none. */
+    static String text(Path folder) throws IOException {
+        Path file = folder.resolve(FILE);
+        try {
+            // Files.readString keeps a byte order mark.
+            return Files.isRegularFile(file) ? Files.readString(file).replace("\uFEFF", "") : "";
+        } catch (CharacterCodingException e) {
+            throw new IOException(file + ": the file is not UTF-8 text; save it as UTF-8", e);
+        }
     }
 
     /** Returns the file names in the text of an index, in their order. */

@@ -2,8 +2,8 @@ package dev.statefulstack.internal.cli.project;
 
 import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.internal.text.files.FileNames;
-import dev.statefulstack.internal.text.files.FileText;
 import dev.statefulstack.internal.text.files.OutputFolder;
+import dev.statefulstack.internal.text.yaml.SourceText;
 import dev.statefulstack.script.Problem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -173,10 +173,7 @@ final class Output {
     }
 
     private Optional<String> text(String name) throws IOException {
-        return folder.read(name).map(bytes -> {
-            FileText read = FileText.of(bytes);
-            return read.fault().isEmpty() ? read.text() : new String(bytes, StandardCharsets.UTF_8);
-        });
+        return folder.read(name).map(SourceText::lenient);
     }
 
     /** Custom objects have only the heading, and the output of {@code print} has only the label. */

@@ -6,7 +6,6 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.internal.model.resources.ModelSchema;
 import dev.statefulstack.internal.model.resources.ModelSchema.Shape;
-import dev.statefulstack.internal.text.yaml.Lookalike;
 import dev.statefulstack.tree.ListNode;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
@@ -15,10 +14,12 @@ import dev.statefulstack.tree.ScalarNode.Kind;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that every field exists in the API schema and has the right type. */
@@ -159,7 +160,6 @@ public final class FieldTypes {
             ModelSchema field = fields.get(name);
             if (field == null) {
                 String near = Nearest.to(name, new TreeSet<>(fields.keySet()));
-                String invisible = Lookalike.in(name);
                 String fix = near.isEmpty()
                         ? "remove it, or move it to the right parent field"
                         : "did you mean " + near + "?";
@@ -167,14 +167,21 @@ public final class FieldTypes {
                         UNKNOWN,
                         entry.key(),
                         path,
-                        invisible.isEmpty() ? "there is no field '" + name + "' here" : invisible,
-                        invisible.isEmpty() ? fix : Lookalike.FIX,
+                        "there is no field '" + ascii(name) + "' here",
+                        fix,
                         "another field",
                         null);
             } else if (!top || !name.equals("status")) {
                 value(path.isEmpty() ? name : path + "." + name, entry.value(), field);
             }
         }
+    }
+
+    /** Escapes what no field's name has, so that a pasted non-breaking space shows. */
+    private static String ascii(String name) {
+        return name.chars()
+                .mapToObj(c -> c < 0x80 ? Character.toString(c) : String.format(Locale.ROOT, "\\u%04X", c))
+                .collect(Collectors.joining());
     }
 
     private void value(String path, Node value, ModelSchema schema) {

@@ -46,6 +46,26 @@ record Chunk(String file, String text, int line, int column) {
         return contentStart(0) == text.length();
     }
 
+    /** Returns the text for SnakeYAML, which lacks two things that JSON has: tabs between values, and {@code \\/}. */
+    String yaml() {
+        if (!isJson() || (text.indexOf('\t') < 0 && !text.contains("\\/"))) {
+            return text;
+        }
+        StringBuilder out = new StringBuilder(text.length());
+        boolean quoted = false;
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c == '\\' && quoted && i + 1 < text.length()) {
+                char escaped = text.charAt(++i);
+                out.append(escaped == '/' ? "" : "\\").append(escaped);
+            } else {
+                quoted ^= c == '"';
+                out.append(c == '\t' && !quoted ? ' ' : c);
+            }
+        }
+        return out.toString();
+    }
+
     /** The template that Helm names in the comments before the content; empty without one. */
     String template() {
         String comments = text.substring(0, contentStart(0));

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -62,12 +63,12 @@ final class Composer {
     }
 
     /** @param strings one instance of each string that the file has had so far; its new strings are added */
-    Composer(Chunk chunk, String text, Limits limits, List<YamlProblem> problems, Map<String, String> strings) {
+    Composer(Chunk chunk, Limits limits, List<YamlProblem> problems, Map<String, String> strings) {
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(Integer.MAX_VALUE);
         this.chunk = chunk;
         this.limits = limits;
-        this.parser = new ParserImpl(new InMemoryReader(text), options);
+        this.parser = new ParserImpl(new InMemoryReader(chunk.yaml()), options);
         this.problems = problems;
         this.strings = strings;
     }
@@ -213,7 +214,7 @@ final class Composer {
     }
 
     private ScalarNode scalar(ScalarEvent event, Position position) throws ParseFailure {
-        String text = strings.computeIfAbsent(event.getValue(), Leniency::read);
+        String text = strings.computeIfAbsent(event.getValue(), Function.identity());
         if (hasTabAsIndentation(event)) {
             throw failure(
                     YamlProblem.Kind.SYNTAX,

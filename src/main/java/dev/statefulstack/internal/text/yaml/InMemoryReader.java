@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.text.yaml;
 
 import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.reader.ReaderException;
 import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.scanner.Constant;
 
@@ -18,11 +19,15 @@ final class InMemoryReader extends StreamReader {
     private int column;
     private int documentStart;
 
+    /** @throws ReaderException for a character that YAML forbids, with its index in the text */
     InMemoryReader(String text) {
         super("");
         codePoints = new int[text.codePointCount(0, text.length())];
         for (int i = 0, index = 0; i < codePoints.length; i++) {
             codePoints[i] = text.codePointAt(index);
+            if (!isPrintable(codePoints[i])) {
+                throw new ReaderException("", index, codePoints[i], "special characters are not allowed");
+            }
             index += Character.charCount(codePoints[i]);
         }
     }

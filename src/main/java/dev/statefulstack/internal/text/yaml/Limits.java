@@ -29,11 +29,6 @@ final class Limits {
         return nodes;
     }
 
-    /** Resets the node count before the same text is parsed again. */
-    void readAgain(int before) {
-        nodes = before;
-    }
-
     void add(Position position) throws Composer.ParseFailure {
         if (nodes >= NODES) {
             throw failure(position, "the file holds more than " + NODES + " values", "split the file");

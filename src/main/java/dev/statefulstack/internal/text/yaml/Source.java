@@ -1,7 +1,6 @@
 package dev.statefulstack.internal.text.yaml;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.text.files.FileText;
 import java.util.regex.Pattern;
 
 /**
@@ -21,7 +20,8 @@ public record Source(String name, byte[] bytes, boolean explicit) {
 
     /** Whether it was named explicitly or looks like a manifest. Other files in a folder may not be YAML at all. */
     public boolean isMeantAsManifest() {
-        String text = explicit ? "" : FileText.of(bytes).text();
-        return text.isEmpty() || (KIND.matcher(text).find() && !text.contains(SCHEMA));
+        String text = explicit ? "" : SourceText.lenient(bytes);
+        // NUL is a sign of compression or of another encoding, which would hide a manifest.
+        return text.isEmpty() || text.indexOf(0) >= 0 || (KIND.matcher(text).find() && !text.contains(SCHEMA));
     }
 }

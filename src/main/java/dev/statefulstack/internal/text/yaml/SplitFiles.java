@@ -1,8 +1,6 @@
 package dev.statefulstack.internal.text.yaml;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.text.files.FileText;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** The two files of a stack in the layout {@code split}. Neither works alone, so whoever reads one reads both. */
@@ -20,9 +18,7 @@ public final class SplitFiles {
 
     /** Returns the name that a generated file's other half has, if it exists; null for any other file. */
     public static @Nullable String otherHalf(Source file) {
-        // Enough for the heading in UTF-16.
-        byte[] start = Arrays.copyOf(file.bytes(), Math.min(file.bytes().length, 4 * HEADING.length()));
-        return FileText.of(start).text().startsWith(HEADING) ? otherHalf(file.name()) : null;
+        return SourceText.lenient(file.bytes()).startsWith(HEADING) ? otherHalf(file.name()) : null;
     }
 
     /** Returns {@code db.programs.yaml} for {@code db.yaml}, and the reverse; null for another extension. */

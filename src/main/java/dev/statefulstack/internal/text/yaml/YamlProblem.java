@@ -12,7 +12,7 @@ import dev.statefulstack.tree.Position;
 @Internal
 public record YamlProblem(Kind kind, Position position, String what, String fix) {
     public enum Kind {
-        /** Invalid YAML, or YAML that Kubernetes' parser rejects. The document is skipped. */
+        /** YAML that SnakeYAML or Kubernetes' parser rejects. The document is skipped. */
         SYNTAX,
         /** The bytes cannot be decoded reliably. The file is skipped. */
         ENCODING,

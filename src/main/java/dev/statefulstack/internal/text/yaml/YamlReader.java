@@ -1,21 +1,24 @@
 package dev.statefulstack.internal.text.yaml;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.text.files.FileText;
 import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import dev.statefulstack.tree.Position;
 import dev.statefulstack.tree.ScalarNode;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.reader.ReaderException;
 
 /**
  * Parses YAML and JSON as kubectl and Helm do: documents are split at lines that begin with {@code ---}, types follow
@@ -28,10 +31,13 @@ import org.yaml.snakeyaml.error.YAMLException;
 public final class YamlReader {
     private static final String SEPARATOR = "---";
 
-    /** At most this many tabs are repaired, in documents of at most {@link #WITH_TABS} characters: each costs another parse. */
-    private static final int TABS = 50;
+    private static final String FIX =
+            "fix this line or the one above: use spaces instead of tabs and non-breaking spaces,"
+                    + " and quote a string with special characters";
 
-    private static final int WITH_TABS = 200_000;
+    /** The end of a SnakeYAML message that quotes the input, which may be part of a password. Names of tokens stay. */
+    private static final Pattern QUOTE =
+            Pattern.compile("(?s)(?:, but found(?! '<[a-z ]+>')|(?<=escape character|character found|tag handle) ).*");
 
     /** The opening delimiters of Helm and Jinja templates. */
     private static final Pattern TEMPLATE = Pattern.compile("\\{[{%]");
@@ -46,9 +52,6 @@ public final class YamlReader {
     private final Map<String, String> strings = new HashMap<>();
 
     private int chunks;
-
-    /** Characters that were read again because of tabs. */
-    private int reread;
 
     private boolean template;
 
@@ -67,17 +70,18 @@ public final class YamlReader {
         if (bytes.length > Limits.BYTES) {
             return tooLarge(file);
         }
-        FileText read = FileText.of(bytes);
-        YamlReader reader = new YamlReader(file, read.text());
-        if (read.fault().isEmpty()) {
-            return reader.read();
+        try {
+            return new YamlReader(file, SourceText.decode(bytes)).read();
+        } catch (IOException e) {
+            String text = SourceText.lenient(bytes);
+            return new ParsedFile(
+                    List.of(),
+                    List.of(new YamlProblem(
+                            YamlProblem.Kind.ENCODING,
+                            new Chunk(file, text, 1).positionOf(Math.max(0, text.indexOf('\uFFFD'))),
+                            "the file is not UTF-8 text",
+                            "save it as UTF-8")));
         }
-        reader.problems.add(new YamlProblem(
-                YamlProblem.Kind.ENCODING,
-                new Chunk(file, read.text(), 1).positionOf(read.validLength()),
-                read.fault(),
-                read.fix()));
-        return reader.result();
     }
 
     /**
@@ -251,10 +255,6 @@ public final class YamlReader {
 
     /** Adds the document, or returns why it cannot be parsed. */
     private @Nullable YamlProblem compose(Chunk chunk, List<YamlProblem> found) {
-        YamlProblem control = SyntaxErrors.controlCharacter(chunk);
-        if (control != null) {
-            return control;
-        }
         if (chunk.isDirective()) {
             return new YamlProblem(
                     YamlProblem.Kind.SYNTAX,
@@ -262,29 +262,28 @@ public final class YamlReader {
                     "kubectl treats everything before --- as a separate document, and this is only a directive",
                     "remove the line");
         }
-        String content = chunk.isJson() ? Leniency.json(chunk.text()) : chunk.text();
         try {
-            Node root = compose(chunk, content, found);
+            Node root = new Composer(chunk, limits, found, strings).compose();
             if (root instanceof MapNode map) {
                 documents.add(new YamlDocument(map, chunk.template()));
             } else if (root != null && !isNull(root)) {
-                YamlProblem accident =
-                        SyntaxErrors.accident(chunk, root.position().line() - chunk.line());
-                return accident != null
-                        ? accident
-                        : new YamlProblem(
-                                YamlProblem.Kind.NO_MAP,
-                                root.position(),
-                                root instanceof ScalarNode
-                                        ? "the document is a single value"
-                                        : "the document is a list",
-                                "write one manifest in each document, with --- between them; 'kind: List' holds several");
+                return new YamlProblem(
+                        YamlProblem.Kind.NO_MAP,
+                        root.position(),
+                        root instanceof ScalarNode ? "the document is a single value" : "the document is a list",
+                        "write one manifest in each document, with --- between them; 'kind: List' holds several");
             }
             return null;
         } catch (Composer.ParseFailure e) {
             return e.problem();
         } catch (MarkedYAMLException e) {
-            return SyntaxErrors.of(chunk, e);
+            return syntaxError(chunk, e);
+        } catch (ReaderException e) {
+            return new YamlProblem(
+                    YamlProblem.Kind.SYNTAX,
+                    chunk.positionOf(e.getPosition()),
+                    String.format(Locale.ROOT, "there is a control character, U+%04X", e.getCodePoint()),
+                    "save the file as UTF-8, and remove the character or escape it in double quotes");
         } catch (NumberFormatException e) {
             // SnakeYAML parses the digits of an escape without validating them: "\x".
             return new YamlProblem(
@@ -293,37 +292,23 @@ public final class YamlReader {
                     "an escape in double quotes lacks its digits",
                     "write \\xNN, \\uNNNN or \\UNNNNNNNN, or double the backslash");
         } catch (YAMLException e) {
-            return new YamlProblem(
-                    YamlProblem.Kind.SYNTAX,
-                    chunk.position(0, 0),
-                    String.valueOf(e.getMessage()),
-                    SyntaxErrors.GENERIC_FIX);
+            return new YamlProblem(YamlProblem.Kind.SYNTAX, chunk.position(0, 0), String.valueOf(e.getMessage()), FIX);
         }
     }
 
-    /** Kubernetes' parser accepts some input that SnakeYAML rejects, such as tabs between tokens. */
-    private @Nullable Node compose(Chunk chunk, String content, List<YamlProblem> found) throws Composer.ParseFailure {
-        StringBuilder text = new StringBuilder(content);
-        int known = found.size();
-        int nodes = limits.nodes();
-        for (int tabs = 0; ; tabs++) {
-            try {
-                return new Composer(chunk, text.toString(), limits, found, strings).compose();
-            } catch (MarkedYAMLException e) {
-                int at = e.getProblemMark() == null
-                                || tabs == TABS
-                                || text.length() > WITH_TABS
-                                || reread > TABS * WITH_TABS
-                        ? -1
-                        : text.offsetByCodePoints(0, e.getProblemMark().getIndex());
-                if (!Leniency.repair(text, at)) {
-                    throw e;
-                }
-                found.subList(known, found.size()).clear();
-                limits.readAgain(nodes);
-                reread += text.length();
-            }
+    /** Returns the parser's error at its position, with the line where the broken construct begins. */
+    private static YamlProblem syntaxError(Chunk chunk, MarkedYAMLException e) {
+        String what = QUOTE.matcher(String.valueOf(e.getProblem()).strip()).replaceFirst("");
+        Mark start = e.getContextMark();
+        if (start != null && e.getContext() != null) {
+            what = e.getContext().strip() + " in line " + (chunk.line() + start.getLine()) + ": " + what;
         }
+        Mark at = e.getProblemMark();
+        return new YamlProblem(
+                YamlProblem.Kind.SYNTAX,
+                at == null ? chunk.position(0, 0) : chunk.position(at.getLine(), at.getColumn()),
+                what,
+                FIX);
     }
 
     private static boolean isNull(Node node) {

@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,34 +68,9 @@ class SourcesTest {
         assertThat(documents.get(89_999).root().position()).isEqualTo(new Position("x.yaml", 1, 89_999 * 8 + 1));
     }
 
-    /** A text is read again for each tab, and its values count once. */
     @Test
-    @Tag("exhaustive")
-    void tabsDoNotMakeALargeTextLarger() {
-        assertThat(documents("a: [" + "1,".repeat(60_000) + "1]\n" + tabs(40))).hasSize(1);
-    }
-
-    private static String tabs(int lines) {
-        StringBuilder text = new StringBuilder();
-        for (int i = 0; i < lines; i++) {
-            text.append('k').append(i).append(":\t1\n");
-        }
-        return text.toString();
-    }
-
-    @Test
-    void utf16WithAMarkIsRead() {
-        for (String mark : List.of("UTF-16LE", "UTF-16BE")) {
-            byte[] bytes = "\uFEFFa: ü\n".getBytes(java.nio.charset.Charset.forName(mark));
-            assertThat(Nodes.text(documents(bytes).getFirst().root(), "a"))
-                    .as(mark)
-                    .isEqualTo("ü");
-        }
-    }
-
-    @Test
-    void tabsBetweenThePartsOfALineAreSpacesAndThoseInTextsStay() {
-        List<YamlDocument> documents = documents("a:\t\n  b:\t'x\ty'\t# c\n  c: {d: 1}\t\ns: |\n  e:\tf\n");
+    void tabsInStringsStay() {
+        List<YamlDocument> documents = documents("a:\n  b: 'x\ty'\ns: |\n  e:\tf\n");
         assertThat(Nodes.text(documents.getFirst().root(), "a", "b")).isEqualTo("x\ty");
         assertThat(Nodes.text(documents.getFirst().root(), "s")).isEqualTo("e:\tf\n");
         assertThat(YamlReader.read("x.yaml", "a:\n\tb: 1\n").problems()).hasSize(1);

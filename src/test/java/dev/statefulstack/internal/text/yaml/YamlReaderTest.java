@@ -8,11 +8,13 @@ import dev.statefulstack.tree.Node;
 import dev.statefulstack.tree.Position;
 import dev.statefulstack.tree.ScalarNode;
 import dev.statefulstack.tree.ScalarNode.Kind;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class YamlReaderTest {
     /** Each pair as {@code kubectl annotate --local -o json} 1.32 gave it. */
@@ -269,12 +271,9 @@ class YamlReaderTest {
 
     @Test
     void whatIsWrongHasAPlaceAndAFix() {
-        assertThat(problem("a:\n\tb: 1\n"))
-                .isEqualTo("f.yaml:2:1: there is a tab where only spaces are allowed; indent with spaces");
+        assertThat(problem("a:\n\tb: 1\n")).startsWith("f.yaml:2:1: ").contains("(TAB)", "use spaces instead of tabs");
         assertThat(problem("a: b: c\n"))
-                .isEqualTo("f.yaml:1:5: there is a ': ' in an unquoted string, or the line has the wrong"
-                        + " indentation;"
-                        + " quote the string, or align the line with its neighbours");
+                .startsWith("f.yaml:1:5: mapping values are not allowed here; fix this line or the one above");
         assertThat(problem("a: x\0y\n")).startsWith("f.yaml:1:5: there is a control character, U+0000;");
         assertThat(problem("a: .inf\n")).startsWith("f.yaml:1:4: '.inf' is a number that JSON cannot represent");
         assertThat(problem("? [a]\n: b\n")).isEqualTo("f.yaml:1:3: a key is a map or a list; quote the key");
@@ -295,7 +294,30 @@ class YamlReaderTest {
         assertThat(read.documents()).isEmpty();
         assertThat(read.problems())
                 .extracting(YamlProblem::toString)
-                .containsExactly("f.yaml:2:5: the byte C3 is not valid UTF-8; save the file as UTF-8");
+                .containsExactly("f.yaml:2:5: the file is not UTF-8 text; save it as UTF-8");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void aByteOrderMarkSelectsTheEncoding(String charset) {
+        String text = "a: ü\r\n---\r\nb: \uD83D\uDE00\r\n";
+        assertThat(YamlReader.read("f.yaml", ("\uFEFF" + text).getBytes(Charset.forName(charset))))
+                .isEqualTo(read(text));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+                    "a\\Uqzjqzjqz" ; while scanning a double-quoted scalar in line 3: expected escape sequence of 8 hexadecimal numbers
+                    "a\\qzj"       ; while scanning a double-quoted scalar in line 3: found unknown escape character
+                    !qzj!a b       ; while parsing a node in line 3: found undefined tag handle
+                    |qzj           ; while scanning a block scalar in line 3: expected chomping or indentation indicators
+                    *.qzj          ; while scanning an alias in line 3: unexpected character found
+                    "a" qzj        ; while parsing a block mapping in line 3: expected <block end>, but found '<scalar>'
+                    """)
+    void aSyntaxErrorQuotesNoValue(String value, String what) {
+        assertThat(read("a: 1\n---\nk: " + value + "\n").problems())
+                .extracting(YamlProblem::what)
+                .containsExactly(what);
     }
 
     private static Position at(int line, int column) {
