@@ -89,11 +89,7 @@ final class RabbitMqValidator extends ChecksBase {
         if (!json.get().strip().startsWith("{")) {
             add(LINE, json, "the definitions are not JSON", "pass the JSON itself, not a file name");
         } else if (!scan.problem().isEmpty()) {
-            add(
-                    LINE,
-                    json,
-                    "the definitions are not JSON: " + scan.problem(),
-                    scan.fix() + ": RabbitMQ reads strict JSON");
+            add(LINE, json, "the definitions are not JSON: " + scan.problem(), scan.fix());
         } else if (scan.keys().contains("password") || scan.keys().contains("password_hash")) {
             add(
                     LINE,

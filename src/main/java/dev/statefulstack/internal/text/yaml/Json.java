@@ -1,19 +1,40 @@
 package dev.statefulstack.internal.text.yaml;
 
 import dev.statefulstack.annotation.Internal;
+import java.io.StringWriter;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.PrettyPrinter;
+import tools.jackson.core.SerializableString;
+import tools.jackson.core.io.CharacterEscapes;
+import tools.jackson.core.io.SerializedString;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.core.util.Separators;
 
-/** Writes maps, lists, strings, numbers, booleans and null as JSON. */
+/**
+ * Writes maps, lists, strings, numbers, booleans and null as JSON, with Jackson's streaming API. Databind would add half a second
+ * to every start.
+ *
+ * <p>The layout and the escapes are frozen: JSON files are in ConfigMaps, whose hashes restart pods.
+ */
 @Internal
 public final class Json {
-    private final StringBuilder out = new StringBuilder();
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .characterEscapes(new Escapes())
+            .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE)
+            .build();
 
     private Json() {}
 
-    /** An object with these keys and values, in their order. */
+    /** Returns an object with these keys and values, in their order. */
     public static Map<String, @Nullable Object> object(@Nullable Object... keysAndValues) {
         Map<String, @Nullable Object> object = new LinkedHashMap<>();
         for (int i = 0; i < keysAndValues.length; i += 2) {
@@ -22,72 +43,68 @@ public final class Json {
         return object;
     }
 
-    /** The value, indented by two spaces per level, with a final line break. */
+    /** Returns the value, indented by two spaces per level, with a final line break. */
     public static String write(Object value) {
-        Json json = new Json();
-        json.value(value, 0);
-        return json.out.append('\n').toString();
+        StringWriter text = new StringWriter();
+        try (JsonGenerator json = FACTORY.createGenerator(new Layout(), text)) {
+            write(value, json);
+        }
+        return text + "\n";
     }
 
-    private void value(@Nullable Object value, int indent) {
+    private static void write(@Nullable Object value, JsonGenerator json) {
         if (value instanceof Map<?, ?> map) {
-            out.append('{');
-            String comma = "";
+            json.writeStartObject();
             for (Map.Entry<?, ?> entry : map.entrySet()) {
-                out.append(comma);
-                line(indent + 1);
-                text(String.valueOf(entry.getKey()));
-                out.append(": ");
-                value(entry.getValue(), indent + 1);
-                comma = ",";
+                write(entry.getValue(), json.writeName(String.valueOf(entry.getKey())));
             }
-            close('}', map.isEmpty(), indent);
+            json.writeEndObject();
         } else if (value instanceof List<?> list) {
-            out.append('[');
-            String comma = "";
+            json.writeStartArray();
             for (Object item : list) {
-                out.append(comma);
-                line(indent + 1);
-                value(item, indent + 1);
-                comma = ",";
+                write(item, json);
             }
-            close(']', list.isEmpty(), indent);
+            json.writeEndArray();
         } else if (value == null || value instanceof Number || value instanceof Boolean) {
-            out.append(value);
+            json.writeRawValue(String.valueOf(value));
         } else {
-            text(String.valueOf(value));
+            json.writeString(value.toString());
         }
     }
 
-    private void close(char bracket, boolean empty, int indent) {
-        if (!empty) {
-            line(indent);
+    private static final class Layout extends ObjectWriteContext.Base {
+        @Override
+        public PrettyPrinter getPrettyPrinter() {
+            DefaultIndenter lines = new DefaultIndenter("  ", "\n");
+            return new DefaultPrettyPrinter(Separators.createDefaultInstance()
+                            .withObjectNameValueSpacing(Separators.Spacing.AFTER)
+                            .withObjectEmptySeparator("")
+                            .withArrayEmptySeparator(""))
+                    .withObjectIndenter(lines)
+                    .withArrayIndenter(lines);
         }
-        out.append(bracket);
     }
 
-    private void line(int indent) {
-        out.append('\n').append("  ".repeat(indent));
-    }
+    /** Also writes backspace, form feed, delete, Unicode's line breaks and surrogates by their code. */
+    private static final class Escapes extends CharacterEscapes {
+        private final int[] ascii = standardAsciiEscapesForJSON();
 
-    private void text(String text) {
-        out.append('"');
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            switch (c) {
-                case '"', '\\' -> out.append('\\').append(c);
-                case '\n' -> out.append("\\n");
-                case '\r' -> out.append("\\r");
-                case '\t' -> out.append("\\t");
-                default -> {
-                    if (c < ' ' || c == 0x7F || c == 0x2028 || c == 0x2029 || Character.isSurrogate(c)) {
-                        out.append("\\u").append(Integer.toHexString(0x10000 + c), 1, 5);
-                    } else {
-                        out.append(c);
-                    }
-                }
-            }
+        Escapes() {
+            ascii['\b'] = ESCAPE_STANDARD;
+            ascii['\f'] = ESCAPE_STANDARD;
+            ascii[0x7F] = ESCAPE_STANDARD;
         }
-        out.append('"');
+
+        @Override
+        public int[] getEscapeCodesForAscii() {
+            return ascii;
+        }
+
+        @Override
+        public @Nullable SerializableString getEscapeSequence(int c) {
+            return c == 0x2028 || c == 0x2029 || Character.isSurrogate((char) c)
+                    ? new SerializedString("\\u" + HexFormat.of().toHexDigits((char) c))
+                    : null;
+        }
     }
 }

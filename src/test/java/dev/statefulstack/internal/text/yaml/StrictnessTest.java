@@ -70,21 +70,23 @@ class StrictnessTest {
             Map.entry("k: |\n  <<<<<<< HEAD\n  ```\n", "<<<<<<< HEAD\n```\n"),
             Map.entry("k: a\u00A0b\n", "a\u00A0b"));
 
+    private static final String STRICT =
+            "; write strict JSON, with double quotes around keys and strings, and without comments or trailing commas";
+    private static final String NO_KEY = "was expecting double-quote to start property name" + STRICT;
+    private static final String NO_VALUE =
+            "expected a valid value (JSON String, Number, Array, Object or token 'null', 'true' or 'false')" + STRICT;
+
     /** What kubectl reads as JSON up to version 1.32, and as YAML since. */
     private static final Map<String, String> LOOSE = Map.ofEntries(
-            Map.entry("{\"k\": \"v\",\n}\n", "2:1: there is a comma before this }; remove the comma"),
-            Map.entry("{\"l\": [1,], \"k\": \"v\"}\n", "1:10: there is a comma before this ]; remove the comma"),
-            Map.entry("{\n  # why\n  \"k\": \"v\"}\n", "2:3: JSON has no comments; remove the comment"),
-            Map.entry("{k: \"v\"}\n", "1:2: a key has no double quotes; write \"key\": value"),
-            Map.entry(
-                    "{\"k\": 'v'}\n",
-                    "1:7: this is not a JSON value; write a string in double quotes, or a number without leading zeros"),
+            Map.entry("{\"k\": \"v\",\n}\n", "2:1: unexpected character ('}'): " + NO_KEY),
+            Map.entry("{\"l\": [1,], \"k\": \"v\"}\n", "1:10: unexpected character (']'): " + NO_VALUE),
+            Map.entry("{\n  # why\n  \"k\": \"v\"}\n", "2:3: unexpected character ('#'): " + NO_KEY),
+            Map.entry("{k: \"v\"}\n", "1:2: unexpected character ('k'): " + NO_KEY),
+            Map.entry("{\"k\": 'v'}\n", "1:7: unexpected character ('''): " + NO_VALUE),
             Map.entry(
                     "{\"k\": \"v\", \"l\": 0644}\n",
-                    "1:17: this is not a JSON value; write a string in double quotes, or a number without leading zeros"),
-            Map.entry(
-                    "{\"k\": \"v\", \"l\": \"\\x41\"}\n",
-                    "1:18: this is not a valid JSON escape; double the backslash"),
+                    "1:18: invalid numeric value: Leading zeroes not allowed" + STRICT),
+            Map.entry("{\"k\": \"v\", \"l\": \"\\x41\"}\n", "1:19: unrecognized character escape 'x'" + STRICT),
             Map.entry("{\"k\": \"v\"}\n---\nl: 1\n", "2:1: --- follows JSON; put each document in a separate file"));
 
     private static List<Map.Entry<String, String>> refused() {
@@ -146,10 +148,10 @@ class StrictnessTest {
     void jsonThatNoKubectlReadsIsRefusedOnceForWhatIsWrongWithItAsJson() {
         assertThat(YamlReader.read("f", "{\n  // why\n  \"k\": \"v\"\n}\n").problems())
                 .extracting(YamlProblem::toString)
-                .containsExactly("f:2:3: JSON has no comments; remove the comment");
+                .containsExactly("f:2:3: unexpected character ('/'): maybe a (non-standard) comment?" + STRICT);
         assertThat(YamlReader.read("f", "{\"k\": [1\n").problems())
                 .extracting(YamlProblem::toString)
-                .containsExactly("f:2:1: the JSON ends before the last ]; add what is missing");
+                .containsExactly("f:2:1: unexpected end-of-input: expected close marker for Array" + STRICT);
     }
 
     /** Only at the beginning of a file does a brace stand for JSON. */
