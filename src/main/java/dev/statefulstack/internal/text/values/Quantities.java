@@ -1,9 +1,11 @@
 package dev.statefulstack.internal.text.values;
 
 import dev.statefulstack.annotation.Internal;
+import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Parses and compares Kubernetes quantities, such as {@code 2Gi}, {@code 500m} and {@code 1.5}. */
@@ -12,33 +14,24 @@ public final class Quantities {
     private static final long MIB = 1L << 20;
     private static final BigDecimal KIB = BigDecimal.valueOf(1L << 10);
 
+    /**
+     * What the API server accepts, with an exponent small enough to compute with. fabric8 also takes {@code 1K5} and
+     * {@code 1e999999999}. Source: k8s.io/apimachinery pkg/api/resource/quantity.go.
+     */
+    private static final Pattern GRAMMAR =
+            Pattern.compile("[+-]?(?:\\d++\\.?\\d*+|\\.\\d++)(?:[numkMGTPE]|[KMGTPE]i|[eE][-+\\d]?\\d{1,3})?");
+
     private Quantities() {}
 
     /** Returns the amount in bytes or cores, or null if the text is not a valid quantity. */
     public static @Nullable BigDecimal parse(String text) {
-        int end = 0;
-        while (end < text.length() && "+-.0123456789".indexOf(text.charAt(end)) >= 0) {
-            end++;
-        }
-        try {
-            BigDecimal unit = unit(text.substring(end));
-            return unit == null ? null : new BigDecimal(text.substring(0, end)).multiply(unit);
-        } catch (NumberFormatException e) {
+        if (!GRAMMAR.matcher(text).matches()) {
             return null;
         }
-    }
-
-    private static @Nullable BigDecimal unit(String suffix) {
-        int thousands = suffix.length() == 1 ? "num kMGTPE".indexOf(suffix.charAt(0)) - 3 : 0;
-        if (suffix.isEmpty() || thousands > 0 || (thousands < 0 && thousands > -4)) {
-            return BigDecimal.ONE.scaleByPowerOfTen(3 * thousands);
-        }
-        int binary = suffix.length() == 2 && suffix.charAt(1) == 'i' ? "KMGTPE".indexOf(suffix.charAt(0)) + 1 : 0;
-        if (binary > 0) {
-            return KIB.pow(binary);
-        }
-        boolean exponent = suffix.length() > 1 && suffix.length() < 6 && "eE".indexOf(suffix.charAt(0)) >= 0;
-        return exponent ? BigDecimal.ONE.scaleByPowerOfTen(Integer.parseInt(suffix.substring(1))) : null;
+        // fabric8 rounds a unit to 16 digits, and only Ei has more.
+        return text.endsWith("Ei")
+                ? new Quantity(text.replace("Ei", "Pi")).getNumericalAmount().multiply(KIB)
+                : new Quantity(text).getNumericalAmount();
     }
 
     /** Returns the first if it is the larger amount, and otherwise the second. */

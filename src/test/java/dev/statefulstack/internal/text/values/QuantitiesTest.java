@@ -2,47 +2,38 @@ package dev.statefulstack.internal.text.values;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
-import java.math.MathContext;
-import java.util.List;
-import java.util.Objects;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class QuantitiesTest {
-    private static final List<String> UNITS = List.of(
-            "", "n", "u", "m", "k", "M", "G", "T", "P", "E", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei", "e3", "E3", "e-3",
-            "e+3");
-
-    /** fabric8 reads them too, and takes 5 ms more of a cold start. It rounds to 16 digits, which Kubernetes does not. */
-    @Property
-    void amountsMatchFabric8(@ForAll("amounts") String text) {
-        BigDecimal expected = Quantity.parse(text).getNumericalAmount();
-        BigDecimal amount = Objects.requireNonNull(Quantities.parse(text), text);
-        assertThat(amount.round(MathContext.DECIMAL32))
-                .as(text)
-                .isEqualByComparingTo(expected.round(MathContext.DECIMAL32));
-    }
-
-    @Provide
-    Arbitrary<String> amounts() {
-        Arbitrary<String> sign = Arbitraries.of("", "-");
-        Arbitrary<String> number = Arbitraries.oneOf(
-                Arbitraries.integers().between(0, 1_000_000).map(String::valueOf),
-                Arbitraries.bigDecimals()
-                        .between(BigDecimal.ZERO, BigDecimal.valueOf(5000))
-                        .ofScale(3)
-                        .map(BigDecimal::toPlainString));
-        return Combinators.combine(sign, number, Arbitraries.of(UNITS))
-                .as((minus, amount, unit) -> minus + amount + unit);
+    @ParameterizedTest
+    @CsvSource({
+        "1n, 1e-9",
+        "1u, 1e-6",
+        "500m, 0.5",
+        "-1.5, -1.5",
+        "+.5k, 500",
+        "1.M, 1e6",
+        "1G, 1e9",
+        "1T, 1e12",
+        "1P, 1e15",
+        "1E, 1e18",
+        "1.5Ki, 1536",
+        "1Mi, 1048576",
+        "1Gi, 1073741824",
+        "1Ti, 1099511627776",
+        "1Pi, 1125899906842624",
+        "1Ei, 1152921504606846976",
+        "1e3, 1000",
+        "1E+3, 1000",
+        "1e-3, 0.001",
+        "1e9999, 1e9999",
+        "9223372036854775807, 9223372036854775807"
+    })
+    void amountsAreExact(String text, BigDecimal amount) {
+        assertThat(Quantities.parse(text)).isEqualByComparingTo(amount);
     }
 
     @ParameterizedTest
@@ -75,6 +66,13 @@ class QuantitiesTest {
                 "1ex",
                 "1e999999999",
                 "1Gii",
+                "1e-999999999",
+                "1K5",
+                "1m3",
+                "1i3",
+                "1e1.5",
+                "\u0663Gi",
+                "1e\u0663",
                 "1 "
             })
     void whatIsNoAmountIsNone(String text) {
