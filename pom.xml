@@ -46,6 +46,8 @@
     <jackson.version>3.3.1</jackson.version>
     <jackson-annotations.version>2.23</jackson-annotations.version>
     <picocli.version>4.7.7</picocli.version>
+    <zt-exec.version>1.13.0</zt-exec.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <diffutils.version>4.18</diffutils.version>
     <!-- What goals are compiled against; Maven brings its own when it runs them. -->
@@ -72,8 +74,6 @@
     <!-- Only those profiles build the Maven projects of examples and src/it. -->
     <projects.skip>true</projects.skip>
     <jmh.version>1.37</jmh.version>
-    <!-- The files that the library reads, as a class. -->
-    <made.sources>${project.build.directory}/generated-sources/texts</made.sources>
     <made.resources>${project.build.directory}/generated-resources</made.resources>
     <!-- For the CLI's version. Not among the classes, whose content is in the keys of caches. -->
     <made.commit>${project.build.directory}/commit.txt</made.commit>
@@ -112,6 +112,7 @@
       <artifactId>jackson-databind</artifactId>
       <version>${jackson.version}</version>
     </dependency>
+    <!-- Also writes and validates JSON. -->
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
@@ -144,6 +145,18 @@
       <groupId>io.github.java-diff-utils</groupId>
       <artifactId>java-diff-utils</artifactId>
       <version>${diffutils.version}</version>
+    </dependency>
+    <!-- Runs kubectl, git and Kustomize. -->
+    <dependency>
+      <groupId>org.zeroturnaround</groupId>
+      <artifactId>zt-exec</artifactId>
+      <version>${zt-exec.version}</version>
+    </dependency>
+    <!-- zt-exec brings 1.7, whose warning about a missing backend cannot be turned off. The choice of a backend is the user's. -->
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+      <version>${slf4j.version}</version>
     </dependency>
     <!-- Reads other people's YAML; nothing that writes a stack loads it. -->
     <dependency>
@@ -298,6 +311,17 @@
     <resources>
       <resource>
         <directory>${made.resources}</directory>
+      </resource>
+      <resource>
+        <directory>templates</directory>
+        <excludes>
+          <exclude>**/__pycache__/**</exclude>
+        </excludes>
+        <targetPath>dev/statefulstack/texts</targetPath>
+      </resource>
+      <resource>
+        <directory>src/main/texts</directory>
+        <targetPath>dev/statefulstack/texts</targetPath>
       </resource>
       <resource>
         <directory>${project.basedir}</directory>
@@ -505,6 +529,7 @@
                     <exclude>META-INF/*.DSA</exclude>
                     <exclude>META-INF/*.RSA</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>META-INF/versions/*/OSGI-INF/**</exclude>
                     <exclude>META-INF/versions/*/module-info.class</exclude>
                     <exclude>module-info.class</exclude>
                   </excludes>
@@ -522,7 +547,10 @@
               </filters>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                <!-- Everything inside has the same licence, so its text is there once. Only Bouncy Castle has its own. -->
+                <!-- Everything inside has the same licence, so its text is there once. Bouncy Castle (.md) and SLF4J (.txt) have their own. -->
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/LICENSE.txt</resource>
+                </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
                   <resource>META-INF/LICENSE.md</resource>
                 </transformer>
@@ -665,14 +693,14 @@
         <executions>
           <execution>
             <id>made</id>
-            <phase>generate-sources</phase>
+            <phase>generate-resources</phase>
             <goals>
               <goal>exec</goal>
             </goals>
             <configuration>
               <executable>${java.home}/bin/java</executable>
               <!-- Not as single arguments: -Dexec.args, which is for exec:java, would replace them. -->
-              <commandlineArgs>"-Dcommit.file=${made.commit}" src/main/build/MakeSources.java "${made.sources}/dev/statefulstack/internal/text/values/Texts.java" "${made.resources}/dev/statefulstack/statefulstack.jsh" templates src/main/texts</commandlineArgs>
+              <commandlineArgs>src/main/build/MakeResources.java "${made.resources}/dev/statefulstack/statefulstack.jsh" "${made.commit}"</commandlineArgs>
             </configuration>
           </execution>
           <execution>
@@ -685,25 +713,6 @@
             <configuration>
               <executable>${java.home}/bin/javac</executable>
               <commandlineArgs>--release 8 -Xlint:all,-options -Werror -cp "${project.build.outputDirectory}" -d "${project.build.directory}/launcher" src/launcher/Launcher.java</commandlineArgs>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.9.1</version>
-        <executions>
-          <execution>
-            <id>made-sources</id>
-            <phase>generate-sources</phase>
-            <goals>
-              <goal>add-source</goal>
-            </goals>
-            <configuration>
-              <sources>
-                <source>${made.sources}</source>
-              </sources>
             </configuration>
           </execution>
         </executions>
@@ -1199,6 +1208,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
+            <version>3.9.1</version>
             <executions>
               <execution>
                 <id>benchmark-sources</id>

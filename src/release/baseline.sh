@@ -19,7 +19,10 @@ if [ ! -f "$jar" ]; then
   git archive "$1" pom.xml src/main templates | tar -x -C "$work"
   (
     cd "$work"
-    "${bin}java" src/main/build/MakeSources.java src/main/java/Texts.java ./statefulstack.jsh templates src/main/texts
+    # 0.3.0 generates its class Texts.
+    if [ -f src/main/build/MakeSources.java ]; then
+      "${bin}java" src/main/build/MakeSources.java src/main/java/Texts.java ./statefulstack.jsh templates src/main/texts
+    fi
     release=$(sed -n 's#.*<maven.compiler.release>\(.*\)</.*#\1#p' pom.xml)
     find src/main/java -name '*.java' >sources
     "${bin}javac" -J-XX:TieredStopAtLevel=1 --release "$release" -encoding UTF-8 -proc:none -nowarn -cp "$2" -d classes @sources

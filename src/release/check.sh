@@ -40,5 +40,6 @@ for jar in *[0-9].jar *-all.jar; do
   done
 done
 unzip -p ./*-all.jar META-INF/LICENSE.md | grep 'Bouncy Castle' > /dev/null || fail "the jar with all libraries lacks Bouncy Castle's licence"
+unzip -p ./*-all.jar META-INF/LICENSE.txt | grep 'QOS.ch' > /dev/null || fail "the jar with all libraries lacks SLF4J's licence"
 grep -A 4 '<artifactId>bcpkix' "$pom" | grep '<optional>true' > /dev/null || fail "users of the library would inherit Bouncy Castle"
 echo "release: $(ls | grep -cvE '\.(asc|md5|sha1)$') files are complete and signed"

@@ -35,10 +35,10 @@ class BuildCommitTest {
                 mkdir -p project/src/main/{build,java/dev/statefulstack} && cd project
                 touch src/main/build/statefulstack.jsh src/main/java/dev/statefulstack/StatefulStack.java
                 echo outdated >commit.txt
-                PATH=${path:-$PATH} "$1" -XX:TieredStopAtLevel=1 -Dcommit.file=./commit.txt "$2" ./Texts.java ./startup.jsh
+                PATH=${path:-$PATH} "$1" -XX:TieredStopAtLevel=1 "$2" ./startup.jsh ./commit.txt
                 """.formatted(setUp) + (isKnown ? "git rev-parse HEAD" : "");
         String program =
-                Path.of("src/main/build/MakeSources.java").toAbsolutePath().toString();
+                Path.of("src/main/build/MakeResources.java").toAbsolutePath().toString();
 
         Processes.Result result = Processes.run(
                 folder, Map.of(), List.of("bash", "-ec", script, "bash", Processes.tool("java"), program));
