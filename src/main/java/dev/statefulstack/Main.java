@@ -1,7 +1,6 @@
 package dev.statefulstack;
 
 import dev.statefulstack.internal.cli.command.Commands;
-import dev.statefulstack.internal.text.files.Utf8Stream;
 import java.io.PrintStream;
 
 /** The entry point of the command line. The Java API does not use it. */
@@ -10,7 +9,7 @@ public final class Main {
 
     /** Returns on success, because Maven runs this method in Maven's JVM. Otherwise exits with the command's exit code. */
     public static void main(String[] arguments) {
-        int exitCode = run(Utf8Stream.out(), Utf8Stream.err(), arguments);
+        int exitCode = run(System.out, System.err, arguments);
         if (exitCode != 0) {
             System.exit(exitCode);
         }

@@ -155,6 +155,15 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .haveSimpleName("Subprocess");
 
+    /** Used directly, it logs arguments, and SLF4J prints a warning. */
+    @ArchTest
+    static final ArchRule onlySubprocessUsesZtExec = noClasses()
+            .that()
+            .doNotHaveSimpleName("Subprocess")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("org.zeroturnaround..", "org.slf4j..");
+
     @ArchTest
     static final ArchRule differencesKnowNoVerdict = onlyUses("diff", "manifest", "tree", "yaml", "model");
 
@@ -530,12 +539,10 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule allThatIsPrintedIsUtf8 = noClasses()
             .that()
-            .doNotHaveSimpleName("Utf8Stream")
+            // These wrap them in UTF-8 streams.
+            .haveNameNotMatching(".*\\.(Main|Commands|StandardOutput|UserCode)")
             .and()
             .doNotHaveFullyQualifiedName(ROOT + ".maven.Documents")
-            .and()
-            // It only puts back what was there.
-            .doNotHaveSimpleName("UserCode")
             .should()
             .accessField(System.class, "out")
             .orShould()
@@ -573,11 +580,19 @@ class ArchitectureTest {
             .resideOutsideOfPackage("..resources")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("com.fasterxml..", "tools.jackson..");
+            .resideInAPackage("com.fasterxml..");
+
+    @ArchTest
+    static final ArchRule onlyJsonUsesJacksonsCore = noClasses()
+            .that()
+            .resideOutsideOfPackage("..yaml")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("tools.jackson..");
 
     @ArchTest
     static final ArchRule nobodyUsesJacksonsDatabind =
-            noClasses().should().dependOnClassesThat().resideInAnyPackage("tools.jackson..");
+            noClasses().should().dependOnClassesThat().resideInAPackage("tools.jackson.databind..");
 
     @ArchTest
     static final ArchRule onlyTheReaderUsesTheYamlLibrary = noClasses()

@@ -136,13 +136,13 @@ public final class Snapshot {
         List<Source> files = files(path);
         String folder = slashes(path.startsWith(".") ? path.normalize() : path);
         VersionFiles read = parse(folder, files, new DiskTree(List.of(slashes(path))), kustomize);
-        Snapshot all = required(new Snapshot(FileNames.text(path), read, false, false));
+        Snapshot all = required(new Snapshot(path.toString(), read, false, false));
         return Files.isDirectory(path) ? all : all.asPart();
     }
 
     private static List<Source> files(Path path) {
         Sources sources = new Sources();
-        sources.named(path.toString().isEmpty() ? "." : FileNames.text(path));
+        sources.named(path.toString().isEmpty() ? "." : path.toString());
         if (!sources.failures().isEmpty()) {
             throw new UnusableInputException("cannot read " + String.join("\ncannot read ", sources.failures()));
         }

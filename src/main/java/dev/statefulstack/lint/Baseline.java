@@ -114,7 +114,7 @@ final class Baseline {
         try {
             FileText read = FileText.of(Files.readAllBytes(file));
             if (!read.fault().isEmpty()) {
-                baseline.failures.add(read.errorMessage(FileNames.text(file)));
+                baseline.failures.add(read.errorMessage(file.toString()));
                 return baseline;
             }
             int number = 0;
@@ -127,7 +127,7 @@ final class Baseline {
                 }
             }
         } catch (IOException e) {
-            baseline.failures.add(FileNames.text(file) + ": " + e.getMessage());
+            baseline.failures.add(file + ": " + e.getMessage());
         }
         return baseline;
     }
@@ -308,7 +308,7 @@ final class Baseline {
     }
 
     private String name() {
-        return file == null ? "" : FileNames.text(file);
+        return file == null ? "" : file.toString();
     }
 
     private boolean exists(String name) {
@@ -332,7 +332,7 @@ final class Baseline {
         }
         try {
             Path path = FileNames.path(name).toAbsolutePath().normalize();
-            return FileNames.text(folder().relativize(path)).replace('\\', '/');
+            return folder().relativize(path).toString().replace('\\', '/');
         } catch (InvalidPathException e) {
             // The name of a string input need not be a valid path.
             return name;

@@ -124,7 +124,7 @@ public final class ScriptCache {
             return null;
         }
         // A changed script replaces its old entry.
-        String place = FileNames.text(FileNames.path(script.file()).toAbsolutePath()) + "\n"
+        String place = FileNames.path(script.file()).toAbsolutePath() + "\n"
                 + script.file() + "\n"
                 + System.getProperty("java.home") + "\n"
                 + ClassPath.ofThisLibrary() + "\n";

@@ -4,7 +4,6 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.internal.text.files.Utf8Stream;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.StackGroup;
 import java.io.PrintStream;
@@ -25,8 +24,8 @@ public final class ScriptRunner {
     /** The script cannot be read. */
     public static final int UNREADABLE = 2;
 
-    private final Utf8Stream out;
-    private final Utf8Stream err;
+    private final PrintStream out;
+    private final PrintStream err;
     private final ScriptCache cache;
 
     /** Without a cache. See {@link #ScriptRunner(PrintStream, PrintStream, ScriptCache)}. */
@@ -35,13 +34,13 @@ public final class ScriptRunner {
     }
 
     /**
-     * @param out receives only the YAML documents
+     * @param out receives only the YAML documents; must encode UTF-8
      * @param err receives findings, errors and the script's own output
      * @param cache the cache of compiled scripts
      */
     public ScriptRunner(PrintStream out, PrintStream err, ScriptCache cache) {
-        this.out = Utf8Stream.to(out);
-        this.err = Utf8Stream.to(err);
+        this.out = out;
+        this.err = err;
         this.cache = cache;
     }
 

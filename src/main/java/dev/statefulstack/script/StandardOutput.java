@@ -1,9 +1,10 @@
 package dev.statefulstack.script;
 
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.internal.text.files.Utf8Stream;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Manifests;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Writes emitted stacks as one YAML stream when there is no {@link ScriptRunner}. */
@@ -13,14 +14,15 @@ final class StandardOutput implements Receiver {
     @Override
     public synchronized void take(List<AnyStack> stacks) {
         Manifests manifests = Manifests.of(stacks);
+        PrintStream err = new PrintStream(System.err, false, StandardCharsets.UTF_8);
         for (Finding finding : manifests.findings()) {
-            Utf8Stream.err().println(finding);
+            err.println(finding);
         }
         String yaml = manifests.yaml();
         if (yaml.isEmpty()) {
             return;
         }
-        Utf8Stream out = Utf8Stream.out();
+        PrintStream out = new PrintStream(System.out, false, StandardCharsets.UTF_8);
         out.print((begun ? "---\n" : "") + yaml);
         out.flush();
         begun = true;

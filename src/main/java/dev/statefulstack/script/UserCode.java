@@ -1,7 +1,6 @@
 package dev.statefulstack.script;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.text.files.Utf8Stream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -42,7 +41,7 @@ public final class UserCode {
             };
             Runtime.getRuntime().addShutdownHook(guard);
             System.setOut(out);
-            System.setErr(Utf8Stream.to(errBefore));
+            System.setErr(new PrintStream(errBefore, false, StandardCharsets.UTF_8));
             try {
                 return action.run();
             } finally {

@@ -83,6 +83,6 @@ public final class DiskTree implements FileTree {
     }
 
     private static String text(Path path) {
-        return FileNames.text(path).replace('\\', '/');
+        return path.toString().replace('\\', '/');
     }
 }

@@ -4,7 +4,6 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.cli.project.Layout;
 import dev.statefulstack.internal.text.files.FileNames;
-import dev.statefulstack.internal.text.files.Utf8Stream;
 import dev.statefulstack.script.Problem;
 import dev.statefulstack.script.ScriptCache;
 import dev.statefulstack.script.ScriptRunner;
@@ -60,20 +59,28 @@ public final class Commands {
             DoctorCommand.class,
             ExplainCommand.class);
 
-    final Utf8Stream out;
-    final Utf8Stream err;
-    final Utf8Stream failure;
+    final PrintStream out;
+    final PrintStream err;
+    final PrintStream failure;
 
     /** Standard output for YAML and JSON, which {@link #context} must not change. */
-    final Utf8Stream data;
+    final PrintStream data;
 
     final PrintedContext context = new PrintedContext();
 
-    private Commands(Utf8Stream out, Utf8Stream err, Utf8Stream failure) {
-        data = out;
-        this.out = out.editing(context);
-        this.err = err.editing(context);
-        this.failure = failure.equals(err) ? this.err : failure.editing(context);
+    /** Whether {@link #out} is the JVM's standard output, which may be a terminal, and not a buffer. */
+    final boolean isStandardOut;
+
+    final boolean isStandardErr;
+
+    /** Wraps the streams in UTF-8 ones: the JVM's own print a question mark for each character that the locale lacks. */
+    private Commands(PrintStream out, PrintStream err, PrintStream failure) {
+        data = new PrintStream(out, false, StandardCharsets.UTF_8);
+        this.out = context.addedTo(out);
+        this.err = context.addedTo(err);
+        this.failure = failure.equals(err) ? this.err : context.addedTo(failure);
+        isStandardOut = out.equals(System.out);
+        isStandardErr = err.equals(System.err);
     }
 
     /**
@@ -85,21 +92,21 @@ public final class Commands {
      * @return the exit code: 0 for success, 1 if the command found a problem, 2 for invalid input, 3 if apply paused
      */
     public static int run(PrintStream out, PrintStream err, PrintStream failure, String... arguments) {
-        Utf8Stream utf8Err = Utf8Stream.to(err);
-        return run(Utf8Stream.to(out), utf8Err, failure.equals(err) ? utf8Err : Utf8Stream.to(failure), arguments);
+        return new Commands(out, err, failure).run(arguments);
     }
 
-    private static int run(Utf8Stream out, Utf8Stream err, Utf8Stream failure, String... arguments) {
+    private int run(String... arguments) {
         if (isPlain("run", arguments) && arguments.length == 2) {
-            return new ScriptRunner(out, err, ScriptCache.ofUser()).run(arguments[1]);
+            return new ScriptRunner(data, err, ScriptCache.ofUser()).run(arguments[1]);
         }
-        Commands main = new Commands(out, err, failure);
         int exitCode;
         try {
             exitCode = isPlain("lint", arguments)
-                    ? LintCommand.of(main, List.of(arguments).subList(1, arguments.length))
+                    ? LintCommand.of(this, List.of(arguments).subList(1, arguments.length))
                             .call()
-                    : main.execute(arguments);
+                    : execute(arguments);
+        } catch (InvalidPathException e) {
+            exitCode = report(e);
         } catch (OutOfMemoryError e) {
             long maxMiB = Runtime.getRuntime().maxMemory() >> 20;
             failure.println("out of memory: the Java heap is limited to " + maxMiB + " MiB\n  fix: pass fewer"
@@ -122,6 +129,11 @@ public final class Commands {
         return problem.exitCode();
     }
 
+    private int report(InvalidPathException e) {
+        failure.println(Printable.line(e.getInput() + ": " + e.getReason()));
+        return CommandLine.ExitCode.USAGE;
+    }
+
     private int execute(String... arguments) {
         CommandLine line = new CommandLine(this);
         addCommands(line, arguments.length == 0 ? "" : arguments[0]);
@@ -132,6 +144,12 @@ public final class Commands {
                 .registerConverter(Layout.class, Commands::layout)
                 .registerConverter(Path.class, Commands::path)
                 .setParameterExceptionHandler(this::reportUsageError)
+                .setExecutionExceptionHandler((e, _, _) -> {
+                    if (e instanceof InvalidPathException invalid) {
+                        return report(invalid);
+                    }
+                    throw e;
+                })
                 .setOut(new PrintWriter(out, true, StandardCharsets.UTF_8))
                 .setErr(new PrintWriter(err, true, StandardCharsets.UTF_8))
                 .execute(arguments);

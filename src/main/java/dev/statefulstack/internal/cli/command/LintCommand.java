@@ -4,7 +4,6 @@ import dev.statefulstack.check.Printable;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.internal.cli.project.GeneratedFiles;
 import dev.statefulstack.internal.systems.catalog.Systems;
-import dev.statefulstack.internal.text.files.FileNames;
 import dev.statefulstack.internal.text.files.OutputFolder;
 import dev.statefulstack.lint.Lint;
 import dev.statefulstack.lint.LintResult;
@@ -122,8 +121,8 @@ final class LintCommand implements Callable<Integer> {
             }
         }
         if (baseline != null && !writeBaseline && !Files.exists(baseline)) {
-            main.err.println(Printable.line("cannot read " + FileNames.text(baseline)
-                    + ": there is no such file; --write-baseline creates it"));
+            main.err.println(
+                    Printable.line("cannot read " + baseline + ": there is no such file; --write-baseline creates it"));
             return CommandLine.ExitCode.USAGE;
         }
         Path known = baseline == null ? Path.of(BASELINE) : baseline;
@@ -135,7 +134,7 @@ final class LintCommand implements Callable<Integer> {
         if (writeBaseline && result.failures().isEmpty()) {
             return write(known, result.baseline());
         }
-        boolean colour = format == Format.text && main.out.isStandardStream() && CommandLine.Help.Ansi.AUTO.enabled();
+        boolean colour = format == Format.text && main.isStandardOut && CommandLine.Help.Ansi.AUTO.enabled();
         String listed = paths.listsInfos() && format == Format.text ? result.infos(colour) : "";
         main.out.print(listed + (listed.isEmpty() ? "" : "\n") + result.as(format.name(), colour));
         main.out.flush();
@@ -152,14 +151,14 @@ final class LintCommand implements Callable<Integer> {
         try {
             new OutputFolder(Objects.requireNonNull(file.getParent()))
                     .write(
-                            FileNames.text(Objects.requireNonNull(file.getFileName())),
+                            Objects.requireNonNull(file.getFileName()).toString(),
                             text.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            main.err.println(Printable.line("cannot write " + FileNames.text(baseline) + ": " + e.getMessage()));
+            main.err.println(Printable.line("cannot write " + baseline + ": " + e.getMessage()));
             return CommandLine.ExitCode.USAGE;
         }
         long known = text.lines().filter(line -> !line.startsWith("#")).count();
-        main.out.println(FileNames.text(baseline) + " lists " + known + (known == 1 ? " finding" : " findings")
+        main.out.println(baseline + " lists " + known + (known == 1 ? " finding" : " findings")
                 + (known == 0 ? "" : "; add a reason after each #"));
         return 0;
     }

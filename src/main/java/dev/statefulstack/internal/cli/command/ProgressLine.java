@@ -2,28 +2,28 @@ package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.cli.project.Progress;
-import dev.statefulstack.internal.text.files.Utf8Stream;
 import java.io.Console;
+import java.io.PrintStream;
 
 /** A progress indicator on a terminal, which is erased when the work is done. */
 final class ProgressLine implements Progress, AutoCloseable {
     /** The interval between updates, in nanoseconds. Work that finishes sooner shows no progress. */
     private static final long STEP = 500_000_000;
 
-    private final Utf8Stream err;
+    private final PrintStream err;
     private final boolean isShown;
     private long next = System.nanoTime() + STEP;
     private int done;
     private int width;
 
-    private ProgressLine(Utf8Stream err, boolean isShown) {
+    private ProgressLine(PrintStream err, boolean isShown) {
         this.err = err;
         this.isShown = isShown;
     }
 
     /** Shows nothing in a file, in a pipe or under Maven. */
-    static ProgressLine on(Utf8Stream err) {
-        return new ProgressLine(err, err.isStandardStream() && isTerminal());
+    static ProgressLine on(Commands main) {
+        return new ProgressLine(main.err, main.isStandardErr && isTerminal());
     }
 
     /** Returns whether standard input and output are a terminal. */

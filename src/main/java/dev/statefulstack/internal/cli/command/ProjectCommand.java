@@ -75,7 +75,7 @@ abstract class ProjectCommand implements Callable<Integer> {
 
     /** Erases the progress line before it returns, so that the output starts on an empty line. */
     private String answer() throws Problem, IOException {
-        try (ProgressLine progress = ProgressLine.on(main.err)) {
+        try (ProgressLine progress = ProgressLine.on(main)) {
             return run(sources.project(main.err, progress));
         }
     }

@@ -118,7 +118,7 @@ public final class FolderContexts {
     }
 
     private static String slashes(Path path) {
-        return FileNames.text(path).replace('\\', '/');
+        return path.toString().replace('\\', '/');
     }
 
     /** In a revision, a path without a leading dot starts at the repository's root, which is the empty path. */

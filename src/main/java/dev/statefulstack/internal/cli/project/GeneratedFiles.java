@@ -96,7 +96,7 @@ public final class GeneratedFiles {
         for (Path folder = file.getParent(); folder != null; folder = folder.getParent()) {
             String index = index(folder);
             if (!index.isEmpty()) {
-                String name = FileNames.text(folder.relativize(file)).replace('\\', '/');
+                String name = folder.relativize(file).toString().replace('\\', '/');
                 List<String> all = Index.names(index);
                 return all.contains(name) ? new Listed(folder, name, all, Index.contexts(index)) : null;
             }

@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.cli.project;
 
-import dev.statefulstack.internal.text.files.FileNames;
 import dev.statefulstack.internal.text.files.FileText;
 import dev.statefulstack.internal.text.files.OutputFolder;
 import dev.statefulstack.internal.text.values.ShellWords;
@@ -51,7 +50,7 @@ record Index(String owner, List<String> names) {
         }
         FileText read = FileText.of(bytes.get());
         if (!read.fault().isEmpty()) {
-            throw Problem.wrong(read.errorMessage(FileNames.text(folder.path().resolve(FILE))));
+            throw Problem.wrong(read.errorMessage(folder.path().resolve(FILE).toString()));
         }
         String list = read.text();
         for (String line : list.lines().toList()) {

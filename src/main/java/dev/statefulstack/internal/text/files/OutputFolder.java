@@ -124,7 +124,7 @@ public final class OutputFolder {
             reason = cause instanceof AccessDeniedException ? "Permission denied" : cause.toString();
         }
         IOException failure =
-                new FileSystemException(FileNames.text(folder.resolve(FileNames.path(name))), null, reason);
+                new FileSystemException(folder.resolve(FileNames.path(name)).toString(), null, reason);
         failure.initCause(cause);
         return failure;
     }
@@ -185,7 +185,7 @@ public final class OutputFolder {
         Files.walkFileTree(real, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                names.add(FileNames.text(real.relativize(file)).replace('\\', '/'));
+                names.add(real.relativize(file).toString().replace('\\', '/'));
                 return FileVisitResult.CONTINUE;
             }
 

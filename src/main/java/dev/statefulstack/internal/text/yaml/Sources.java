@@ -131,7 +131,7 @@ public final class Sources {
 
                 @Override
                 public FileVisitResult visitFileFailed(Path file, IOException e) {
-                    failures.add(FileNames.text(file) + ": " + reason(e));
+                    failures.add(file + ": " + reason(e));
                     return FileVisitResult.CONTINUE;
                 }
             });
@@ -164,12 +164,14 @@ public final class Sources {
     }
 
     private void file(Path file, boolean asked) {
-        String name = FileNames.text(file.startsWith("./") ? file.normalize() : file);
+        String name = (file.startsWith("./") ? file.normalize() : file).toString();
         // One file may be named twice, by itself and by its folder.
         if (!seen.add(file.toAbsolutePath().normalize())) {
             return;
         }
         try (InputStream in = Files.newInputStream(file)) {
+            // Baselines, indexes and kustomizations find the file by this name.
+            FileNames.path(name);
             Source source = new Source(name, in.readNBytes(YamlReader.maxBytes() + 1), asked);
             String other = SplitFiles.otherHalf(source);
             int position = sources.size();
@@ -178,6 +180,8 @@ public final class Sources {
             }
             // The programs come first, as in their folder.
             sources.add(name.endsWith(SplitFiles.PROGRAMS) ? position : sources.size(), source);
+        } catch (InvalidPathException e) {
+            failures.add(name + ": " + e.getReason());
         } catch (IOException e) {
             failures.add(name + ": " + reason(e));
         }

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Letters in texts, in names of files and in arguments, where the locale has none but ASCII's. */
 @Tag("exhaustive")
@@ -57,52 +59,52 @@ class LocaleTest {
 
     @BeforeEach
     void save() throws Exception {
-        Path deploy = Files.createDirectories(FileNames.path(folder + "/größe"));
-        Files.writeString(deploy.resolve(FileNames.path("käfka.yaml")), SET);
+        Files.writeString(Files.createDirectory(folder.resolve("deploy")).resolve("db.yaml"), SET);
     }
 
     @Test
-    void textsAndNamesKeepTheirLetters() throws Exception {
-        Processes.Result imported = run("import größe");
+    void textsKeepTheirLetters() throws Exception {
+        Processes.Result imported = run("import deploy");
         assertThat(imported.out()).contains("Grüße aus 東京");
         assertThat(imported.exitCode()).isZero();
 
-        Processes.Result linted = run("lint --infos größe/käfka.yaml");
-        assertThat(linted.out())
-                .contains("größe/käfka.yaml:")
-                .contains(" in 1 manifest")
-                .doesNotContain("\uFFFD");
-
         Files.writeString(folder.resolve("new.yaml"), SET.replace("東京", "Łódź"));
-        assertThat(run("plan --details größe new.yaml").out()).contains("Grüße aus 東京 -> Grüße aus Łódź");
+        assertThat(run("plan --details deploy new.yaml").out()).contains("Grüße aus 東京 -> Grüße aus Łódź");
     }
 
-    @Test
-    void knownFindingsAreTheSameInEachLocale() throws Exception {
-        Files.writeString(
-                FileNames.path(folder + "/größe/käfka.yaml"),
-                SET.replace("      containers:", "      terminationGracePeriodSeconds: 0\n      containers:"));
-        assertThat(run("lint --write-baseline größe").exitCode()).isZero();
-        assertThat(Files.readString(folder.resolve(".statefulstack-lint"))).contains("\ngröße/käfka.yaml: ");
-        assertThat(run("lint größe").exitCode()).isZero();
-    }
+    /** Also a file that is only found in its folder: a baseline would get a garbled name. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "lint grün",
+                "lint --write-baseline deploy",
+                "import deploy",
+                "plan deploy deploy/db.yaml",
+                "plan grün deploy/db.yaml",
+                "generate grün.jsh",
+                "run grün.jsh"
+            })
+    void aNameThatTheLocaleCannotEncodeSaysWhy(String arguments) throws Exception {
+        Files.writeString(folder.resolve("copy.sh"), "cp deploy/db.yaml deploy/käfka.yaml");
+        Processes.run(folder, Map.of(), List.of("/bin/sh", "copy.sh"));
 
-    @Test
-    void anArgumentThatCannotBeReadSaysWhy() throws Exception {
-        Processes.Result result = run("lint grün");
-        assertThat(result.out()).contains("the locale cannot encode this name").contains("set LC_ALL=C.UTF-8");
+        Processes.Result result = run(arguments);
+
+        assertThat(result.out() + result.err())
+                .contains("the locale cannot encode this name; set LC_ALL=C.UTF-8")
+                .doesNotContain("Exception");
         assertThat(result.exitCode()).isEqualTo(2);
-        assertThat(run("run grün.jsh").err()).contains("set LC_ALL=C.UTF-8").doesNotContain("Exception");
+        assertThat(folder.resolve(".statefulstack-lint")).doesNotExist();
     }
 
     @Test
-    void aScriptMayHaveAnyNameAndPrintAnyLetter() throws Exception {
-        Files.writeString(FileNames.path(folder + "/größe/käfka.jsh"), """
+    void aScriptMayPrintAnyLetter() throws Exception {
+        Files.writeString(folder.resolve("kafka.jsh"), """
                 System.out.println("Schöne");
                 System.err.println("Grüße");
                 emit(StatefulStack.kafka("kafka").namespace("production").annotation("x", "東京"));
                 """);
-        Processes.Result result = run("run --no-cache größe/käfka.jsh");
+        Processes.Result result = run("run --no-cache kafka.jsh");
         assertThat(result.err()).contains("Schöne\n", "Grüße\n");
         assertThat(result.out()).contains("x: 東京");
     }
