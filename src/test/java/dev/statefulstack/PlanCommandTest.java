@@ -383,9 +383,7 @@ public class PlanCommandTest {
         List<String> command = new ArrayList<>(
                 List.of("git", "-C", folder.toString(), "-c", "user.name=t", "-c", "user.email=t@example.com"));
         command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(said).isZero();
+        Processes.output(new ProcessBuilder(command));
     }
 
     /** The branch that it goes to has another change since then, which is not this pull request's. */

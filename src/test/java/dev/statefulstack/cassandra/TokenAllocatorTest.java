@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.Resources;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.internal.model.stack.BootstrapGate;
+import dev.statefulstack.script.Processes;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,10 +35,7 @@ class TokenAllocatorTest {
                 Resources.find(STACK, ConfigMap.class, "db-gate").getData().get(BootstrapGate.SYSTEM_FILE);
         String script = system + "POD_NAME=" + pod + " JVM_EXTRA_OPTS=-Down data=(" + (withData == null ? "" : withData)
                 + ")\nbefore_first_start\necho \"$JVM_EXTRA_OPTS\"";
-        Process bash = new ProcessBuilder("bash", "-c", script)
-                .redirectErrorStream(true)
-                .start();
-        assertThat(new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+        assertThat(Processes.merged(new ProcessBuilder("bash", "-c", script)).out())
                 .isEqualTo(
                         factor == null
                                 ? "-Down\n"

@@ -1,11 +1,11 @@
 package dev.statefulstack.change;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Changes;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.script.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,10 +46,8 @@ class NamesakesTest {
                 .filter(line -> line.contains("kubectl apply"))
                 .findFirst()
                 .orElseThrow();
-        Process shell =
-                new ProcessBuilder("sh", "-c", command.substring(0, command.lastIndexOf(" | kubectl apply"))).start();
-        String yaml = new String(shell.getInputStream().readAllBytes(), UTF_8);
-        assertThat(shell.waitFor()).isZero();
+        String yaml = Processes.output(
+                new ProcessBuilder("sh", "-c", command.substring(0, command.lastIndexOf(" | kubectl apply"))));
         return Snapshot.ofText("input.yaml", yaml).documents();
     }
 

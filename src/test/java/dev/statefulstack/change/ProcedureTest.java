@@ -6,6 +6,7 @@ import dev.statefulstack.Changes;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.kafka.KafkaStack;
+import dev.statefulstack.script.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,8 +81,9 @@ class ProcedureTest {
                 .get(3);
         // Nobody waits here: the first look has to be enough.
         String shell = "kubectl() { printf '%s  \\n' '2Pi' '" + is + "' '" + is + "'; }; sleep() { exit 1; }; " + wait;
-        Process process = new ProcessBuilder("sh", "-c", shell).inheritIO().start();
-        assertThat(process.waitFor()).as(shell).isEqualTo(exitCode);
+        assertThat(Processes.run(new ProcessBuilder("sh", "-c", shell)).exitCode())
+                .as(shell)
+                .isEqualTo(exitCode);
     }
 
     /** More nodes would lose their majority, so nothing of the change is applied, also not what would be harmless alone. */

@@ -3,8 +3,8 @@ package dev.statefulstack.elasticsearch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.internal.text.values.Template;
+import dev.statefulstack.script.Processes;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,9 +35,8 @@ class HealthScriptTest {
         String script =
                 Template.load("elasticsearch/health.sh").fill("url", "", "scratch", ElasticsearchBackup.SCRATCH_INDEX);
 
-        Process shell = new ProcessBuilder("sh", "-c", script, "sh", "sh", "-c", CURL, ofAll, ofOthers).start();
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", script, "sh", "sh", "-c", CURL, ofAll, ofOthers);
 
-        assertThat(new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip())
-                .matches(answer);
+        assertThat(Processes.run(shell).out().strip()).matches(answer);
     }
 }

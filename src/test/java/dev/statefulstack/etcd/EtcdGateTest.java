@@ -6,8 +6,8 @@ import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.stack.BackupPaths;
+import dev.statefulstack.script.Processes;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -114,9 +114,6 @@ class EtcdGateTest {
         }
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
         builder.environment().put("POD_NAME", "etcd-0");
-        Process gate = builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
-        String log = new String(gate.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        gate.waitFor();
-        return log;
+        return Processes.run(builder).out();
     }
 }

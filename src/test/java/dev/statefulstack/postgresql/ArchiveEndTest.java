@@ -3,10 +3,11 @@ package dev.statefulstack.postgresql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.IOException;
+import dev.statefulstack.internal.text.files.Subprocess;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,7 +24,7 @@ class ArchiveEndTest {
         "1:FE 3.history 3:FF, 1970-01-01T00:00:01Z 18 0000000100000000000000FE",
         "1:FE 1:FF 3.history 3:100, 1970-01-01T00:00:02Z 18 0000000100000000000000FF"
     })
-    void itEndsBeforeAMissingSegmentOrTimeline(String files, String end) throws IOException {
+    void itEndsBeforeAMissingSegmentOrTimeline(String files, String end) throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/python3")), "python3 is not installed");
         StringBuilder listing = new StringBuilder();
         int second = 0;
@@ -38,14 +39,12 @@ class ArchiveEndTest {
                                             .formatted(timeline, segment >> 8, segment & 255, "a".repeat(40)));
             listing.append("\":{\"type\":\"file\",\"size\":9,\"time\":" + ++second + "\n");
         }
-        Process python = new ProcessBuilder(
-                        "python3", "templates/postgresql/archive_end.py", "0000000100000000000000FE")
-                .redirectErrorStream(true)
-                .start();
-        python.getOutputStream().write(listing.toString().getBytes(StandardCharsets.UTF_8));
-        python.getOutputStream().close();
+        Subprocess python = Subprocess.run(
+                List.of("python3", "templates/postgresql/archive_end.py", "0000000100000000000000FE"),
+                600,
+                listing.toString());
 
-        assertThat(new String(python.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip())
+        assertThat(new String(python.out(), StandardCharsets.UTF_8).strip() + python.err())
                 .isEqualTo(end);
     }
 }

@@ -1,6 +1,5 @@
 package dev.statefulstack.postgresql;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -11,6 +10,7 @@ import dev.statefulstack.internal.model.health.Fact;
 import dev.statefulstack.internal.model.health.Role;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.script.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -120,8 +120,6 @@ class HandoverTest {
     }
 
     private static String shell(String script) throws IOException {
-        Process shell =
-                new ProcessBuilder("sh", "-c", script).redirectErrorStream(true).start();
-        return new String(shell.getInputStream().readAllBytes(), UTF_8);
+        return Processes.merged(new ProcessBuilder("sh", "-c", script)).out();
     }
 }

@@ -9,6 +9,7 @@ import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.plan.Phase;
+import dev.statefulstack.script.Processes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -50,9 +51,7 @@ class PatroniHealthTest {
             program.set(program.indexOf("" + Patroni.API_PORT), "" + patroni.getLocalPort());
             Collections.replaceAll(program, PostgreSqlConfig.MEMBERS_CA, ANY_CA.toString());
             new Thread(() -> serve(patroni)).start();
-            Process python =
-                    new ProcessBuilder(program).redirectErrorStream(true).start();
-            return new String(python.getInputStream().readAllBytes(), UTF_8);
+            return Processes.merged(new ProcessBuilder(program)).out();
         }
     }
 

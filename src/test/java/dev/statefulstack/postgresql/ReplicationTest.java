@@ -1,7 +1,6 @@
 package dev.statefulstack.postgresql;
 
 import static dev.statefulstack.Golden.withoutCalls;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
@@ -14,6 +13,7 @@ import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.plan.KubernetesVersion;
+import dev.statefulstack.script.Processes;
 import dev.statefulstack.stack.Environment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,12 +69,9 @@ class ReplicationTest {
                         standby == null ? "" : standby,
                         members,
                         names == null ? "" : "synchronous_standby_names = '" + names + "'");
-        Process python = new ProcessBuilder("python3", "-Bc", program)
-                .directory(Path.of("templates/postgresql").toFile())
-                .redirectErrorStream(true)
-                .start();
-        assertThat(new String(python.getInputStream().readAllBytes(), UTF_8).strip())
-                .isEqualTo(patch);
+        ProcessBuilder python = new ProcessBuilder("python3", "-Bc", program)
+                .directory(Path.of("templates/postgresql").toFile());
+        assertThat(Processes.output(python).strip()).isEqualTo(patch);
     }
 
     @Test

@@ -2,7 +2,7 @@ package dev.statefulstack.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
+import dev.statefulstack.script.Processes;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -24,11 +24,8 @@ class ScramTest {
     void aVerifierIsThatOfTheServer(String password, String verifier) throws Exception {
         String program = "import scram; print(scram.matches('%1$s', '%2$s'), scram.matches('%1$s', 'other'))"
                 .formatted(verifier, password);
-        Process python = new ProcessBuilder("env", "-C", "templates/postgresql", "python3", "-B", "-c", program)
-                .redirectErrorStream(true)
-                .start();
+        ProcessBuilder python = new ProcessBuilder("env", "-C", "templates/postgresql", "python3", "-B", "-c", program);
 
-        assertThat(new String(python.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-                .isEqualTo("True False\n");
+        assertThat(Processes.output(python)).isEqualTo("True False\n");
     }
 }

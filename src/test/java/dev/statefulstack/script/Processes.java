@@ -1,6 +1,9 @@
 package dev.statefulstack.script;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +25,9 @@ public final class Processes {
 
     /** A line that gives a shell the command {@code statefulstack}. */
     public static final String COMMAND = "statefulstack() { " + JAVA + "dev.statefulstack.Main \"$@\"; }\n";
+
+    /** Only ends a hang. Beside the real nodes, which take the CPU first, a build of one minute takes more than five. */
+    private static final Duration LIMIT = Duration.ofMinutes(25);
 
     /** The texts are decoded strictly, so texts that are equal were equal bytes. */
     public record Result(int exitCode, String out, String err) {}
@@ -54,9 +60,31 @@ public final class Processes {
                         || name.startsWith("MAVEN_")
                         || name.startsWith("LC_"));
         builder.environment().putAll(environment);
-        // Only ends a hang. Beside the real nodes, which take the CPU first, a build of one minute takes more than
-        // five.
-        return run(builder, Duration.ofMinutes(25));
+        return run(builder, LIMIT);
+    }
+
+    /** Runs a program without input. */
+    public static Result run(ProcessBuilder builder) {
+        try {
+            return run(builder, LIMIT);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Runs a program without input, with its standard error in {@link Result#out}. */
+    public static Result merged(ProcessBuilder builder) {
+        return run(builder.redirectErrorStream(true));
+    }
+
+    /** Returns the standard output and error of a program that must succeed. */
+    public static String output(ProcessBuilder builder) {
+        Result result = merged(builder);
+        assertThat(result.exitCode()).as(result.out()).isZero();
+        return result.out();
     }
 
     /** Fails after the limit, and ends the process and those that it has started. */

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.script.Processes;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,13 +38,9 @@ record BackupScripts(Path folder) {
                     .isTrue();
         }
         Files.writeString(folder.resolve("test.sh"), text + commands);
-        ProcessBuilder shell =
-                new ProcessBuilder("bash", "test.sh").directory(folder.toFile()).redirectErrorStream(true);
+        ProcessBuilder shell = new ProcessBuilder("bash", "test.sh").directory(folder.toFile());
         shell.environment().clear();
         shell.environment().put("PATH", folder + ":/usr/bin:/bin");
-        Process process = shell.start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        process.waitFor();
-        return said.strip();
+        return Processes.merged(shell).out().strip();
     }
 }

@@ -10,8 +10,8 @@ import dev.statefulstack.check.Finding;
 import dev.statefulstack.connect.KafkaConnectStack;
 import dev.statefulstack.elasticsearch.ElasticsearchStack;
 import dev.statefulstack.kafka.KafkaStack;
+import dev.statefulstack.script.Processes;
 import dev.statefulstack.zookeeper.ZooKeeperStack;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,10 +76,7 @@ class ServerJvmTest {
             command.addAll(part.startsWith("-") ? List.of(part) : flags(yaml, part));
         }
         command.addAll(List.of("-XX:+PrintCommandLineFlags", "-version"));
-        Process java = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String output = new String(java.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(java.waitFor()).as(output).isZero();
-        assertThat(output).contains(collector, MITIGATED);
+        assertThat(Processes.output(new ProcessBuilder(command))).contains(collector, MITIGATED);
     }
 
     /** The image has Java 11. Later JVMs reject the flag. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.statefulstack.internal.text.values.Template;
+import dev.statefulstack.script.Processes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,11 +29,8 @@ class AppendOnlyFileTest {
                 .replace("/data", data.toString())
                 .replace("rewrite_after_errors &", "");
 
-        Process start = new ProcessBuilder("sh", "-c", script, "aof.sh", "true")
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
+        Processes.output(new ProcessBuilder("sh", "-c", script, "aof.sh", "true"));
 
-        assertThat(start.waitFor()).isZero();
         assertThat(Files.readString(file, ISO_8859_1)).isEqualTo(bytes(after));
     }
 

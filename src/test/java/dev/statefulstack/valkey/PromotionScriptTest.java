@@ -1,9 +1,9 @@
 package dev.statefulstack.valkey;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.internal.text.values.Template;
+import dev.statefulstack.script.Processes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,13 +59,11 @@ class PromotionScriptTest {
         Files.writeString(folder.resolve("lib.sh"), Files.readString(Path.of("templates/valkey/lib.sh")) + SIMULATION);
         String script = Template.load("valkey/promote.sh").fill("folder", folder + "/", "name", "cache");
 
-        Process shell = new ProcessBuilder("sh", "-c", script, "sh", "old", mode)
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .start();
+        Processes.Result shell =
+                Processes.merged(new ProcessBuilder("sh", "-c", script, "sh", "old", mode).directory(folder.toFile()));
 
-        assertThat(new String(shell.getInputStream().readAllBytes(), UTF_8)).contains(said);
-        assertThat(shell.waitFor() == 0).isEqualTo(said.startsWith("the primary is"));
+        assertThat(shell.out()).contains(said);
+        assertThat(shell.exitCode() == 0).isEqualTo(said.startsWith("the primary is"));
         assertThat(Files.readString(folder.resolve("changes")).strip()).isEqualTo(changes);
     }
 }

@@ -3,6 +3,7 @@ package dev.statefulstack.valkey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.internal.text.values.Template;
+import dev.statefulstack.script.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ class SentinelProbeTest {
         probe.environment().put("SELF", "cache-sentinel-0.cache-sentinel-headless");
         probe.environment().merge("PATH", folder.toString(), (path, fakes) -> fakes + ":" + path);
 
-        assertThat(probe.start().waitFor() == 0).isEqualTo(isAlive);
+        assertThat(Processes.run(probe).exitCode() == 0).isEqualTo(isAlive);
     }
 
     private void program(String name, String body) throws IOException {

@@ -1,9 +1,9 @@
 package dev.statefulstack.valkey;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.internal.text.values.Template;
+import dev.statefulstack.script.Processes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -129,11 +129,8 @@ class ServerScriptsTest {
                 """);
         Files.writeString(folder.resolve("sentinel"), "ip\npeer\nflags\nslave\n");
         Files.writeString(folder.resolve("aof"), "");
-        Process shell = new ProcessBuilder("sh", "-c", script, "sh", "aof")
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(shell.getInputStream().readAllBytes(), UTF_8);
-        return (shell.waitFor() + " " + output).strip();
+        Processes.Result shell =
+                Processes.merged(new ProcessBuilder("sh", "-c", script, "sh", "aof").directory(folder.toFile()));
+        return (shell.exitCode() + " " + shell.out()).strip();
     }
 }

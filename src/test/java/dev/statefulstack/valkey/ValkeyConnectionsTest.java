@@ -1,6 +1,5 @@
 package dev.statefulstack.valkey;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
@@ -11,6 +10,7 @@ import dev.statefulstack.internal.model.manifest.ConfigNames;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.script.Processes;
 import dev.statefulstack.tree.MapNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,8 +57,7 @@ class ValkeyConnectionsTest {
                 .map(word -> word.replace("/etc/valkey", folder.toString()))
                 .toList();
 
-        String answer =
-                new String(new ProcessBuilder(command).start().getInputStream().readAllBytes(), UTF_8);
+        String answer = Processes.run(new ProcessBuilder(command)).out();
 
         assertThat(usage.read(answer)).map(Usage::limit).containsExactly(limit);
     }

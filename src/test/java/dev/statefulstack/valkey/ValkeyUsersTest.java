@@ -1,6 +1,5 @@
 package dev.statefulstack.valkey;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -12,7 +11,9 @@ import dev.statefulstack.internal.model.stack.SecureState;
 import dev.statefulstack.internal.model.stack.Security;
 import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.internal.text.values.Texts;
+import dev.statefulstack.kube.Await;
 import dev.statefulstack.plan.Grant;
+import dev.statefulstack.script.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,9 +120,7 @@ class ValkeyUsersTest {
         builder.environment().put("REDISCLI_AUTH", "of-the-administrator");
         Process server = builder.start();
         SERVERS.put(name, server);
-        while (server.isAlive() && !Files.exists(socket)) {
-            Thread.sleep(50);
-        }
+        Await.until(name + " listens", Await.LONG, () -> !server.isAlive() || Files.exists(socket), log::toString);
         assertThat(server.isAlive()).as(Files.readString(log)).isTrue();
     }
 
@@ -247,8 +246,8 @@ class ValkeyUsersTest {
         List<String> words = new ArrayList<>(
                 List.of("redis-cli", "-s", folder.resolve(server).toString(), "--user", user));
         words.addAll(List.of(command.split(" ", -1)));
-        ProcessBuilder client = new ProcessBuilder(words).redirectErrorStream(true);
+        ProcessBuilder client = new ProcessBuilder(words);
         client.environment().put("REDISCLI_AUTH", user.equals("default") ? "of-the-administrator" : PASSWORD);
-        return new String(client.start().getInputStream().readAllBytes(), UTF_8);
+        return Processes.merged(client).out();
     }
 }

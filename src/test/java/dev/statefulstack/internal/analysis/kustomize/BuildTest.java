@@ -7,8 +7,8 @@ import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.kube.ApiServer;
 import dev.statefulstack.kube.NeedsApiServer;
+import dev.statefulstack.script.Processes;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -175,12 +175,6 @@ class BuildTest extends RepositoryBase {
     }
 
     private String shell(String script) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder("sh", "-c", script)
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(output).isZero();
-        return output;
+        return Processes.output(new ProcessBuilder("sh", "-c", script).directory(folder.toFile()));
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.model.manifest.ConfigNames;
+import dev.statefulstack.script.Processes;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.StackProvider;
 import java.io.ByteArrayOutputStream;
@@ -64,10 +65,7 @@ public class SplitStackTest {
     void aRevisionHasBothFiles() throws Exception {
         for (String command :
                 List.of("init -q", "add new", "-c user.name=a -c user.email=a@example.com commit -qm new")) {
-            Process git = new ProcessBuilder(("git " + command).split(" ", -1))
-                    .directory(folder.toFile())
-                    .start();
-            assertThat(git.waitFor()).isZero();
+            Processes.output(new ProcessBuilder(("git " + command).split(" ", -1)).directory(folder.toFile()));
         }
 
         assertThat(Snapshot.ofRevision(folder, "HEAD:new/cache.yaml").documents())

@@ -2,8 +2,8 @@ package dev.statefulstack.internal.model.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.script.Processes;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,9 +14,7 @@ class OpenFilesTest {
         List<String> command =
                 new ArrayList<>(List.of("sh", "-c", "ulimit -Sn 1024; ulimit -Hn 3000; exec \"$@\"", "sh"));
         command.addAll(List.of(OpenFiles.raisedFor("sh", "-c", "ulimit -Sn")));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
 
-        assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-                .isEqualTo("3000\n");
+        assertThat(Processes.output(new ProcessBuilder(command))).isEqualTo("3000\n");
     }
 }

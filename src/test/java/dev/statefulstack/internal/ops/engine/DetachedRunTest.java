@@ -8,8 +8,7 @@ import dev.statefulstack.internal.model.action.Gauge;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import dev.statefulstack.script.Processes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -42,14 +41,8 @@ class DetachedRunTest {
     }
 
     private Kube.Result shell(List<String> program) {
-        try {
-            Process process =
-                    new ProcessBuilder(program).directory(folder.toFile()).start();
-            String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return new Kube.Result(process.waitFor(), out, "");
-        } catch (IOException | InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
+        Processes.Result result = Processes.run(new ProcessBuilder(program).directory(folder.toFile()));
+        return new Kube.Result(result.exitCode(), result.out(), "");
     }
 
     private void interrupt(String script) {

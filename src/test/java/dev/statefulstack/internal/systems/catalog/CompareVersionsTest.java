@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import dev.statefulstack.internal.model.stack.Advisory;
 import dev.statefulstack.internal.model.stack.Releases;
+import dev.statefulstack.script.Processes;
 import dev.statefulstack.valkey.Valkey;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -31,10 +31,9 @@ class CompareVersionsTest {
                 System.getProperty("java.class.path"),
                 "src/release/Versions.java");
         command.command().addAll(java.util.List.of(arguments));
-        Process process = command.redirectErrorStream(true).start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(said).isEqualTo(exitCode);
-        return said;
+        Processes.Result result = Processes.merged(command);
+        assertThat(result.exitCode()).as(result.out()).isEqualTo(exitCode);
+        return result.out();
     }
 
     private static String series(String cycle, String eol, String latest) {

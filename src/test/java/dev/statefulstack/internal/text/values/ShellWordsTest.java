@@ -2,8 +2,8 @@ package dev.statefulstack.internal.text.values;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.script.Processes;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,15 +34,8 @@ class ShellWordsTest {
         }
         Files.writeString(folder.resolve("words.sh"), script);
 
-        Process sh = new ProcessBuilder("sh", "words.sh")
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .start();
-        sh.getOutputStream().close();
-
-        assertThat(new String(sh.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+        assertThat(Processes.output(new ProcessBuilder("sh", "words.sh").directory(folder.toFile())))
                 .isEqualTo(expected.toString());
-        assertThat(sh.waitFor()).isZero();
     }
 
     @Test
