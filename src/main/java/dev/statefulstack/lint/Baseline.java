@@ -90,9 +90,9 @@ final class Baseline {
                 }
             }
         } catch (CharacterCodingException e) {
-            baseline.failures.add(FileNames.text(file) + ": the file is not UTF-8 text; save it as UTF-8");
+            baseline.failures.add(file + ": the file is not UTF-8 text; save it as UTF-8");
         } catch (IOException e) {
-            baseline.failures.add(FileNames.text(file) + ": " + e.getMessage());
+            baseline.failures.add(file + ": " + e.getMessage());
         }
         return baseline;
     }
@@ -256,7 +256,7 @@ final class Baseline {
     }
 
     private String name() {
-        return file == null ? "" : FileNames.text(file);
+        return file == null ? "" : file.toString();
     }
 
     private boolean exists(String name) {
@@ -280,7 +280,7 @@ final class Baseline {
         }
         try {
             Path path = FileNames.path(name).toAbsolutePath().normalize();
-            return FileNames.text(folder().relativize(path)).replace('\\', '/');
+            return folder().relativize(path).toString().replace('\\', '/');
         } catch (InvalidPathException e) {
             // The name of a string input need not be a valid path.
             return name;
