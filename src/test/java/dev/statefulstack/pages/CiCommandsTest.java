@@ -33,7 +33,6 @@ class CiCommandsTest {
         repository = Files.createDirectory(folder.resolve("repository"));
         run(0, Map.of(), "-ec", """
                 cp -r "$PROJECT"/examples/platform-repo/. .
-                rm -r src/test
                 git init --quiet
                 git add .
                 git commit --quiet --message old
