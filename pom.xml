@@ -55,7 +55,6 @@
     <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <junit.version>6.1.3</junit.version>
-    <approvaltests.version>32.2.0</approvaltests.version>
     <archunit.version>1.5.1</archunit.version>
     <japicmp.version>1.1.0</japicmp.version>
     <kafka.version>4.4.0</kafka.version>
@@ -249,12 +248,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.approvaltests</groupId>
-      <artifactId>approvaltests</artifactId>
-      <version>${approvaltests.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit6</artifactId>
       <version>${archunit.version}</version>
@@ -411,7 +404,6 @@
           <!-- Classes of tests run side by side; what one writes below target has its own name. -->
           <forkCount>2</forkCount>
           <environmentVariables>
-            <APPROVALTESTS_DISABLE_SCRIPT_DOWNLOADS>1</APPROVALTESTS_DISABLE_SCRIPT_DOWNLOADS>
             <!-- Tests leave nothing in anybody's cache. -->
             <STATEFULSTACK_CACHE>off</STATEFULSTACK_CACHE>
           </environmentVariables>

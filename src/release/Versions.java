@@ -67,22 +67,30 @@ class Versions {
                         .forEach(series -> images.add(series.image()));
             }
         }
-        List<Path> files = new ArrayList<>(List.of(
-                Path.of("golden/etcd/backed-up-and-restored.approved.yaml"),
-                Path.of("golden/kafka/topics.approved.yaml"),
-                Path.of("golden/connect/every-option.approved.yaml")));
-        try (var monitored = Files.newDirectoryStream(Path.of("golden/monitoring"), "*.approved.yaml")) {
-            monitored.forEach(files::add);
+        for (String name : List.of("etcd/backed-up-and-restored", "kafka/topics", "connect/every-option")) {
+            addImages(name, images);
         }
-        for (Path file : files) {
-            Pattern.compile("(?m)^[ -]*image: (\\S+)$")
-                    .matcher(Files.readString(file))
-                    .results()
-                    .map(image -> image.group(1))
-                    .filter(image -> !image.contains("example.com"))
-                    .forEach(images::add);
+        try (var monitored = Files.newDirectoryStream(Path.of("golden/monitoring"))) {
+            for (Path file : monitored) {
+                addImages("monitoring/" + file.getFileName().toString().replaceFirst("\\.approved\\..*", ""), images);
+            }
         }
         return images;
+    }
+
+    /** Adds the images of a golden case. A difference has only those that its base lacks. */
+    private static void addImages(String name, Set<String> images) throws IOException {
+        Path difference = Path.of("golden", name + ".approved.diff");
+        List<String> lines = Files.readAllLines(Files.exists(difference) ? difference : Path.of("golden", name + ".approved.yaml"));
+        Pattern.compile("(?m)^\\+? [ -]*image: (\\S+)$")
+                .matcher(String.join("\n", lines))
+                .results()
+                .map(image -> image.group(1))
+                .filter(image -> !image.contains("example.com"))
+                .forEach(images::add);
+        if (Files.exists(difference)) {
+            addImages(lines.getFirst().replace("base: ", ""), images);
+        }
     }
 
     private void checkDates(LocalDate today) {

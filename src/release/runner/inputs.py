@@ -28,7 +28,7 @@ SORTED_BY_SYSTEM = re.compile(
     r"(golden(/monitoring)?|templates|src/main/java/dev/statefulstack|src/main/texts/settings(/types)?"
     r"|src/nodes(/images/files|/images|/servers)?|src/test/charts)/"
 )
-OWNERS = {"golden/connect/captured-database.approved.yaml": "postgresql"}
+OWNERS = {"golden/connect/captured-database.approved.diff": "postgresql"}
 NO_INPUT = re.compile(r"[^/]*\.md$|(\.ci|\.github|golden/released|src/(benchmark|doc|it|release|settings|site))/")
 TESTS = "src/test/java/"
 EXTENSIONS = "src/test/resources/META-INF/services/"

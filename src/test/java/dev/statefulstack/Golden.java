@@ -1,58 +1,56 @@
 package dev.statefulstack;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import dev.statefulstack.golden.GoldenFiles;
 import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.StackBase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.reflect.Constructor;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.approvaltests.Approvals;
-import org.approvaltests.core.Options;
-import org.approvaltests.namer.ApprovalNamer;
-import org.approvaltests.reporters.QuietReporter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Approved output, one case a file: {@code golden/<system>/<case>.approved.yaml}.
- *
- * <p>A difference leaves a file {@code .received.yaml} beside it. Read it against the facts, then rename it.
+ * The stacks whose manifests were reviewed, by {@code system/case}. Tests get the complete manifests here. Each JVM generates them once,
+ * and each system's {@code GoldenTest} compares them with the {@link GoldenFiles}.
  */
 public final class Golden {
-    private static final Path ROOT = Path.of("golden");
-    private static final String APPROVED = ".approved.yaml";
+    private static final Map<String, String> MANIFESTS = new ConcurrentHashMap<>();
 
     private Golden() {}
 
-    /** Compares byte for byte, which ApprovalTests does not: it lets other line ends and a missing last one pass. */
-    public static void verify(String system, String name, String yaml) throws IOException {
-        Approvals.verify(yaml, new Options(new QuietReporter()).forFile().withNamer(new Namer(system, name, ".yaml")));
-        assertThat(Files.readAllBytes(ROOT.resolve(system).resolve(name + APPROVED)))
-                .as("bytes of golden %s/%s", system, name)
-                .isEqualTo(yaml.getBytes(StandardCharsets.UTF_8));
+    /** Returns {@code system/case} of every case, sorted. */
+    public static List<String> names() {
+        return Loaded.TESTS.stream()
+                .flatMap(test -> cases(test).keySet().stream().map(name -> test.system() + "/" + name))
+                .sorted()
+                .toList();
     }
 
-    /** All approved files, without the copies that the last release left. */
-    public static List<Path> files() throws IOException {
-        try (Stream<Path> files = Files.walk(ROOT)) {
-            return files.filter(file -> file.toString().endsWith(APPROVED))
-                    .filter(file -> !file.startsWith(ROOT.resolve("released")))
-                    .sorted()
-                    .toList();
-        }
+    /** Returns the complete manifests of {@code system/case}. */
+    public static String read(String name) {
+        return MANIFESTS.computeIfAbsent(
+                name,
+                _ -> Loaded.TESTS.stream()
+                        .filter(test -> name.startsWith(test.system() + "/"))
+                        .flatMap(test -> Stream.ofNullable(cases(test).get(name.substring(name.indexOf('/') + 1))))
+                        .findFirst()
+                        .orElseThrow(() -> new IllegalArgumentException("no GoldenTest has the case " + name))
+                        .yaml());
+    }
+
+    /** Returns the complete manifests of a system's case. */
+    public static String read(String system, String name) {
+        return read(system + "/" + name);
     }
 
     /** Returns generated manifests without the marks of the generator, as if somebody else had written them. */
@@ -66,89 +64,88 @@ public final class Golden {
         return yaml.replaceAll("(?m)^ {4}" + Labels.CALLS + ": .*\n(?: {6}.*\n)*+", "");
     }
 
-    /** The approved text of a case. */
-    public static String read(String system, String name) throws IOException {
-        return Files.readString(ROOT.resolve(system).resolve(name + APPROVED));
-    }
-
-    /** Every file below the system's folder belongs to a case, and every case has its file. */
-    public static void verifyNames(String system, Collection<String> cases) throws IOException {
-        assertThat(ROOT.resolve(system))
-                .as("the folder of approved files; rename each .received.yaml there after you have read it")
-                .isDirectory();
-        try (Stream<Path> files = Files.list(ROOT.resolve(system))) {
-            List<String> names =
-                    files.map(path -> path.getFileName().toString()).toList();
-            assertThat(names)
-                    .containsExactlyInAnyOrderElementsOf(
-                            cases.stream().map(name -> name + APPROVED).toList());
-        }
-    }
-
-    /** Every stack that has an approved file, by {@code system/case}. */
-    public static Map<String, StackBase<?>> all() throws ReflectiveOperationException {
+    /** Returns the stacks of {@link #systems()}, by {@code system/case}. */
+    public static Map<String, StackBase<?>> all() {
         Map<String, StackBase<?>> all = new LinkedHashMap<>();
         for (Cases system : systems()) {
-            system.cases().forEach((name, stack) -> all.put(system.system() + "/" + name, (StackBase<?>) stack));
+            cases(system).forEach((name, stack) -> all.put(system.system() + "/" + name, (StackBase<?>) stack));
         }
         return all;
     }
 
-    /** The test of each system's approved output, wherever there is one. */
-    public static List<Cases> systems() throws ReflectiveOperationException {
-        Path tests = Path.of("src/test/java");
-        List<Cases> systems = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(tests)) {
-            for (Path file : files.filter(path -> path.toString().endsWith("GoldenTest.java"))
-                    .sorted()
-                    .toList()) {
-                String name = tests.relativize(file).toString().replace(".java", "");
-                Constructor<?> made = Class.forName(
-                                name.replace(file.getFileSystem().getSeparator(), "."))
-                        .getDeclaredConstructor();
-                made.setAccessible(true);
-                systems.add((Cases) made.newInstance());
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return systems;
+    /** Returns the golden tests whose stacks run without other stacks. */
+    public static List<Cases> systems() {
+        return Loaded.TESTS.stream().filter(Cases::standsAlone).toList();
     }
 
-    /** What every system's test of its approved output asks. */
+    private static Map<String, ? extends AnyStack> cases(Cases test) {
+        return Loaded.CASES.computeIfAbsent(test.system(), _ -> test.cases());
+    }
+
+    /** Keeps this work from the many tests that only call {@link #withoutCalls}. */
+    private static final class Loaded {
+        static final List<Cases> TESTS = findTests();
+        static final Map<String, Map<String, ? extends AnyStack>> CASES = new ConcurrentHashMap<>();
+        static final GoldenFiles FILES = new GoldenFiles(
+                Path.of("golden"), Path.of("templates"), Golden::read, "accept".equals(System.getProperty("golden")));
+
+        private Loaded() {}
+
+        private static List<Cases> findTests() {
+            Path sources = Path.of("src/test/java");
+            List<Cases> tests = new ArrayList<>();
+            try (Stream<Path> files = Files.walk(sources)) {
+                for (Path file : files.filter(path -> path.toString().endsWith("GoldenTest.java"))
+                        .sorted()
+                        .toList()) {
+                    String name = sources.relativize(file)
+                            .toString()
+                            .replace(".java", "")
+                            .replace(file.getFileSystem().getSeparator(), ".");
+                    tests.add(Class.forName(name)
+                            .asSubclass(Cases.class)
+                            .getConstructor()
+                            .newInstance());
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            } catch (ReflectiveOperationException e) {
+                throw new LinkageError("a GoldenTest must be a public class that implements Golden.Cases", e);
+            }
+            return List.copyOf(tests);
+        }
+    }
+
+    /** A system's golden test. */
     @TestInstance(TestInstance.Lifecycle.PER_CLASS)
     public interface Cases {
-        /** The name of the folder. */
+        /** Returns the name of the folder in {@code golden}. */
         String system();
 
-        /** Each stack that has an approved file, by the case's name. */
+        /** Returns each stack that has a golden file, by the case's name. */
         Map<String, ? extends AnyStack> cases();
 
-        default Stream<String> names() {
-            return cases().keySet().stream();
+        /** Returns false if the stacks need others of their environment. */
+        default boolean standsAlone() {
+            return true;
         }
 
+        default Stream<String> names() {
+            return Golden.cases(this).keySet().stream();
+        }
+
+        /** Also leaves the complete manifests in {@code target/golden}, for people and scripts. */
         @ParameterizedTest
         @MethodSource("names")
         default void theManifestsAreThoseThatWereApproved(String name) throws IOException {
-            verify(system(), name, cases().get(name).yaml());
+            Path folder = Files.createDirectories(Path.of("target/golden", system()));
+            Files.writeString(folder.resolve(name + ".yaml"), read(system(), name));
+            Loaded.FILES.verify(system() + "/" + name);
         }
 
         @Test
         default void everyGoldenBelongsToACase() throws IOException {
-            verifyNames(system(), cases().keySet());
-        }
-    }
-
-    private record Namer(String system, String name, String extension) implements ApprovalNamer {
-        @Override
-        public java.io.File getReceivedFile(String extensionWithDot) {
-            return ROOT.resolve(system).resolve(name + ".received" + extension).toFile();
-        }
-
-        @Override
-        public java.io.File getApprovedFile(String extensionWithDot) {
-            return ROOT.resolve(system).resolve(name + APPROVED).toFile();
+            Loaded.FILES.verifyFolder(system(), names().toList());
         }
     }
 }

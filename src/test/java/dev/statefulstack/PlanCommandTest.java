@@ -3,6 +3,7 @@ package dev.statefulstack;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.statefulstack.change.CatalogueFiles;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.script.Processes;
 import dev.statefulstack.stack.Environment;
@@ -28,8 +29,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 
 public class PlanCommandTest {
-    private static final String ROWS = "src/test/resources/change/";
-
     @TempDir
     Path folder;
 
@@ -50,14 +49,15 @@ public class PlanCommandTest {
     private int row(String name, String... options) {
         String[] arguments = new String[options.length + 2];
         System.arraycopy(options, 0, arguments, 0, options.length);
-        arguments[options.length] = ROWS + name + "/old.yaml";
-        arguments[options.length + 1] = ROWS + name + "/new.yaml";
+        arguments[options.length] = CatalogueFiles.file(name + "/old.yaml").toString();
+        arguments[options.length + 1] = CatalogueFiles.file(name + "/new.yaml").toString();
         return plan(arguments);
     }
 
     @Test
     void anEmptyArgumentIsNotTheWorkingDirectory() {
-        assertThat(plan("", ROWS + "claim-size/new.yaml")).isEqualTo(2);
+        assertThat(plan("", CatalogueFiles.file("claim-size/new.yaml").toString()))
+                .isEqualTo(2);
         assertThat(err()).contains("check for an unset shell variable");
     }
 
@@ -70,7 +70,7 @@ public class PlanCommandTest {
                 throw new IOException("No space left on device");
             }
         });
-        String file = ROWS + "claim-size/new.yaml";
+        String file = CatalogueFiles.file("claim-size/new.yaml").toString();
         assertThat(Main.run(full, new PrintStream(err, true, StandardCharsets.UTF_8), "plan", file, file))
                 .isEqualTo(2);
         assertThat(err()).contains("not everything could be written to standard output");
@@ -154,7 +154,16 @@ public class PlanCommandTest {
                 .containsEntry("namespace", "production")
                 .containsEntry("name", "broker")
                 .containsEntry("path", "spec.replicas")
-                .containsEntry("old", Map.of("file", ROWS + "kafka-brokers-down/old.yaml", "line", 8, "column", 13))
+                .containsEntry(
+                        "old",
+                        Map.of(
+                                "file",
+                                CatalogueFiles.file("kafka-brokers-down/old.yaml")
+                                        .toString(),
+                                "line",
+                                8,
+                                "column",
+                                13))
                 .containsKeys("new", "what", "why", "fix", "source");
     }
 
@@ -162,11 +171,13 @@ public class PlanCommandTest {
     void theNewVersionCanComeFromStandardInput() throws IOException {
         InputStream before = System.in;
         try {
-            System.setIn(new ByteArrayInputStream(Files.readAllBytes(Path.of(ROWS + "template-image/new.yaml"))));
-            assertThat(plan(ROWS + "template-image/old.yaml", "-")).isZero();
+            System.setIn(new ByteArrayInputStream(Files.readAllBytes(CatalogueFiles.file("template-image/new.yaml"))));
+            assertThat(plan(CatalogueFiles.file("template-image/old.yaml").toString(), "-"))
+                    .isZero();
             assertThat(out()).endsWith("1 rolls 3 pods\n");
             System.setIn(new ByteArrayInputStream(new byte[0]));
-            assertThat(plan(ROWS + "template-image/old.yaml", "-")).isEqualTo(2);
+            assertThat(plan(CatalogueFiles.file("template-image/old.yaml").toString(), "-"))
+                    .isEqualTo(2);
             assertThat(err()).isEqualTo("plan: standard input: no manifests found\n");
         } finally {
             System.setIn(before);
@@ -177,12 +188,12 @@ public class PlanCommandTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "nowhere | golden/kafka/bare.approved.yaml | there is no file or folder 'nowhere'",
-                "no-such-revision:golden | golden/kafka/bare.approved.yaml | no-such-revision:golden: git cannot read it",
+                "nowhere | golden/etcd/three-members.approved.yaml | there is no file or folder 'nowhere'",
+                "no-such-revision:golden | golden/etcd/three-members.approved.yaml | no-such-revision:golden: git cannot read it",
                 "--against=HEAD | examples/kafka.jsh | examples/kafka.jsh is one version",
-                "golden/kafka/bare.approved.yaml | README.md | README.md:",
-                "golden/kafka/bare.approved.yaml | src/main/java | src/main/java: no manifests found",
-                "golden/kafka/bare.approved.yaml | golden/cassandra/bare.approved.yaml | no object is in both versions"
+                "golden/etcd/three-members.approved.yaml | README.md | README.md:",
+                "golden/etcd/three-members.approved.yaml | src/main/java | src/main/java: no manifests found",
+                "golden/etcd/three-members.approved.yaml | golden/cassandra/three-nodes.approved.yaml | no object is in both versions"
             })
     void whatCannotBeComparedEndsWithTwo(String old, String now, String message) {
         assertThat(plan(old, now)).isEqualTo(2);
@@ -365,7 +376,7 @@ public class PlanCommandTest {
     /** Manifests come from others. */
     @Test
     void aCommentCannotBeSteeredByManifests() throws IOException {
-        String set = Files.readString(Path.of(ROWS + "claim-size/old.yaml"));
+        String set = Files.readString(CatalogueFiles.file("claim-size/old.yaml"));
         String image = "        image: \"x</details>|[a](http://x)```@all\"";
         Path old = Files.writeString(folder.resolve("old.yaml"), set);
         Path now = Files.writeString(
@@ -393,7 +404,7 @@ public class PlanCommandTest {
     @Tag("exhaustive")
     void aBranchIsComparedWithWhereItLeftTheOther() throws Exception {
         Path file = folder.resolve("k8s/db.yaml");
-        String old = Files.readString(Path.of(ROWS + "claim-size/old.yaml"));
+        String old = Files.readString(CatalogueFiles.file("claim-size/old.yaml"));
         Files.createDirectories(file.getParent());
         Files.writeString(file, old);
         git("init", "-q", "-b", "main");
@@ -404,7 +415,7 @@ public class PlanCommandTest {
         Files.writeString(file, old.replace("replicas: 3", "replicas: 7"));
         git("commit", "-q", "-a", "-m", "other");
         git("switch", "-q", "larger-disks");
-        Files.writeString(file, Files.readString(Path.of(ROWS + "claim-size/new.yaml")));
+        Files.writeString(file, Files.readString(CatalogueFiles.file("claim-size/new.yaml")));
 
         assertThat(planAgainst("main")).endsWith("\n1 rejected\n");
         assertThat(planAgainst("origin/next"))

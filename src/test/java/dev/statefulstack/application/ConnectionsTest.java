@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.statefulstack.Changes;
-import dev.statefulstack.Golden;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Snapshot;
@@ -14,13 +13,10 @@ import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.internal.model.stack.SyncWave;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.ServerBase;
 import dev.statefulstack.valkey.ValkeyStack;
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -47,21 +43,6 @@ class ConnectionsTest {
                         .filteredOn(finding -> finding.severity() == Severity.ERROR)
                         .extracting(Finding::id)
                         .containsOnly(rule));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"spring-boot", "quarkus"})
-    void theVariablesOfAllSystemsAreThoseThatWereApproved(String framework) throws IOException {
-        ApplicationStack orders = framework.equals("quarkus") ? ORDERS.quarkus() : ORDERS.springBoot();
-        List<AnyStack> all = new ArrayList<>(Servers.ALL);
-        for (ServerBase<?> server : Servers.ALL) {
-            orders = orders.uses(server);
-        }
-        all.add(orders);
-        Golden.verify(
-                "application",
-                framework,
-                Servers.stack(Environment.only(all).secure(), "orders").yaml());
     }
 
     @ParameterizedTest

@@ -111,7 +111,7 @@ class ApiServerTest {
                 // The verdict is about what Kafka or a Secret stores, at a StatefulSet that stays the same.
                 continue;
             }
-            Path folder = CatalogueTest.FOLDER.resolve(row.name());
+            Path folder = CatalogueFiles.folder(row.name());
             differences.addAll(differences(
                     row.name(),
                     Files.readString(folder.resolve("old.yaml")),
@@ -143,7 +143,7 @@ class ApiServerTest {
     /** Each case with some more options, and with the next case of its system. */
     @Test
     @Tag("exhaustive")
-    void changesOfStacks() throws ReflectiveOperationException {
+    void changesOfStacks() {
         List<String> differences = new ArrayList<>();
         int turn = 0;
         for (Golden.Cases system : Golden.systems()) {

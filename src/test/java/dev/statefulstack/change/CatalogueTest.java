@@ -23,10 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every row of the catalogue has a pair of files, and gets the verdicts that the row says. */
+/** Every row of the catalogue has a diff, and gets the verdicts that the row says. */
 class CatalogueTest {
-    static final Path FOLDER = Path.of("src/test/resources/change");
-
     record Row(
             String name,
             KubernetesVersion from,
@@ -35,7 +33,7 @@ class CatalogueTest {
             boolean live,
             List<String> verdicts) {
         Change change() {
-            Path folder = FOLDER.resolve(name);
+            Path folder = CatalogueFiles.folder(name);
             Snapshot old = Snapshot.of(folder.resolve("old.yaml"));
             if (live) {
                 old = Snapshot.ofCluster(List.of(YamlWriter.write(
@@ -59,7 +57,7 @@ class CatalogueTest {
 
     static List<Row> rows() throws IOException {
         List<Row> rows = new ArrayList<>();
-        for (String line : Files.readAllLines(FOLDER.resolve("catalogue.md"))) {
+        for (String line : Files.readAllLines(CatalogueFiles.SOURCES.resolve("catalogue.md"))) {
             String[] cells = line.split("\\s*\\|\\s*", -1);
             if (cells.length == 6 && !cells[1].equals("row") && !cells[1].startsWith("---")) {
                 boolean pruned = cells[3].endsWith(PRUNED);
@@ -140,7 +138,7 @@ class CatalogueTest {
     @MethodSource("sampleOfRows")
     void nothingChangesFromAVersionToItself(Row row) {
         for (String version : List.of("old.yaml", "new.yaml")) {
-            Path file = FOLDER.resolve(row.name()).resolve(version);
+            Path file = CatalogueFiles.folder(row.name()).resolve(version);
             assertThat(Changes.between(file, file).summary()).isEqualTo("nothing changes");
         }
     }
@@ -156,12 +154,22 @@ class CatalogueTest {
     }
 
     @Test
-    void everyFolderBelongsToARowAndEveryRowHasItsFolder() throws IOException {
-        try (Stream<Path> folders = Files.list(FOLDER)) {
-            assertThat(folders.filter(Files::isDirectory)
-                            .map(folder -> folder.getFileName().toString()))
-                    .containsExactlyInAnyOrderElementsOf(
-                            rows().stream().map(Row::name).toList());
+    void everyDiffBelongsToARowAndEveryRowHasItsDiff() throws IOException {
+        assertThat(CatalogueFiles.rows())
+                .containsExactlyInAnyOrderElementsOf(
+                        rows().stream().map(Row::name).toList());
+    }
+
+    @Test
+    void everyOtherFileIsATableOrTheBaseOfARow() throws IOException {
+        TreeSet<String> used = new TreeSet<>(List.of("catalogue.md", "options.txt", "pairs.txt"));
+        for (String row : CatalogueFiles.rows()) {
+            used.add(row + ".diff");
+            used.add(CatalogueFiles.diff(row).lines().getFirst().replace("--- ", ""));
+        }
+        try (Stream<Path> files = Files.list(CatalogueFiles.SOURCES)) {
+            assertThat(files.map(file -> file.getFileName().toString()).filter(name -> !used.contains(name)))
+                    .isEmpty();
         }
     }
 

@@ -7,9 +7,7 @@ import dev.statefulstack.DnsLabels;
 import dev.statefulstack.Golden;
 import dev.statefulstack.StatefulStack;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -29,31 +27,27 @@ import org.yaml.snakeyaml.Yaml;
 
 /** What holds for every pair of versions. */
 class ChangePropertyTest {
-    /** All approved output and all files of the catalogue: manifests of many kinds. */
-    private static final List<Path> MANIFESTS = manifests();
+    /** All golden cases and all files of the catalogue: manifests of many kinds. */
+    private static final List<String> MANIFESTS = Stream.concat(
+                    Golden.names().stream(),
+                    CatalogueFiles.rows().stream().flatMap(row -> Stream.of(row + "/new.yaml", row + "/old.yaml")))
+            .toList();
 
-    private static List<Path> manifests() {
-        try (Stream<Path> rows = Files.walk(CatalogueTest.FOLDER)) {
-            return Stream.concat(Golden.files().stream(), rows)
-                    .filter(path -> path.toString().endsWith(".yaml"))
-                    .sorted()
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private static String read(String name) throws IOException {
+        return name.endsWith(".yaml") ? Files.readString(CatalogueFiles.file(name)) : Golden.read(name);
     }
 
     @Provide
-    Arbitrary<Path> paths() {
+    Arbitrary<String> paths() {
         return Arbitraries.of(MANIFESTS);
     }
 
     /** Few files have one, so an assumption could reject a whole small sample. */
     @Provide
-    Arbitrary<Path> withServices() throws IOException {
-        List<Path> found = new ArrayList<>();
-        for (Path path : MANIFESTS) {
-            if (Files.readString(path).lines().anyMatch("kind: Service"::equals)) {
+    Arbitrary<String> withServices() throws IOException {
+        List<String> found = new ArrayList<>();
+        for (String path : MANIFESTS) {
+            if (read(path).lines().anyMatch("kind: Service"::equals)) {
                 found.add(path);
             }
         }
@@ -81,15 +75,16 @@ class ChangePropertyTest {
     // ---- the same manifests in another form
 
     @Property(tries = 300, seed = "6579333543111080562")
-    void reformattingIsNoChange(@ForAll("paths") Path path, @ForAll DumperOptions.FlowStyle style) throws IOException {
-        String text = Files.readString(path);
+    void reformattingIsNoChange(@ForAll("paths") String path, @ForAll DumperOptions.FlowStyle style)
+            throws IOException {
+        String text = read(path);
         assertThat(between(text, dump(load(text), style)).summary()).isEqualTo("nothing changes");
         assertThat(between(dump(load(text), style), text).summary()).isEqualTo("nothing changes");
     }
 
     @Property(tries = 300, seed = "6579333543111080562")
-    void theOrderOfDocumentsAndKeysIsNoChange(@ForAll("paths") Path path, @ForAll Random random) throws IOException {
-        String text = Files.readString(path);
+    void theOrderOfDocumentsAndKeysIsNoChange(@ForAll("paths") String path, @ForAll Random random) throws IOException {
+        String text = read(path);
         List<Object> documents = new ArrayList<>();
         for (Object document : load(text)) {
             documents.add(shuffled(document, random));
@@ -146,8 +141,8 @@ class ChangePropertyTest {
     @Property(tries = 200, seed = "6579333543111080562")
     void theOrderOfDocumentsInBothVersionsSaysNothingOfAChange(@ForAll("rows") CatalogueTest.Row row)
             throws IOException {
-        String old = Files.readString(CatalogueTest.FOLDER.resolve(row.name()).resolve("old.yaml"));
-        String now = Files.readString(CatalogueTest.FOLDER.resolve(row.name()).resolve("new.yaml"));
+        String old = Files.readString(CatalogueFiles.folder(row.name()).resolve("old.yaml"));
+        String now = Files.readString(CatalogueFiles.folder(row.name()).resolve("new.yaml"));
         List<Object> oldDocuments = new ArrayList<>(load(old));
         List<Object> nowDocuments = new ArrayList<>(load(now));
         Collections.reverse(oldDocuments);
@@ -250,8 +245,8 @@ class ChangePropertyTest {
 
     @Property(tries = 500, seed = "6579333543111080562")
     @SuppressWarnings("unchecked")
-    void whatTheServerRejectsIsRejectedHere(@ForAll("paths") Path path, @ForAll Refused refused) throws IOException {
-        String text = Files.readString(path);
+    void whatTheServerRejectsIsRejectedHere(@ForAll("paths") String path, @ForAll Refused refused) throws IOException {
+        String text = read(path);
         List<Object> documents = load(text);
         for (Object document : documents) {
             Map<String, Object> root = (Map<String, Object>) document;
@@ -269,8 +264,8 @@ class ChangePropertyTest {
 
     @Property(tries = 200, seed = "6579333543111080562")
     @SuppressWarnings("unchecked")
-    void aServiceIsHeadlessForLife(@ForAll("withServices") Path path) throws IOException {
-        String text = Files.readString(path);
+    void aServiceIsHeadlessForLife(@ForAll("withServices") String path) throws IOException {
+        String text = read(path);
         List<Object> documents = load(text);
         for (Object document : documents) {
             Map<String, Object> root = (Map<String, Object>) document;
@@ -287,9 +282,10 @@ class ChangePropertyTest {
     // ---- whatever the text
 
     @Property(tries = 1000, seed = "6579333543111080562")
-    void anyTwoFilesAreComparedOrRefused(@ForAll("paths") Path old, @ForAll("paths") Path now) {
+    void anyTwoFilesAreComparedOrRefused(@ForAll("paths") String old, @ForAll("paths") String now)
+            throws IOException {
         try {
-            Change change = Changes.between(old, now);
+            Change change = between(read(old), read(now));
             assertThat(change.verdicts()).allSatisfy(verdict -> {
                 assertThat(verdict.what()).isNotBlank();
                 assertThat(verdict.spot().before().line()
@@ -297,7 +293,7 @@ class ChangePropertyTest {
                         .isPositive();
                 assertThat(verdict.remedy().fix()).doesNotContain("\n");
             });
-            Change back = Changes.between(now, old);
+            Change back = between(read(now), read(old));
             if (change.verdicts().isEmpty()) {
                 assertThat(back.verdicts()).allMatch(ChangePropertyTest::leavesOut);
             } else if (back.verdicts().isEmpty()) {
@@ -317,10 +313,10 @@ class ChangePropertyTest {
     }
 
     @Property(tries = 300, seed = "6579333543111080562")
-    void noTextMakesItFail(@ForAll String old, @ForAll String now, @ForAll("paths") Path path) throws IOException {
-        for (String text : List.of(now, old + "\n---\n" + Files.readString(path))) {
+    void noTextMakesItFail(@ForAll String old, @ForAll String now, @ForAll("paths") String path) throws IOException {
+        for (String text : List.of(now, old + "\n---\n" + read(path))) {
             try {
-                Change change = between(text, Files.readString(path));
+                Change change = between(text, read(path));
                 assertThat(change.json()).startsWith("{\n  \"summary\": ");
                 assertThat(change.text()).endsWith("\n");
             } catch (UnusableInputException e) {

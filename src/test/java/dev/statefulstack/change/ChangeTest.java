@@ -26,7 +26,7 @@ class ChangeTest {
     }
 
     private static Change row(String name) {
-        Path folder = CatalogueTest.FOLDER.resolve(name);
+        Path folder = CatalogueFiles.folder(name);
         return Changes.between(folder.resolve("old.yaml"), folder.resolve("new.yaml"));
     }
 
@@ -302,7 +302,7 @@ class ChangeTest {
 
     private static String read(String path) {
         try {
-            return Files.readString(CatalogueTest.FOLDER.resolve(path));
+            return Files.readString(CatalogueFiles.file(path));
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);
         }
@@ -311,7 +311,7 @@ class ChangeTest {
     // ---- versions that go back, or too far
 
     private static List<String> search(String old, String now) throws IOException {
-        String set = Files.readString(CatalogueTest.FOLDER.resolve("es-version-skipped/old.yaml"));
+        String set = Files.readString(CatalogueFiles.file("es-version-skipped/old.yaml"));
         return between(set.replace("8.10.0", old), set.replace("8.10.0", now)).verdicts().stream()
                 .map(Verdict::id)
                 .filter(id -> id.startsWith("es-"))
@@ -337,7 +337,7 @@ class ChangeTest {
     /** Its members speak TLS already, and its clients https. */
     @Test
     void aReleaseOfElasticsearchStopsBecauseOfItsCertificates() throws IOException {
-        String off = Files.readString(CatalogueTest.FOLDER.resolve("es-tls/old.yaml"));
+        String off = Files.readString(CatalogueFiles.file("es-tls/old.yaml"));
         String release =
                 off.replace("        - name: xpack.security.transport.ssl.enabled\n          value: \"false\"\n", """
                         - {name: ELASTICSEARCH_ENABLE_SECURITY, value: "true"}

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DecorationPropertyTest {
     private static final long SEED = Long.getLong("decoration.seed", 1);
 
-    static List<Arguments> stacks() throws ReflectiveOperationException {
+    static List<Arguments> stacks() {
         Map<String, StackBase<?>> stacks = new TreeMap<>();
         Edits.SYSTEMS.forEach((name, edits) ->
                 stacks.put(name, edits.base().secure().login("orders").clusterDomain("eu.example")));

@@ -14,8 +14,6 @@ import dev.statefulstack.plan.Backup;
 import dev.statefulstack.postgresql.PostgreSqlStack;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Environment;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -38,7 +36,8 @@ class PlanTextTest {
         return Changes.between(Snapshot.ofText("old.yaml", old), Snapshot.ofText("new.yaml", now));
     }
 
-    private static Change row(Path folder) {
+    private static Change row(String name) {
+        Path folder = CatalogueFiles.folder(name);
         return Changes.between(folder.resolve("old.yaml"), folder.resolve("new.yaml"));
     }
 
@@ -168,27 +167,25 @@ class PlanTextTest {
             template-defaults      | nothing changes
             """)
     void thirdPartyManifestsHaveLinesToo(String row, String line) {
-        assertThat(plan(row(CatalogueTest.FOLDER.resolve(row))).lines()).contains(line);
+        assertThat(plan(row(row)).lines()).contains(line);
     }
 
     @Test
-    void everyPlanHasItsRisksAndCommandsInEightyColumns() throws IOException {
-        try (Stream<Path> rows = Files.list(CatalogueTest.FOLDER)) {
-            for (Path row : rows.filter(Files::isDirectory).toList()) {
-                Change change = row(row);
-                String plan = plan(change);
+    void everyPlanHasItsRisksAndCommandsInEightyColumns() {
+        for (String row : CatalogueFiles.rows()) {
+            Change change = row(row);
+            String plan = plan(change);
 
-                assertThat(new Procedure(plan).commands())
-                        .as(plan)
-                        .isEqualTo(change.steps().stream()
-                                .filter(step -> !step.commands().isEmpty())
-                                .map(step -> String.join(" &&\n", step.commands()))
-                                .collect(Collectors.joining("\n")));
-                change.of(Effect.FAILING).forEach(risk -> assertThat(plan).contains("[" + risk.id() + "]"));
-                // A command, or a word that fills most of the line, cannot be broken.
-                assertThat(plan.lines().filter(line -> line.length() > Wrapping.COLUMNS))
-                        .allMatch(line -> line.matches(" {5}\\S.*|.*(kubectl |\\S{40}).*"));
-            }
+            assertThat(new Procedure(plan).commands())
+                    .as(plan)
+                    .isEqualTo(change.steps().stream()
+                            .filter(step -> !step.commands().isEmpty())
+                            .map(step -> String.join(" &&\n", step.commands()))
+                            .collect(Collectors.joining("\n")));
+            change.of(Effect.FAILING).forEach(risk -> assertThat(plan).contains("[" + risk.id() + "]"));
+            // A command, or a word that fills most of the line, cannot be broken.
+            assertThat(plan.lines().filter(line -> line.length() > Wrapping.COLUMNS))
+                    .allMatch(line -> line.matches(" {5}\\S.*|.*(kubectl |\\S{40}).*"));
         }
     }
 
@@ -198,7 +195,7 @@ class PlanTextTest {
             replicas-down | 0 | 1. By hand: Move data and votes off db-2                     | kubectl apply
             """)
     void applyShowsOnlyWhatDeletesOrNeedsAPerson(String row, int indent, String shown, String hidden) {
-        Change change = row(CatalogueTest.FOLDER.resolve(row));
+        Change change = row(row);
 
         assertThat(new PlanText(Reports.of(change), false).stepsOfApply(List.of()))
                 .contains("\n" + " ".repeat(indent) + shown)

@@ -27,8 +27,8 @@ class ProcedureTest {
 
     private static Change row(String name) {
         return Changes.between(
-                CatalogueTest.FOLDER.resolve(name).resolve("old.yaml"),
-                CatalogueTest.FOLDER.resolve(name).resolve("new.yaml"));
+                CatalogueFiles.folder(name).resolve("old.yaml"),
+                CatalogueFiles.folder(name).resolve("new.yaml"));
     }
 
     private static List<String> commands(Change change) {
@@ -51,7 +51,7 @@ class ProcedureTest {
                                 + " < 21474836480) less = 1 } END { exit less || NR < 3 }'; do [ $((n += 1)) -lt 180 ] ||"
                                 + " { echo 'the volumes have not grown' >&2; exit 1; }; sleep 5; done)",
                         "kubectl -n production delete statefulset db --cascade=orphan",
-                        "kubectl apply -f src/test/resources/change/claim-size/new.yaml",
+                        "kubectl apply -f target/change/claim-size/new.yaml",
                         "kubectl -n production rollout status statefulset/db");
     }
 
@@ -75,7 +75,7 @@ class ProcedureTest {
         "20Gi, <none>, 1"
     })
     void theWaitEndsWhenTheVolumesAreLargeEnough(String wanted, String is, int exitCode) throws Exception {
-        String old = Files.readString(CatalogueTest.FOLDER.resolve("claim-size/old.yaml"));
+        String old = Files.readString(CatalogueFiles.file("claim-size/old.yaml"));
         String wait = commands(between(old, old.replace("storage: 10Gi", "storage: " + wanted)))
                 .get(3);
         // Nobody waits here: the first look has to be enough.
@@ -254,7 +254,7 @@ class ProcedureTest {
 
     @Test
     void syncWavesCanBeSetByAnnotation() throws IOException {
-        Path row = CatalogueTest.FOLDER.resolve("sets-together");
+        Path row = CatalogueFiles.folder("sets-together");
         String old = Files.readString(row.resolve("old.yaml"));
         String now = Files.readString(row.resolve("new.yaml"));
         assertThat(between(old, now).appliedBy(ARGO_CD).text())
@@ -317,13 +317,13 @@ class ProcedureTest {
         assertThat(commands(row("helm-budget-taken-over")))
                 .containsExactly(
                         "kubectl -n production delete poddisruptionbudget db",
-                        "kubectl apply -f src/test/resources/change/helm-budget-taken-over/new.yaml");
+                        "kubectl apply -f target/change/helm-budget-taken-over/new.yaml");
     }
 
     /** Nobody decided to remove it: the stack only has no words for it. */
     @Test
     void objectsThatNoStackReplacesAreNotDeletedWithTheRelease() throws IOException {
-        Path row = CatalogueTest.FOLDER.resolve("helm-set-taken-over");
+        Path row = CatalogueFiles.folder("helm-set-taken-over");
         String release = Files.readString(row.resolve("old.yaml"))
                 + helm("v1", "Secret", "password", "")
                 + helm("v1", "Secret", "old-token", "")
@@ -386,7 +386,7 @@ class ProcedureTest {
         assertThat(commands(closed)).noneMatch(command -> command.contains("patch"));
         assertThat(closed.steps().getFirst().title()).startsWith("Point clients to another address");
 
-        Path row = CatalogueTest.FOLDER.resolve("service-left-to-one-pod");
+        Path row = CatalogueFiles.folder("service-left-to-one-pod");
         Change metrics = between(
                 Files.readString(row.resolve("old.yaml"))
                         .replace("name: db\n          containerPort", "name: metrics\n          containerPort")

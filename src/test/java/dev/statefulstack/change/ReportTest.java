@@ -28,7 +28,7 @@ class ReportTest {
     }
 
     private static Change row(String name) {
-        Path folder = CatalogueTest.FOLDER.resolve(name);
+        Path folder = CatalogueFiles.folder(name);
         return Changes.between(folder.resolve("old.yaml"), folder.resolve("new.yaml"));
     }
 

@@ -13,9 +13,6 @@ import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.postgresql.PostgreSqlStack;
 import dev.statefulstack.stack.Environment;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -255,10 +252,6 @@ class SummaryTest {
                 .doesNotContain("upgrade", "sets ");
     }
 
-    private static String golden(String name) throws IOException {
-        return Files.readString(Path.of("golden", name + ".approved.yaml"));
-    }
-
     @Test
     void theUpgradeFromAReleaseWithoutARecordShowsSettingsAndNoPrograms() {
         String old = Golden.withoutCalls(DB.config("work_mem", "8MB").yaml()).replace("import ", "import  ");
@@ -301,8 +294,8 @@ class SummaryTest {
             connect/every-option     | "token": "${env:TOKEN}" | "token": "%s"                                | token
             cassandra/three-nodes    | -XX:-HeapDumpOnOutOfMemoryError | -Djavax.net.ssl.keyStorePassword=%s  | JVM_EXTRA_OPTS
             """)
-    void secretValuesStayHidden(String name, String text, String replacement, String subject) throws IOException {
-        String plain = golden(name);
+    void secretValuesStayHidden(String name, String text, String replacement, String subject) {
+        String plain = Golden.read(name);
         String first = plain.replace(text, replacement.replace("%s", "Zq7" + "x".repeat(120)));
         Change rotated = between(first, plain.replace(text, replacement.replace("%s", "Zq7")));
 

@@ -20,14 +20,19 @@ import org.junit.jupiter.params.provider.MethodSource;
 @NeedsApiServer
 class DocumentedManifestsTest {
     /** What the oldest server refuses, and why that is right. */
-    private static final Map<Path, String> NEED_NEWER = Map.of(
-            Path.of("golden/deployment/orders.approved.yaml"), "preStop.sleep, for Kubernetes 1.30",
-            Path.of("golden/deployment/every-option.approved.yaml"), "preStop.sleep, for Kubernetes 1.31");
+    private static final Map<String, String> NEED_NEWER = Map.of(
+            "deployment/orders", "preStop.sleep, for Kubernetes 1.30",
+            "deployment/every-option", "preStop.sleep, for Kubernetes 1.31");
+
+    @ParameterizedTest
+    @MethodSource("dev.statefulstack.Golden#names")
+    void aGoldenCaseIsTaken(String name) {
+        assertTaken(Golden.read(name), !NEED_NEWER.containsKey(name));
+    }
 
     static List<Path> files() throws IOException {
         try (Stream<Path> platform = Files.walk(Path.of("examples/platform-repo/manifests"))) {
-            return Stream.concat(Golden.files().stream(), platform)
-                    .filter(path -> path.toString().endsWith(".yaml") && !path.endsWith("kustomization.yaml"))
+            return platform.filter(path -> path.toString().endsWith(".yaml") && !path.endsWith("kustomization.yaml"))
                     .sorted()
                     .toList();
         }
@@ -36,11 +41,14 @@ class DocumentedManifestsTest {
     @ParameterizedTest
     @MethodSource("files")
     void aFileIsTaken(Path file) throws IOException {
-        String yaml = Files.readString(file);
+        assertTaken(Files.readString(file), true);
+    }
+
+    private static void assertTaken(String yaml, boolean byOldest) {
         assertThat(Refusals.of(ApiServer.NEWEST, yaml)).isEmpty();
         assertThat(Refusals.of(ApiServer.OLDEST, yaml).isEmpty())
                 .as("taken by the oldest version")
-                .isEqualTo(!NEED_NEWER.containsKey(file));
+                .isEqualTo(byOldest);
     }
 
     static List<Path> scripts() throws IOException {

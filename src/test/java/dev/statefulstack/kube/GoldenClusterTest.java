@@ -37,7 +37,7 @@ class GoldenClusterTest {
     private boolean waited;
 
     @BeforeAll
-    void apply() throws ReflectiveOperationException {
+    void apply() {
         ControlPlane cluster = ControlPlane.get();
         StringBuilder namespaces = new StringBuilder();
         for (Map.Entry<String, StackBase<?>> golden : Golden.all().entrySet()) {

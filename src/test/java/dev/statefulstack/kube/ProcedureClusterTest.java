@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.cassandra.CassandraStack;
+import dev.statefulstack.change.CatalogueFiles;
 import dev.statefulstack.zookeeper.ZooKeeperStack;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,13 +25,11 @@ import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code plan} says to do is done in a real control plane, and all ends well. */
 class ProcedureClusterTest {
-    private static final Path CATALOGUE = Path.of("src/test/resources/change");
     private static final Pattern NODE_PORT = Pattern.compile("(?<=[nN]odePort: )[0-9]+");
 
     private static final Pattern NAMESPACE = Pattern.compile("(?m)\\bnamespace: ([a-z-]+)(?=}|$)");
@@ -95,11 +94,9 @@ class ProcedureClusterTest {
     void everyProcedureOfTheCatalogueEndsAtTheNewManifests(@TempDir Path folder) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(6);
         List<Future<String>> results = new ArrayList<>();
-        try (Stream<Path> rows = Files.list(CATALOGUE)) {
-            for (Path row : rows.filter(Files::isDirectory).sorted().toList()) {
-                int number = results.size();
-                results.add(threads.submit(() -> run(row, number, folder)));
-            }
+        for (String row : CatalogueFiles.rows()) {
+            int number = results.size();
+            results.add(threads.submit(() -> run(CatalogueFiles.folder(row), number, folder)));
         }
         threads.shutdown();
         List<String> failures = new ArrayList<>();

@@ -2,12 +2,11 @@ package dev.statefulstack.lint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.Golden;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.internal.analysis.rules.GeneralChecks;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,11 +61,9 @@ class LintFuzzTest {
 
     @Test
     void aSetOfBillionsOfPodsIsLookedAtInNoTime() throws IOException {
-        String text = Files.readString(Path.of("golden/kafka/combined-apache-4.4-plaintext.approved.yaml"))
-                        .replace("replicas: 3", "replicas: 2147483647")
+        String text = Golden.read("kafka/combined-apache-4.4-plaintext").replace("replicas: 3", "replicas: 2147483647")
                 + "---\n"
-                + Files.readString(Path.of("golden/elasticsearch/three.approved.yaml"))
-                        .replace("replicas: 3", "replicas: 2147483647");
+                + Golden.read("elasticsearch/three").replace("replicas: 3", "replicas: 2147483647");
         Assertions.assertTimeoutPreemptively(
                 Duration.ofMinutes(20),
                 () -> assertThat(StatefulStack.lint().text("f.yaml", text).run().findings())
@@ -75,7 +72,7 @@ class LintFuzzTest {
 
     @Test
     void anAddressWithoutAPortIsReadToItsEnd() throws IOException {
-        String text = Files.readString(Path.of("golden/kafka/combined-apache-4.4-plaintext.approved.yaml"));
+        String text = Golden.read("kafka/combined-apache-4.4-plaintext");
         for (String port : List.of(":9091", ":9092", ":9093")) {
             assertThat(StatefulStack.lint()
                             .text("f.yaml", text.replace(port, ""))
@@ -96,7 +93,7 @@ class LintFuzzTest {
         }
         for (String golden :
                 List.of("kafka/combined-apache-4.4-plaintext", "cassandra/three-nodes", "elasticsearch/three")) {
-            corpus.add(Files.readAllLines(Path.of("golden/" + golden + ".approved.yaml")));
+            corpus.add(Golden.read(golden).lines().toList());
         }
         Arbitrary<int[]> edits = Arbitraries.integers()
                 .between(0, 100_000)

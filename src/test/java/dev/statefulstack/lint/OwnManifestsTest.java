@@ -17,14 +17,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What is made here passes the rules for what others make. */
 class OwnManifestsTest {
-    static List<Path> goldens() throws IOException {
-        return Samples.of(Golden.files());
+    static List<String> goldens() {
+        return Samples.of(Golden.names());
     }
 
     @ParameterizedTest
     @MethodSource("goldens")
-    void aGoldenYieldsNoWarning(Path golden) {
-        LintResult result = StatefulStack.lint(golden.toString()).run();
+    void aGoldenYieldsNoWarning(String golden) {
+        LintResult result =
+                StatefulStack.lint().text(golden + ".yaml", Golden.read(golden)).run();
         assertThat(result.manifests()).isPositive();
         assertThat(result.failures()).isEmpty();
         assertThat(result.findings()).allMatch(finding -> finding.severity() == Severity.INFO);
@@ -33,8 +34,8 @@ class OwnManifestsTest {
     /** Charts leave the namespace to whoever applies them, and then nothing may be said about it. */
     @ParameterizedTest
     @MethodSource("goldens")
-    void aGoldenYieldsNoWarningWhereNobodyKnowsItsNamespace(Path golden) throws IOException {
-        String text = Files.readString(golden).replaceAll("(?m)^  namespace: .*\\R", "");
+    void aGoldenYieldsNoWarningWhereNobodyKnowsItsNamespace(String golden) {
+        String text = Golden.read(golden).replaceAll("(?m)^  namespace: .*\\R", "");
         LintResult result = StatefulStack.lint().text("chart.yaml", text).run();
         assertThat(result.manifests()).isPositive();
         assertThat(result.findings()).allMatch(finding -> finding.severity() == Severity.INFO);

@@ -1,113 +1,34 @@
 package dev.statefulstack.lint;
 
+import dev.statefulstack.FixtureDiff;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
-/**
- * What is wrong and what is right for a rule, as edits of a file that rules share. They are written by hand, as a diff with
- * {@code ...} in place of line numbers; {@code src/doc/contributing/guide.md} says how.
- */
-record RuleEdits(Path file, List<String> lines) {
-    private static final Pattern REPEATED = Pattern.compile("\\{(.) times (\\d+)}");
-
-    static RuleEdits read(Path file) throws IOException {
-        return new RuleEdits(file, Files.readAllLines(file));
-    }
-
+/** What is wrong and what is right for a rule. */
+record RuleEdits(FixtureDiff diff) {
     List<String> right() throws IOException {
         int wrong = startOfWrong();
-        if (!lines.get(wrong + 1).equals("+++ right")) {
-            return shared(wrong + 1, "+++ ");
+        if (!diff.lines().get(wrong + 1).equals("+++ right")) {
+            return diff.shared(wrong + 1, "+++ ");
         }
-        if (wrong < 2 || !lines.get(1).equals("+++ right")) {
-            throw fault(
+        if (wrong < 2 || !diff.lines().get(1).equals("+++ right")) {
+            throw diff.fault(
                     wrong + 1,
                     "nothing above makes 'right'. Write '+++ database.yaml' here, or begin the file with"
                             + " '--- database.yaml', '+++ right' and edits");
         }
-        return edited(shared(0, "--- "), 0, wrong, '-', '+');
+        return diff.edited(diff.shared(0, "--- "), 0, wrong, '-', '+');
     }
 
     List<String> wrong() throws IOException {
-        return edited(right(), startOfWrong(), lines.size(), '+', '-');
+        return diff.edited(right(), startOfWrong(), diff.lines().size(), '+', '-');
     }
 
     private int startOfWrong() {
-        int start = lines.indexOf("--- wrong");
-        if (start < 0 || start + 1 == lines.size()) {
-            throw fault(0, "write '--- wrong' and '+++ database.yaml' above the difference");
+        int start = diff.lines().indexOf("--- wrong");
+        if (start < 0 || start + 1 == diff.lines().size()) {
+            throw diff.fault(0, "write '--- wrong' and '+++ database.yaml' above the difference");
         }
         return start;
-    }
-
-    private List<String> shared(int line, String mark) throws IOException {
-        String text = lines.get(line);
-        Path shared = file.resolveSibling(text.substring(Math.min(mark.length(), text.length())));
-        if (!text.startsWith(mark) || !Files.isRegularFile(shared)) {
-            throw fault(line, "'" + text + "' is not '" + mark + "' and a file beside this one, such as database.yaml");
-        }
-        return Files.readAllLines(shared);
-    }
-
-    /** The lines between two {@code ...} go to the first place that fits, below those before them. */
-    private List<String> edited(List<String> text, int part, int end, char there, char instead) {
-        List<String> result = new ArrayList<>();
-        int done = 0;
-        int from = part + 2;
-        while (from < end) {
-            int dots = lines.subList(from, end).indexOf("...");
-            int to = dots < 0 ? end : from + dots;
-            List<String> old = side(from, to, there);
-            if (old.isEmpty() && to > from) {
-                throw fault(from, "these lines are all new. Write the line above them too, so that they have a place");
-            }
-            int skipped = Collections.indexOfSubList(text.subList(done, text.size()), old);
-            if (skipped < 0) {
-                String name = lines.get(there == '-' ? part : part + 1).substring("+++ ".length());
-                throw fault(
-                        from,
-                        name + " does not have these lines, one below the other"
-                                + (done == 0 ? "" : ", after its line " + done)
-                                + ". After the mark and a space, each is a copy with its indentation; '...' stands for lines"
-                                + " that you leave out:\n"
-                                + lines.subList(from, to).stream()
-                                        .filter(line -> line.charAt(0) != instead)
-                                        .collect(Collectors.joining("\n")));
-            }
-            result.addAll(text.subList(done, done + skipped));
-            result.addAll(side(from, to, instead));
-            done += skipped + old.size();
-            from = to + 1;
-        }
-        result.addAll(text.subList(done, text.size()));
-        return result;
-    }
-
-    /** What stands in one of the two texts; {@code {x times 1000}} is a thousand times x. */
-    private List<String> side(int from, int to, char mark) {
-        List<String> side = new ArrayList<>();
-        for (int i = from; i < to; i++) {
-            String line = lines.get(i);
-            if (!line.matches("[-+ ] .*")) {
-                throw fault(i, "'" + line + "' does not begin with '- ', '+ ' or two spaces");
-            }
-            if (line.charAt(0) == ' ' || line.charAt(0) == mark) {
-                side.add(REPEATED.matcher(line.substring(2))
-                        .replaceAll(match ->
-                                Matcher.quoteReplacement(match.group(1).repeat(Integer.parseInt(match.group(2))))));
-            }
-        }
-        return side;
-    }
-
-    private IllegalStateException fault(int line, String what) {
-        return new IllegalStateException(file + ":" + (line + 1) + ": " + what);
     }
 }

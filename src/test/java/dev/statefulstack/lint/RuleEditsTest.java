@@ -3,6 +3,7 @@ package dev.statefulstack.lint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.statefulstack.FixtureDiff;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ class RuleEditsTest {
     }
 
     private RuleEdits edits(String... lines) {
-        return new RuleEdits(folder.resolve("rule.diff"), List.of(lines));
+        return new RuleEdits(new FixtureDiff(folder.resolve("rule.diff"), List.of(lines)));
     }
 
     @Test

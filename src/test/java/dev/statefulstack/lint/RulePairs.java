@@ -1,5 +1,6 @@
 package dev.statefulstack.lint;
 
+import dev.statefulstack.FixtureDiff;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.manifest.ServerFacts;
@@ -53,7 +54,7 @@ public final class RulePairs {
 
     static List<String> lines(String id, String name) {
         try {
-            RuleEdits edits = RuleEdits.read(FOLDER.resolve(id + EDITS));
+            RuleEdits edits = new RuleEdits(FixtureDiff.read(FOLDER.resolve(id + EDITS)));
             return name.equals("right.yaml") ? edits.right() : edits.wrong();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -3,6 +3,7 @@ package dev.statefulstack.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.statefulstack.Golden;
 import dev.statefulstack.pages.Page.Block;
 import dev.statefulstack.script.Processes;
 import java.io.File;
@@ -58,10 +59,10 @@ class PageCommandsTest {
                 cat > /dev/null
                 case " $* " in *" apply "* | *" get "* | *" rollout "* | *" delete "* | *" create "* | *" diff "* | *" exec "* | *" wait "*) ;;
                 *) echo "kubectl $*: no such command" >&2; exit 1 ;; esac""");
-        shell.program(
-                "helm", """
+        Path chart = Files.writeString(FOLDERS.resolve("chart.yaml"), Golden.read("kafka/bare"));
+        shell.program("helm", """
                 [ "$1" = template ] || exit 1
-                cat '%s'""".formatted(Path.of("golden/kafka/bare.approved.yaml").toAbsolutePath()));
+                cat '%s'""".formatted(chart.toAbsolutePath()));
     }
 
     private static void delete(Path folder) throws IOException {

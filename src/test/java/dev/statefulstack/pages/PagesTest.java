@@ -87,18 +87,18 @@ class PagesTest {
     }
 
     private static boolean isExcerpt(Block block) {
-        return block.title().isEmpty() && List.of("yaml", "xml").contains(block.language());
+        return block.title().isEmpty()
+                && !block.note().startsWith("run by ")
+                && List.of("yaml", "xml").contains(block.language());
     }
 
-    /** YAML and XML blocks without a file name are excerpts. Their indentation is ignored. */
+    /** YAML and XML blocks without a file name are excerpts, unless a test runs them. Their indentation is ignored. */
     @ParameterizedTest
     @MethodSource("pagesWithExcerpts")
     void excerptsMatchAFile(Page page) throws IOException {
         List<String> files = new ArrayList<>();
         page.blocks().stream().filter(block -> !block.title().isEmpty()).forEach(block -> files.add(block.text()));
-        for (Path golden : Golden.files()) {
-            files.add(Files.readString(golden));
-        }
+        Golden.names().forEach(golden -> files.add(Golden.read(golden)));
         for (String id : RulePairs.ids()) {
             files.add(RulePairs.text(id, "right.yaml"));
             files.add(RulePairs.text(id, "wrong.yaml"));

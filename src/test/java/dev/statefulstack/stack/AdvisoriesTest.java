@@ -14,9 +14,6 @@ import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.kafka.KafkaImage;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.rabbitmq.RabbitMq;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -181,10 +178,11 @@ class AdvisoriesTest {
     }
 
     @Test
-    void theScriptsOfJobsAndWorkersPassTheFlag() throws IOException {
+    void theScriptsOfJobsAndWorkersPassTheFlag() {
         Set<String> launches = new TreeSet<>();
-        for (Path file : Golden.files()) {
-            Files.readAllLines(file).stream()
+        for (String name : Golden.names()) {
+            Golden.read(name)
+                    .lines()
                     .filter(line -> line.contains("exec java ") || line.contains(" KAFKA_OPTS="))
                     .forEach(launches::add);
         }

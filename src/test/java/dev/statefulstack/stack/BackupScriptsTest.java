@@ -2,6 +2,7 @@ package dev.statefulstack.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.Golden;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -9,7 +10,6 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.model.stack.BackupPaths;
 import dev.statefulstack.plan.Backup;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -226,7 +226,7 @@ class BackupScriptsTest {
     @ParameterizedTest
     @CsvSource({"cassandra", "elasticsearch", "etcd", "rabbitmq", "valkey", "zookeeper"})
     void thePreviewNamesTheBackupThatARestoreChooses(String system) throws IOException, InterruptedException {
-        String said = run(Files.readString(Path.of("golden", system, "backed-up-and-restored.approved.yaml")), "", """
+        String said = run(Golden.read(system, "backed-up-and-restored"), "", """
                 use() { "$1_settings"; . ./s3.sh; location=$path; }
                 tags_of() { for i in 1 2 3; do echo backup,history=h,ref=$i,system=$system,format=1,time=202$i,size=9,origin=o@t; done; }
                 list_details() { :; }

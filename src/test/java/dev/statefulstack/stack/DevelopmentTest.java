@@ -42,7 +42,7 @@ class DevelopmentTest {
     }
 
     /** All systems, including their cases with every option. */
-    static Stream<Named<StackBase<?>>> goldenCases() throws ReflectiveOperationException {
+    static Stream<Named<StackBase<?>>> goldenCases() {
         return Samples.of(Golden.all().entrySet()).stream().map(each -> Named.of(each.getKey(), each.getValue()));
     }
 

@@ -14,8 +14,6 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -29,9 +27,9 @@ class FluxSubstitutionTest {
     @Test
     @NeedsApiServer
     void fluxChangesNoApprovedFile() throws Exception {
-        for (Path file : Golden.files()) {
-            String subject = subjectToFlux(Files.readString(file));
-            assertThat(flux(subject)).as("%s", file).isEqualTo(subject);
+        for (String name : Golden.names()) {
+            String subject = subjectToFlux(Golden.read(name));
+            assertThat(flux(subject)).as("%s", name).isEqualTo(subject);
         }
     }
 
@@ -46,11 +44,11 @@ class FluxSubstitutionTest {
     }
 
     @Test
-    void exactlyTheObjectsWithOurScriptsOptOut() throws IOException {
-        for (Path file : Golden.files()) {
-            for (String object : objects(Files.readString(file))) {
+    void exactlyTheObjectsWithOurScriptsOptOut() {
+        for (String name : Golden.names()) {
+            for (String object : objects(Golden.read(name))) {
                 assertThat(object.contains(OPT_OUT))
-                        .as("%s:%n%s", file, object)
+                        .as("%s:%n%s", name, object)
                         .isEqualTo(object.contains("${") || object.contains("$$"));
             }
         }

@@ -229,7 +229,7 @@ class RequirementsTest {
     /** Whoever adds a Secret to a system says which keys it has, or the list is of no use. */
     @Test
     @Tag("exhaustive")
-    void theSecretsOfEverySystemHaveKeys() throws ReflectiveOperationException {
+    void theSecretsOfEverySystemHaveKeys() {
         Set<String> without = new TreeSet<>();
         int secrets = 0;
         for (Map.Entry<String, StackBase<?>> golden : Golden.all().entrySet()) {

@@ -155,7 +155,7 @@ class SharedOptionsTest {
 
     /** Each of the approved stacks, so that no container of any is forgotten. */
     @Test
-    void everyImageOfEveryStackComesFromTheRegistry() throws ReflectiveOperationException {
+    void everyImageOfEveryStackComesFromTheRegistry() {
         SoftAssertions softly = new SoftAssertions();
         for (Map.Entry<String, StackBase<?>> golden : Samples.of(Golden.all().entrySet())) {
             Environment environment = Environment.only(golden.getValue());
@@ -175,7 +175,7 @@ class SharedOptionsTest {
     }
 
     @Test
-    void onOpenShiftNoUserIdIsSetOrRequired() throws ReflectiveOperationException {
+    void onOpenShiftNoUserIdIsSetOrRequired() {
         SoftAssertions softly = new SoftAssertions();
         for (Map.Entry<String, StackBase<?>> golden : Samples.of(Golden.all().entrySet())) {
             Environment environment = Environment.only(golden.getValue());

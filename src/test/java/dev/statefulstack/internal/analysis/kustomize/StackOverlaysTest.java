@@ -19,7 +19,6 @@ import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Manifests;
 import dev.statefulstack.valkey.ValkeyStack;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,12 +122,12 @@ class StackOverlaysTest extends RepositoryBase {
     }
 
     @Test
-    void noGeneratedStackLooksBroken() throws IOException {
-        for (Path file : Samples.of(Golden.files())) {
-            Change first = Changes.between(Snapshot.ofCluster(List.of()), Snapshot.of(file));
+    void noGeneratedStackLooksBroken() {
+        for (String name : Samples.of(Golden.names())) {
+            Change first = Changes.between(Snapshot.ofCluster(List.of()), Snapshot.ofText(name, Golden.read(name)));
 
             assertThat(first.verdicts())
-                    .as("%s", file)
+                    .as("%s", name)
                     .extracting(Verdict::id)
                     .isNotEmpty()
                     .doesNotContain(RULE);

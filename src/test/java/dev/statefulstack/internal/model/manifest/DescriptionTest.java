@@ -16,9 +16,6 @@ import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.postgresql.PostgreSqlStack;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -125,17 +122,17 @@ class DescriptionTest {
     }
 
     @Test
-    void inferenceFindsWhatTheGeneratorRecords() throws IOException {
-        for (Path file : Samples.of(Golden.files())) {
-            List<Document> stack = documents(Files.readString(file));
+    void inferenceFindsWhatTheGeneratorRecords() {
+        for (String name : Samples.of(Golden.names())) {
+            List<Document> stack = documents(Golden.read(name));
             for (Workload workload : Workload.in(stack)) {
                 Description.PodFacts recorded =
                         workload.document().description().pods();
                 assertThat(List.of(Nodes.text(Inference.container(workload), "name"), Inference.dataVolume(workload)))
-                        .as("%s %s", file, workload.name())
+                        .as("%s %s", name, workload.name())
                         .containsExactly(recorded.container(), recorded.volume());
                 assertThat(Inference.clusterDomain(workload, stack))
-                        .as("%s", file)
+                        .as("%s", name)
                         .isIn("", recorded.clusterDomain());
             }
         }

@@ -3,6 +3,7 @@ package dev.statefulstack.internal.ops.backups;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.statefulstack.Golden;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.model.manifest.Document;
@@ -18,8 +19,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -43,7 +42,7 @@ class RestorePreviewTest {
     private List<String> acceptedRisks = List.of();
 
     private static String manifests(String system) throws IOException {
-        return Files.readString(Path.of("golden", system, "backed-up-and-restored.approved.yaml"));
+        return Golden.read(system, "backed-up-and-restored");
     }
 
     private static List<Document> documents(String yaml) {

@@ -8,10 +8,6 @@ import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.ServiceDocument;
 import dev.statefulstack.internal.systems.catalog.Systems;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,16 +19,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ClientServicesTest {
     private static final Pattern MISSING = Pattern.compile("the client Service (\\S+) does not exist");
 
-    static Stream<Path> goldenFiles() throws IOException {
-        List<Path> files = new ArrayList<>();
-        for (Systems.Known system : Systems.WITH_STACKS) {
-            try (Stream<Path> all = Files.list(Path.of("golden", system.name()))) {
-                all.filter(file -> file.toString().endsWith(".approved.yaml"))
-                        .sorted()
-                        .forEach(files::add);
-            }
-        }
-        return files.stream();
+    static Stream<String> goldenCases() {
+        return Golden.names().stream()
+                .filter(name -> Systems.WITH_STACKS.stream().anyMatch(system -> name.startsWith(system.name() + "/")));
     }
 
     private static List<String> missing(List<Document> objects, String... unreadable) {
@@ -53,10 +42,9 @@ class ClientServicesTest {
     }
 
     @ParameterizedTest
-    @MethodSource("goldenFiles")
-    void exactlyTheGeneratedOnesAreExpected(Path file) throws IOException {
-        List<Document> objects =
-                Snapshot.ofText("kubectl", Files.readString(file)).documents();
+    @MethodSource("goldenCases")
+    void exactlyTheGeneratedOnesAreExpected(String golden) {
+        List<Document> objects = Snapshot.ofText("kubectl", Golden.read(golden)).documents();
         List<String> generated = objects.stream()
                 .filter(object -> object.kind().equals("Service") && !new ServiceDocument(object).isHeadless())
                 .map(Document::name)

@@ -701,30 +701,24 @@ class ImportTest {
 
     // ---- what stacks made
 
-    static Stream<Path> golden() throws IOException {
-        List<Path> all = new java.util.ArrayList<>();
-        for (String system : List.of("custom", "zookeeper", "etcd")) {
-            try (Stream<Path> files = Files.list(Path.of("golden", system))) {
+    static Stream<String> golden() {
+        return Golden.names().stream()
+                .filter(name -> name.matches("(custom|zookeeper|etcd)/.*"))
                 // A release that was taken over has its stack already.
-                files.filter(file -> !file.endsWith("release-taken-over.approved.yaml"))
-                        .sorted()
-                        .forEach(all::add);
-            }
-        }
-        return all.stream();
+                .filter(name -> !name.endsWith("/release-taken-over"));
     }
 
     /** Where something is missing, a comment says so. */
     @ParameterizedTest
     @MethodSource("golden")
-    void theManifestsOfAStackComeBack(Path file) throws IOException {
+    void theManifestsOfAStackComeBack(String name) throws IOException {
         // Other calls can give the same objects.
-        String yaml = Golden.withoutCalls(Files.readString(file));
-        String made = Golden.withoutCalls(made(Files.readString(file)));
+        String yaml = Golden.withoutCalls(Golden.read(name));
+        String made = Golden.withoutCalls(made(Golden.read(name)));
         if (!script(yaml).contains("// Not converted:")) {
             assertThat(made).isEqualTo(yaml);
         }
-        assertThat(file.toString().matches(".*(custom/(commands|etcd)|/secure|/tls|/backed-up).*"))
+        assertThat(name.matches(".*(custom/(commands|etcd)|/secure|/tls|/backed-up).*"))
                 .isEqualTo(!made.equals(yaml));
     }
 

@@ -37,7 +37,7 @@ class EverySystemTest {
     }
 
     /** The first golden case. */
-    private static StackBase<?> stack(Known system) throws ReflectiveOperationException {
+    private static StackBase<?> stack(Known system) {
         return Golden.all().entrySet().stream()
                 .filter(golden -> golden.getKey().startsWith(system.name() + "/"))
                 .findFirst()

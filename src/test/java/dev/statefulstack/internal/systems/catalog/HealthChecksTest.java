@@ -118,7 +118,7 @@ class HealthChecksTest {
     }
 
     @Test
-    void noErrorOfKubectlIsAnAnswer() throws IOException {
+    void noErrorOfKubectlIsAnAnswer() {
         List<String> errors = List.of(
                 "",
                 "Error from server (Forbidden): pods \"db-0\" is forbidden: User \"ci\" cannot create resource \"pods/exec\"\n",
@@ -127,18 +127,18 @@ class HealthChecksTest {
                 "error: You must be logged in to the server (Unauthorized)\n",
                 "Error from server: error dialing backend: dial tcp 10.0.0.1:10250: connect: connection refused\n");
         int count = 0;
-        for (Path file : Golden.files()) {
-            if (!file.toString().matches(".*(secure|custom.).*")) {
+        for (String name : Golden.names()) {
+            if (!name.matches(".*(secure|custom.).*")) {
                 continue;
             }
-            String manifests = Files.readString(file);
+            String manifests = Golden.read(name);
             List<Workload> sets = new ArrayList<>(sets(manifests));
             sets.addAll(sets(Golden.asThirdParty(manifests, "Helm")));
             for (Workload set : sets) {
                 for (String pod : set.pods()) {
                     for (HealthCheck check : checks(set, pod)) {
                         assertThat(errors)
-                                .as("%s: %s", file, check.program())
+                                .as("%s: %s", name, check.program())
                                 .allMatch(error -> verdict(check, error).equals("no answer"));
                         count++;
                     }
@@ -181,10 +181,7 @@ class HealthChecksTest {
     }
 
     private static HealthCheck check(String source, String command) throws IOException {
-        String[] golden = source.split("/", 2);
-        Workload set = sets(source.contains(":")
-                        ? THIRD_PARTY.formatted('"' + source + '"')
-                        : Golden.read(golden[0], golden[1]))
+        Workload set = sets(source.contains(":") ? THIRD_PARTY.formatted('"' + source + '"') : Golden.read(source))
                 .getFirst();
         return checks(set, set.firstPod()).stream()
                 .filter(check -> String.join(" ", check.program()).contains(command))

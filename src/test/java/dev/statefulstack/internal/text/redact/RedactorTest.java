@@ -2,13 +2,11 @@ package dev.statefulstack.internal.text.redact;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.Golden;
 import dev.statefulstack.Samples;
 import dev.statefulstack.internal.text.yaml.YamlDocument;
 import dev.statefulstack.internal.text.yaml.YamlReader;
 import dev.statefulstack.tree.Position;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.regex.MatchResult;
@@ -268,8 +266,8 @@ class RedactorTest {
                 "zookeeper/secure",
                 "etcd/secure"
             })
-    void noWordOfTheGeneratedScriptsIsMasked(String golden) throws IOException {
-        String yaml = Files.readString(Path.of("golden", golden + ".approved.yaml"));
+    void noWordOfTheGeneratedScriptsIsMasked(String golden) {
+        String yaml = Golden.read(golden);
         String words = Pattern.compile("[$/]?\\w+\\)?")
                 .matcher(yaml)
                 .results()

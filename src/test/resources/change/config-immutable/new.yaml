@@ -1,8 +1,0 @@
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: settings
-  namespace: production
-data:
-  level: debug
-immutable: true

@@ -1,7 +1,0 @@
-apiVersion: v1
-kind: Secret
-metadata:
-  name: login
-  namespace: production
-stringData:
-  user: alice
