@@ -282,8 +282,7 @@ class ChangePropertyTest {
     // ---- whatever the text
 
     @Property(tries = 1000, seed = "6579333543111080562")
-    void anyTwoFilesAreComparedOrRefused(@ForAll("paths") String old, @ForAll("paths") String now)
-            throws IOException {
+    void anyTwoFilesAreComparedOrRefused(@ForAll("paths") String old, @ForAll("paths") String now) throws IOException {
         try {
             Change change = between(read(old), read(now));
             assertThat(change.verdicts()).allSatisfy(verdict -> {
