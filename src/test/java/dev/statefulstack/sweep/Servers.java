@@ -19,8 +19,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -45,7 +43,6 @@ final class Servers {
             null,
             set -> null));
 
-    private static final String END_OF_PROGRAM = "statefulstack-exit-code";
     private static final Pattern LEAVES = Pattern.compile("decommission|stop_app");
     private static final Pattern EXCLUDES = Pattern.compile("voting_config_exclusions\\?node_names=([\\w-]+)");
     private static final Pattern DISRUPTS = Pattern.compile("member (add|remove)|switchover|move-leader");
@@ -177,9 +174,6 @@ final class Servers {
 
     Kube.Result exec(ObjectNode pod, String command, String input) {
         String name = name(pod);
-        if (command.contains(END_OF_PROGRAM)) {
-            return batch(pod, command);
-        }
         if (!canLogIn(name) && (command.startsWith("health ") || command.contains("user passwd"))) {
             return SimulatedCluster.error("Error: etcdserver: authentication failed");
         }
@@ -218,15 +212,6 @@ final class Servers {
             return SimulatedCluster.error(refusal);
         }
         return SimulatedCluster.ok(command.startsWith("nodetool") ? "" : "done");
-    }
-
-    /** Runs the questions that {@code status} asks in one call. */
-    private Kube.Result batch(ObjectNode pod, String command) {
-        return SimulatedCluster.ok(Stream.of(command.substring(command.indexOf("$? sh ") + "$? sh ".length())
-                        .split(" (?=role|health |sh -c (grep|printf mntr))"))
-                .map(program -> exec(pod, program, ""))
-                .map(result -> result.output() + "\n" + END_OF_PROGRAM + " " + result.exitCode() + "\n")
-                .collect(Collectors.joining()));
     }
 
     /** Returns null unless the command only reads. */

@@ -8,6 +8,10 @@ import dev.statefulstack.internal.text.values.Lists;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -16,10 +20,14 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * kubectl and a cluster in memory, with a clock that moves only while a command waits. It is fast enough for thousands of runs.
  * {@code ApplyClusterTest} checks the same commands against a real control plane.
+ *
+ * <p>It is the only fake cluster of the tests. They {@link #install} manifests, {@link #edit} objects, and prescribe {@link #answers}.
  */
-final class SimulatedCluster implements Kube, Timer {
+public final class SimulatedCluster implements Kube, Timer {
     static final Result OVER_BUDGET = error(
             "Error from server (TooManyRequests): Cannot evict pod as it would violate the pod's disruption budget.");
+
+    static final Result NO_CONTAINER = error("error: unable to upgrade connection: container not found");
 
     final Store store;
     final Servers servers;
@@ -28,14 +36,22 @@ final class SimulatedCluster implements Kube, Timer {
     final Admission admission = new Admission();
     final Detached detached = new Detached();
 
+    private final Overrides overrides = new Overrides();
+    private final List<List<String>> calls = new ArrayList<>();
+    private final Map<String, SimulatedCluster> otherNamespaces = new TreeMap<>();
+    private UnaryOperator<String> printing;
     private Duration now = Duration.ZERO;
 
-    SimulatedCluster() {
-        this(RolloutBehavior.BEFORE_1_37);
+    public SimulatedCluster() {
+        this(Store.NAMESPACE);
+    }
+
+    public SimulatedCluster(String namespace) {
+        this(new Store(namespace), null, RolloutBehavior.BEFORE_1_37);
     }
 
     SimulatedCluster(RolloutBehavior rollouts) {
-        this(new Store(), null, rollouts);
+        this(new Store(Store.NAMESPACE), null, rollouts);
     }
 
     private SimulatedCluster(Store store, Servers original, RolloutBehavior rollouts) {
@@ -50,11 +66,79 @@ final class SimulatedCluster implements Kube, Timer {
         return new SimulatedCluster(store.copy(), servers, controllers.rollouts());
     }
 
-    static Result ok(String out) {
+    /** Returns the part of this cluster that answers the calls for a namespace. Before the first request for it, this part does. */
+    public SimulatedCluster namespace(String name) {
+        return name.equals(store.namespace) ? this : otherNamespaces.computeIfAbsent(name, SimulatedCluster::new);
+    }
+
+    /** Stores the objects without a call, in place of those with their names, and lets their pods become ready. */
+    public SimulatedCluster install(String yaml) {
+        List<ObjectNode> objects = Store.parse(yaml);
+        objects.forEach(store::create);
+        if (objects.stream().anyMatch(object -> text(object, "/kind").matches("StatefulSet|Deployment"))) {
+            settle();
+        }
+        return this;
+    }
+
+    /** Lets the controllers create the missing pods, and make them ready. */
+    public void settle() {
+        controllers.tick();
+        controllers.tick();
+    }
+
+    /** Returns the stored objects whose key, such as {@code pod/db-0}, matches. Changes to them take effect. */
+    public List<ObjectNode> objects(String keys) {
+        Pattern pattern = Pattern.compile(keys);
+        return store.objects.entrySet().stream()
+                .filter(entry -> pattern.matcher(entry.getKey()).matches())
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    /** Applies a merge patch, in YAML, to the {@link #objects}. The controllers react only when time passes. */
+    public SimulatedCluster edit(String keys, String patch) {
+        objects(keys).forEach(object -> Store.merged(object, Store.parse(patch).getFirst()));
+        return this;
+    }
+
+    /** Removes the {@link #objects} without a call. */
+    public SimulatedCluster remove(String keys) {
+        objects(keys).forEach(object -> store.objects.remove(Store.key(object)));
+        return this;
+    }
+
+    /** Gives the calls in which the pattern is found these results in turn, and then the last one again. They have no effect. */
+    public SimulatedCluster answers(String pattern, Result... results) {
+        overrides.put(pattern, List.of(results));
+        return this;
+    }
+
+    /** Makes the calls in which the pattern is found print this. */
+    public SimulatedCluster answers(String pattern, String out) {
+        return answers(pattern, ok(out));
+    }
+
+    /** Replaces the simulated servers with a function from {@code POD: COMMAND} to its output, except for {@link #answers}. */
+    public SimulatedCluster serversPrint(UnaryOperator<String> output) {
+        printing = output;
+        return this;
+    }
+
+    /** Returns the command lines since the last {@link #forgetCalls}. */
+    public synchronized List<String> calls() {
+        return calls.stream().map(words -> String.join(" ", words)).toList();
+    }
+
+    public synchronized void forgetCalls() {
+        calls.clear();
+    }
+
+    public static Result ok(String out) {
         return new Result(0, out, "");
     }
 
-    static Result error(String message) {
+    public static Result error(String message) {
         return new Result(1, "", message);
     }
 
@@ -71,6 +155,7 @@ final class SimulatedCluster implements Kube, Timer {
     public synchronized void sleep(Duration duration) {
         now = now.plus(duration);
         controllers.tick();
+        otherNamespaces.values().forEach(other -> other.sleep(duration));
     }
 
     /** Runs nothing in the background, so that a slow machine makes the same calls as a fast one. */
@@ -81,7 +166,27 @@ final class SimulatedCluster implements Kube, Timer {
 
     @Override
     public synchronized Result run(Duration timeout, String input, List<String> words) {
+        calls.add(words);
+        return answer(words, input);
+    }
+
+    private Result answer(List<String> words, String input) {
         Arguments call = new Arguments(words);
+        if (Batches.isOne(call)) {
+            return Batches.run(words, single -> answer(single, ""));
+        }
+        SimulatedCluster part =
+                otherNamespaces.isEmpty() ? this : otherNamespaces.getOrDefault(namespaceOf(call, input), this);
+        return overrides.next(words).orElseGet(() -> part.simulate(call, input));
+    }
+
+    private static String namespaceOf(Arguments call, String input) {
+        return call.option("-f").equals("-")
+                ? text(Store.parse(input).getFirst(), "/metadata/namespace")
+                : call.option("--namespace");
+    }
+
+    private Result simulate(Arguments call, String input) {
         Result ofPreflight = admission.answer(store, call, input);
         if (ofPreflight != null) {
             return ofPreflight;
@@ -129,7 +234,7 @@ final class SimulatedCluster implements Kube, Timer {
                 format.equals("yaml")
                         ? Wire.list(found)
                         : found.stream()
-                                .map(object -> printed(object, format) + "\n")
+                                .map(object -> printed(object, format) + (format.endsWith(" {end}") ? "" : "\n"))
                                 .collect(Collectors.joining()));
     }
 
@@ -143,6 +248,9 @@ final class SimulatedCluster implements Kube, Timer {
         } else if (format.contains("passphrase-copied")) {
             return Store.name(object) + "="
                     + text(object, "/metadata/annotations/statefulstack.dev~1passphrase-copied");
+        } else if (format.contains("{.data.tls\\.crt};")) {
+            return String.join(
+                    ";", Store.name(object), text(object, "/data/tls.crt"), text(object, "/data/ca.crt"), " ");
         } else if (format.contains("metadata.uid")) {
             return text(object, "/metadata/uid");
         } else if (format.contains("creationTimestamp")) {
@@ -329,7 +437,10 @@ final class SimulatedCluster implements Kube, Timer {
     private Result exec(Arguments call, String input) {
         ObjectNode pod = store.objects.get("pod/" + call.words.getFirst());
         if (pod == null || !servers.runs(Store.name(pod))) {
-            return error("error: unable to upgrade connection: container not found");
+            return NO_CONTAINER;
+        }
+        if (printing != null) {
+            return ok(printing.apply(Store.name(pod) + ": " + call.command));
         }
         return detached.exec(pod, call.command, now, command -> {
             witness.runs(pod, command);

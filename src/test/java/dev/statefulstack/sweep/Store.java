@@ -21,11 +21,17 @@ final class Store {
     /** By kind in lower case, and name: {@code statefulset/db}. */
     final TreeMap<String, ObjectNode> objects = new TreeMap<>();
 
+    final String namespace;
+
     /** Above the versions of recorded objects. */
     private long version = 1_000_000;
 
+    Store(String namespace) {
+        this.namespace = namespace;
+    }
+
     Store copy() {
-        Store copy = new Store();
+        Store copy = new Store(namespace);
         objects.forEach((key, object) -> copy.objects.put(key, object.deepCopy()));
         copy.version = version;
         return copy;
@@ -62,7 +68,7 @@ final class Store {
         metadata.put("uid", "uid-" + ++version).put("generation", 1).put("resourceVersion", String.valueOf(version));
         metadata.put("creationTimestamp", time());
         if (!text(object, "/kind").equals("Namespace")) {
-            metadata.put("namespace", NAMESPACE);
+            metadata.put("namespace", namespace);
         }
         objects.put(key(object), object);
         return object;

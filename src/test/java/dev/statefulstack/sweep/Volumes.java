@@ -31,7 +31,7 @@ record Volumes(Store store) {
                 .put("persistentVolumeReclaimPolicy", "Delete")
                 .putObject("claimRef")
                 .put("name", Store.name(claim))
-                .put("namespace", Store.NAMESPACE);
+                .put("namespace", store.namespace);
         store.create(volume);
         store.create(claim);
     }

@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.ops.apply;
 
-import static dev.statefulstack.internal.ops.engine.FakeCluster.error;
-import static dev.statefulstack.internal.ops.engine.FakeCluster.ok;
+import static dev.statefulstack.sweep.SimulatedCluster.error;
+import static dev.statefulstack.sweep.SimulatedCluster.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,8 +17,8 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.engine.ActionRunner;
-import dev.statefulstack.internal.ops.engine.FakeCluster;
 import dev.statefulstack.kafka.KafkaStack;
+import dev.statefulstack.sweep.SimulatedCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -34,13 +34,16 @@ class ActionRunnerTest {
     private static final KafkaStack KAFKA =
             StatefulStack.kafka("kafka").namespace("shop").replicas(3);
 
-    private final FakeCluster cluster = new FakeCluster();
+    private final SimulatedCluster cluster = new SimulatedCluster();
+    private final RunnerOutput output = new RunnerOutput(cluster);
 
     private void run(String old, String now, String words) {
+        // The test has prescribed all that matters, so any other call succeeds.
+        cluster.answers("", "");
         Plans plan = Plans.between(old, now);
         Step step = plan.schedule().steps().get(plan.step(words));
         ActionRunner runner = new ActionRunner(
-                cluster.cluster(), cluster.waiter, cluster.log, Plans.TIMEOUT, text -> text.replace("hunter2", "***"));
+                output.cluster, output.waiter, output.log, Plans.TIMEOUT, text -> text.replace("hunter2", "***"));
         step.actions().stream()
                 .filter(action -> step.command(action).matches("(?s).*(" + words + ").*"))
                 .forEach(action -> runner.run(action, step.command(action)));
@@ -61,14 +64,14 @@ class ActionRunnerTest {
                 error("Error: etcdserver: leader changed"),
                 ok("a1, started, etcd-0, http://etcd-0\n"));
         run(FOUR, ETCD.yaml(), "member remove");
-        assertThat(cluster.calls).contains("--namespace=shop exec etcd-0 -c etcd -- etcdctl member remove b2");
+        assertThat(cluster.calls()).contains("--namespace=shop exec etcd-0 -c etcd -- etcdctl member remove b2");
     }
 
     @Test
     void aMemberThatIsGoneIsNotRemovedAgain() {
         cluster.answers("member list", ok("a1, started, etcd-0, http://etcd-0\n"));
         run(FOUR, ETCD.yaml(), "member remove");
-        assertThat(cluster.calls).isNotEmpty().allMatch(call -> call.endsWith("member list"));
+        assertThat(cluster.calls()).isNotEmpty().allMatch(call -> call.endsWith("member list"));
     }
 
     @Test
@@ -78,10 +81,10 @@ class ActionRunnerTest {
                 error("Error: etcdserver: unhealthy cluster"),
                 error("Error: etcdserver: Peer URLs already exists"));
         run(ETCD.yaml(), FOUR, "member add");
-        assertThat(cluster.calls)
+        assertThat(cluster.calls())
                 .filteredOn(call -> call.contains("member add"))
                 .hasSize(2);
-        assertThat(cluster.printed()).contains("already done");
+        assertThat(output.printed()).contains("already done");
     }
 
     @Test
@@ -91,7 +94,7 @@ class ActionRunnerTest {
                 .hasMessageContaining("password *** is wrong")
                 .isInstanceOfSatisfying(
                         StoppedException.class, e -> assertThat(e.namespaces()).containsExactly("shop"));
-        assertThat(cluster.calls)
+        assertThat(cluster.calls())
                 .filteredOn(call -> call.contains("member add"))
                 .hasSize(1);
     }
@@ -104,7 +107,7 @@ class ActionRunnerTest {
                 ok("This node is still decommissioning.\ndetached: 0"),
                 ok("Node was already decommissioned.\ndetached: 0"));
         run(ring.replicas(4).yaml(), ring.replicas(3).yaml(), "decommission");
-        assertThat(cluster.calls)
+        assertThat(cluster.calls())
                 .filteredOn(call -> call.contains("decommission"))
                 .hasSize(2);
     }
@@ -121,7 +124,7 @@ class ActionRunnerTest {
                         thirdParty.apply(KAFKA.moreBrokers(1).yaml()),
                         "--verify"))
                 .hasMessageContaining("rather than");
-        assertThat(cluster.calls).hasSize(2);
+        assertThat(cluster.calls()).hasSize(2);
     }
 
     @Test
@@ -134,7 +137,7 @@ class ActionRunnerTest {
         String table = "shards disk.indices node node.role\n     4 1kb es-0 dm\n     %d 1kb es-3 dm\n";
         cluster.answers("_cat/allocation", ok(table.formatted(10)), ok(table.formatted(1)), ok(table.formatted(0)));
         run(search.replicas(4).yaml(), search.replicas(3).yaml(), "_cat/allocation");
-        assertThat(cluster.calls).filteredOn(call -> call.contains("_cat")).hasSize(3);
+        assertThat(cluster.calls()).filteredOn(call -> call.contains("_cat")).hasSize(3);
     }
 
     @Test
@@ -146,20 +149,20 @@ class ActionRunnerTest {
                 """;
         cluster.answers("status", ok(table.formatted("3.6.0")), ok(table.formatted("3.5.0")));
         run(ETCD.yaml(), ETCD.image("quay.io/coreos/etcd:v3.5.32").yaml(), "endpoint status");
-        assertThat(cluster.calls).hasSize(2);
+        assertThat(cluster.calls()).hasSize(2);
     }
 
     @Test
     void capacitiesAreComparedAsNumbers() {
         cluster.answers("get pvc", ok("1Ti\n10Gi\n<none>\n"), ok("1Ti\n1024Gi\n2T\n"));
         run(ETCD.storage("10Gi").yaml(), ETCD.storage("1024Gi").yaml(), "get pvc");
-        assertThat(cluster.printed()).containsSubsequence("1/3 PVCs", "3/3 PVCs");
+        assertThat(output.printed()).containsSubsequence("1/3 PVCs", "3/3 PVCs");
     }
 
     @Test
     void aStatefulSetThatIsAlreadyDeletedIsNoError() {
         run(ETCD.storage("10Gi").yaml(), ETCD.storage("20Gi").yaml(), "--cascade=orphan");
-        assertThat(cluster.calls)
+        assertThat(cluster.calls())
                 .contains("--namespace=shop delete statefulset etcd --cascade=orphan --ignore-not-found");
     }
 
@@ -171,7 +174,7 @@ class ActionRunnerTest {
         assertThatThrownBy(() ->
                         run(ETCD.storage("10Gi").yaml(), ETCD.storage("1024Gi").yaml(), "patch pvc"))
                 .hasMessageContaining("it reported success, but the cluster does not show the change");
-        assertThat(cluster.calls).filteredOn(call -> call.contains("patch")).hasSize(3);
+        assertThat(cluster.calls()).filteredOn(call -> call.contains("patch")).hasSize(3);
     }
 
     @Test
@@ -179,7 +182,7 @@ class ActionRunnerTest {
         cluster.answers("rollout status", error("error: timed out")).answers(" get ", status(3, 1));
         assertThatThrownBy(() -> run(ETCD.yaml(), ETCD.cpu("2").yaml(), "rollout status"))
                 .hasMessage("no progress for 300 s: ready: etcd 2/3 (1/3 updated)");
-        assertThat(cluster.diagnosed).containsExactly("shop");
+        assertThat(output.diagnosed).containsExactly("shop");
     }
 
     @Test
@@ -202,8 +205,7 @@ class ActionRunnerTest {
                                          status: {replicas: 3, updatedReplicas: 3, readyReplicas: %d}}
                                         """.formatted(job.name(), i / 80)))
                                 .toArray(Kube.Result[]::new));
-        ActionRunner runner =
-                new ActionRunner(cluster.cluster(), cluster.waiter, cluster.log, Plans.TIMEOUT, text -> text);
+        ActionRunner runner = new ActionRunner(output.cluster, output.waiter, output.log, Plans.TIMEOUT, text -> text);
         runner.watch(objects.stream()
                 .filter(each -> each.kind().equals("StatefulSet"))
                 .toList());

@@ -8,11 +8,12 @@ import dev.statefulstack.change.CertificateChange;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.model.action.Console;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Secrets;
-import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Cluster;
+import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
-import dev.statefulstack.internal.ops.engine.FakeCluster;
 import dev.statefulstack.internal.ops.engine.Options;
 import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.ops.engine.User;
@@ -23,16 +24,22 @@ import dev.statefulstack.kafka.ExternalAccess;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.stack.Environment;
+import dev.statefulstack.sweep.SimulatedCluster;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
 
 class CertificatesTest {
     private static final KafkaStack KAFKA =
@@ -44,14 +51,86 @@ class CertificatesTest {
     private static final String TLS = "shop/db-tls";
     private static final String ROLLOUT = "rollout";
     private static final String RELOAD = "run --from=cronjob/db-certificates";
+    private static final String PROGRESS = "statefulstack.dev/rotation";
     private static final PrintStream NOWHERE =
             new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
 
-    private final CertificateCluster kube = new CertificateCluster();
-    private final Cluster cluster = new Cluster(kube, new FakeCluster(), "", NOWHERE);
+    /** Without evictions, a restart is one patch. {@code RolloutTest} has the evictions. */
+    private final SimulatedCluster simulated = new SimulatedCluster().answers("auth can-i", "no");
+
+    private final Cluster cluster = new Cluster(this::observed, simulated, "", NOWHERE);
+    private final List<String> events = new ArrayList<>();
+    private int writesUntilKill = -1;
+    private boolean hasCertManager;
+    private String running = "";
     private Options options = Plans.YES;
     private String printed = "";
     private Runnable beforeRollout = () -> {};
+
+    /** The process dies after a write. To die after a read leaves the same state. */
+    private static final class Killed extends Error {}
+
+    /** Passes a call to the cluster, and adds what it does to the events. */
+    private Kube.Result observed(Duration timeout, String input, List<String> words) {
+        String call = String.join(" ", words).replaceFirst("^--namespace=\\S+ ", "");
+        String namespace = words.getFirst().replace("--namespace=", "");
+        Matcher patched = Pattern.compile("^patch .*?(secret|statefulset|deployment)/(\\S+)")
+                .matcher(call);
+        String target = patched.find() ? namespace + "/" + patched.group(2) : "";
+        Map<String, String> before = call.startsWith("patch secret/") ? data(target) : Map.of();
+        Kube.Result result = simulated.run(timeout, input, words);
+        if (!target.isEmpty() && !patched.group(1).equals("secret")) {
+            events.add("restart " + patched.group(2));
+        } else if (!target.isEmpty() && !before.equals(data(target))) {
+            events.add("write " + target);
+        } else if (call.startsWith("create job")) {
+            events.add("run " + words.getLast());
+        } else if (call.startsWith("exec ")) {
+            events.add(call.contains(" cat ") ? "read " + words.get(2) : "exec " + words.getLast());
+        } else if (call.startsWith("apply ")) {
+            Snapshot.ofText("applied", input).documents().forEach(this::applied);
+        }
+        if (!call.matches("(?s)(get|auth) .*|exec .* cat .*") && --writesUntilKill == 0) {
+            throw new Killed();
+        }
+        return result;
+    }
+
+    private void applied(Document document) {
+        events.add("apply " + document);
+        if (hasCertManager && Secrets.isCertificate(document)) {
+            store("shop/" + Secrets.providedBy(document), DatedSecrets.foreign(Secrets.requestedNames(document), 0));
+        }
+    }
+
+    /** Stores a Secret by {@code namespace/name}, with its data in Base64. */
+    private void store(String id, Map<String, String> data) {
+        String[] parts = id.split("/", 2);
+        simulated
+                .namespace(parts[0])
+                .install("{apiVersion: v1, kind: Secret, metadata: {name: %s}, data: %s}"
+                        .formatted(parts[1], new JsonMapper().writeValueAsString(data)));
+    }
+
+    private Map<String, String> data(String id) {
+        String[] parts = id.split("/", 2);
+        return Nodes.strings(
+                simulated.get(parts[0], "secret/" + parts[1]).getFirst().root(), "data");
+    }
+
+    private String text(String id, String key) {
+        return new String(Base64.getDecoder().decode(data(id).get(key)), StandardCharsets.UTF_8);
+    }
+
+    private void assertNoRenewalIsUnfinished() {
+        assertThat(simulated.objects("secret/.*"))
+                .isNotEmpty()
+                .noneMatch(secret -> secret.at("/metadata/annotations").has(PROGRESS));
+    }
+
+    private void replaceMembers() {
+        simulated.remove("pod/db-.*").settle();
+    }
 
     private static Options options(boolean isRepair, boolean skipsHealthChecks, String... risks) {
         return new Options(
@@ -69,7 +148,14 @@ class CertificatesTest {
     private Certificates plan(String old, String now) {
         Plans plans = Plans.between(old, now);
         Snapshot live = Snapshot.ofText("live", old);
-        kube.workloads = Workload.in(live.documents());
+        if (!old.equals(running)) {
+            running = old;
+            for (String manifest : old.split("\n---\n", -1)) {
+                simulated
+                        .namespace(manifest.contains("\n  namespace: apps\n") ? "apps" : "shop")
+                        .install(manifest);
+            }
+        }
 
         Certificates certificates = new Certificates(
                 SecretPlan.of(plans.target().documents(), Systems.changes(), cluster)
@@ -96,9 +182,9 @@ class CertificatesTest {
         };
         certificates.around(new Session(cluster, List.of(), options, user, NOWHERE), () -> {
             beforeRollout.run();
-            kube.events.add(ROLLOUT);
+            events.add(ROLLOUT);
             if (!old.equals(now)) {
-                kube.workloads.stream().filter(Workload::isStatefulSet).forEach(set -> kube.replacePods(set.name()));
+                replaceMembers();
             }
         });
     }
@@ -115,16 +201,14 @@ class CertificatesTest {
         DatedSecrets.create(OLD, cluster, 0);
         assertThat(plan(OLD, OLD).isEmpty()).isTrue();
         assertThat(printed).isEmpty();
-        String ca = kube.text(TLS, "ca.crt");
+        String ca = text(TLS, "ca.crt");
 
         apply(OLD, EXTERNAL);
 
         assertThat(printed).contains("renew    " + TLS, "lacks", NEW_NAME);
-        assertThat(kube.events)
-                .containsSubsequence("write " + TLS, RELOAD, ROLLOUT)
-                .doesNotContain("restart db");
-        assertThat(DatedSecrets.names(kube.text(TLS, "tls.crt"))).contains(NEW_NAME);
-        assertThat(kube.text(TLS, "ca.crt")).isEqualTo(ca);
+        assertThat(events).containsSubsequence("write " + TLS, RELOAD, ROLLOUT).doesNotContain("restart db");
+        assertThat(DatedSecrets.names(text(TLS, "tls.crt"))).contains(NEW_NAME);
+        assertThat(text(TLS, "ca.crt")).isEqualTo(ca);
         assertThat(plan(EXTERNAL, EXTERNAL).isEmpty()).isTrue();
     }
 
@@ -136,28 +220,26 @@ class CertificatesTest {
         String secret = "shop/" + name;
         // The certificates of another cluster domain lack this one's names.
         DatedSecrets.create(KAFKA.clusterDomain("old.example").yaml(), cluster, 0);
-        Map<String, String> outdated = kube.secrets.get(secret);
+        Map<String, String> outdated = data(secret);
         SecretPlan.of(Snapshot.ofText("test", OLD).documents(), Systems.changes(), cluster)
                 .renew(message -> {});
-        Map<String, Map<String, String>> start = new TreeMap<>(kube.secrets);
-        start.put(secret, outdated);
         boolean wasKilled = true;
         for (int call = 1; wasKilled; call++) {
-            kube.secrets.putAll(start);
-            kube.events.clear();
-            kube.writesUntilKill = call;
+            store(secret, outdated);
+            events.clear();
+            writesUntilKill = call;
             try {
                 apply(OLD, OLD);
                 wasKilled = false;
-            } catch (CertificateCluster.Killed e) {
+            } catch (Killed e) {
                 apply(OLD, OLD);
             }
-            assertThat(kube.events)
+            assertThat(events)
                     .as("call %d", call)
                     .containsSubsequence("write " + secret, delivery)
                     .containsOnlyOnce("write " + secret);
-            assertThat(kube.events.stream().filter("restart db"::equals)).hasSizeLessThan(2);
-            assertThat(kube.progress).isEmpty();
+            assertThat(events.stream().filter("restart db"::equals)).hasSizeLessThan(2);
+            assertNoRenewalIsUnfinished();
         }
     }
 
@@ -166,19 +248,17 @@ class CertificatesTest {
         DatedSecrets.create(KAFKA.clusterDomain("old.example").yaml(), cluster, 0);
         apply(OLD, EXTERNAL);
         assertThat(printed).contains("shop/db-members", "unless the rollout has replaced all its pods");
-        assertThat(kube.events)
-                .containsSubsequence("write shop/db-members", ROLLOUT)
-                .doesNotContain("restart db");
+        assertThat(events).containsSubsequence("write shop/db-members", ROLLOUT).doesNotContain("restart db");
     }
 
     @Test
     void podsThatOnlyAPersonReplacesPauseTheDelivery() {
         DatedSecrets.create(KAFKA.clusterDomain("old.example").yaml(), cluster, 0);
         String onDelete = OLD.replace("type: RollingUpdate", "type: OnDelete");
-        assertPauses(onDelete, onDelete, "delete db-2, db-1, db-0 one at a time");
-        kube.replacePods("db");
+        assertPauses(onDelete, onDelete, "delete db-0, db-1, db-2 one at a time");
+        replaceMembers();
         apply(onDelete, onDelete);
-        assertThat(kube.progress).isEmpty();
+        assertNoRenewalIsUnfinished();
     }
 
     @ParameterizedTest
@@ -188,7 +268,7 @@ class CertificatesTest {
         options = options(false, skipsHealthChecks);
         assertThat(plan(OLD, OLD).isEmpty()).isEqualTo(event.isEmpty());
         apply(OLD, OLD);
-        assertThat(kube.events).contains(event.isEmpty() ? ROLLOUT : event).doesNotContain("restart db");
+        assertThat(events).contains(event.isEmpty() ? ROLLOUT : event).doesNotContain("restart db");
         assertThat(printed.contains("the CronJob reloads it within a day")).isEqualTo(skipsHealthChecks);
         assertThat(plan(OLD, OLD).isEmpty()).isTrue();
     }
@@ -208,18 +288,18 @@ class CertificatesTest {
                         .env("ZOOKEEPER", "db.shop.svc.cluster.local:2181")
                         .secretFile("/login.pem", "db-login-orders", "tls-combined.pem")
                         .yaml();
+        simulated.namespace("apps");
         DatedSecrets.create(yaml, cluster, 0);
         String copy = "apps/db-login-orders";
-        kube.secrets.put(
+        store(
                 copy,
                 Map.of("tls-combined.pem", DatedSecrets.foreign(List.of(), 360).get("tls.crt")));
 
         apply(yaml, yaml);
 
         assertThat(printed).contains("in the copy " + copy);
-        assertThat(kube.events).containsSubsequence("write " + copy, "restart orders");
-        assertThat(kube.text(copy, "tls-combined.pem"))
-                .isEqualTo(kube.text("shop/db-login-orders", "tls-combined.pem"));
+        assertThat(events).containsSubsequence("write " + copy, "restart orders");
+        assertThat(text(copy, "tls-combined.pem")).isEqualTo(text("shop/db-login-orders", "tls-combined.pem"));
     }
 
     @ParameterizedTest
@@ -231,13 +311,14 @@ class CertificatesTest {
     void aCaThatCannotRenewIsNamed(int age, String ca, String problem, String fix) {
         DatedSecrets.create(OLD, cluster, age);
         if (ca.equals("deleted")) {
-            kube.secrets.remove("shop/db-ca");
+            simulated.remove("secret/db-ca");
         } else if (ca.equals("rotating")) {
-            kube.progress.put("shop/db-ca", "shop/db-ca ADD 2027-01-01T00:00:00Z");
+            simulated.edit(
+                    "secret/db-ca", "metadata: {annotations: {" + PROGRESS + ": shop/db-ca ADD 2027-01-01T00:00:00Z}}");
         }
         assertPauses(OLD, EXTERNAL, TLS);
         assertThat(printed).contains(problem, fix);
-        assertThat(kube.events).isEmpty();
+        assertThat(events).isEmpty();
     }
 
     @ParameterizedTest
@@ -257,7 +338,7 @@ class CertificatesTest {
     void aUsersCertificatePausesOnlyARolloutThatClientsWouldReject(
             int age, boolean hasName, boolean rolls, String flag, String word) {
         KafkaStack external = KAFKA.external(OUTSIDE);
-        kube.secrets.put(TLS, DatedSecrets.foreign((hasName ? external : KAFKA).certificateNames(), age));
+        store(TLS, DatedSecrets.foreign((hasName ? external : KAFKA).certificateNames(), age));
         options = options(flag.equals("repair"), false, flag.equals("risk") ? "certificate-needs-names" : "other");
         String now = flag.equals("allow")
                 ? external.allow("certificate-needs-names", "a proxy ends TLS").yaml()
@@ -268,15 +349,15 @@ class CertificatesTest {
             apply(rolls ? OLD : now, now);
         }
         assertThat(printed.split(" ", -1)[0]).isEqualTo(word);
-        assertThat(kube.events).isEqualTo(word.equals("invalid") ? List.of() : List.of(ROLLOUT));
+        assertThat(events).isEqualTo(word.equals("invalid") ? List.of() : List.of(ROLLOUT));
     }
 
     @Test
     void aSecretAmongTheManifestsIsJudgedInsteadOfTheStoredOne() {
-        kube.secrets.put(TLS, DatedSecrets.foreign(KAFKA.certificateNames(), 400));
+        store(TLS, DatedSecrets.foreign(KAFKA.certificateNames(), 400));
         String secret =
                 "---\n{apiVersion: v1, kind: Secret, metadata: {name: db-tls, namespace: shop}, data: {tls.crt: %s}}\n";
-        assertPauses(OLD, EXTERNAL + secret.formatted(kube.secrets.get(TLS).get("tls.crt")), TLS);
+        assertPauses(OLD, EXTERNAL + secret.formatted(data(TLS).get("tls.crt")), TLS);
         plan(
                 OLD,
                 EXTERNAL
@@ -286,33 +367,23 @@ class CertificatesTest {
         assertThat(printed).isEmpty();
     }
 
-    private void playCertManager() {
-        kube.onApply = document -> {
-            if (Secrets.isCertificate(document)) {
-                kube.secrets.put(
-                        "shop/" + Secrets.providedBy(document),
-                        DatedSecrets.foreign(Secrets.requestedNames(document), 0));
-            }
-        };
-    }
-
     @Test
     void theRolloutWaitsForCertManager() {
         KafkaStack issued = KAFKA.certificateFrom(Issuer.named("company"));
         String old = issued.yaml();
         String now = issued.external(OUTSIDE).yaml();
-        kube.secrets.put(TLS, DatedSecrets.foreign(issued.certificateNames(), 0));
+        store(TLS, DatedSecrets.foreign(issued.certificateNames(), 0));
         assertThatThrownBy(() -> apply(old, now))
                 .hasMessageContainingAll("lacks " + NEW_NAME, "describe certificate db-tls");
-        assertThat(kube.events).containsExactly("apply Certificate shop/db-tls");
+        assertThat(events).containsExactly("apply Certificate shop/db-tls");
 
         // The Certificate is in the cluster now, and nothing rolls.
         assertThatThrownBy(() -> apply(now, now)).hasMessageContaining("the manifests are applied");
 
-        kube.events.clear();
-        playCertManager();
+        events.clear();
+        hasCertManager = true;
         apply(old, now);
-        assertThat(kube.events).containsExactly("apply Certificate shop/db-tls", ROLLOUT);
+        assertThat(events).containsExactly("apply Certificate shop/db-tls", ROLLOUT);
     }
 
     @Test
@@ -323,12 +394,12 @@ class CertificatesTest {
                 .externalSecrets()
                 .yaml();
         apply("", secure);
-        assertThat(kube.events).containsExactly(ROLLOUT);
+        assertThat(events).containsExactly(ROLLOUT);
 
-        kube.events.clear();
-        playCertManager();
+        events.clear();
+        hasCertManager = true;
         apply(plain, secure);
-        assertThat(kube.events)
+        assertThat(events)
                 .containsExactly(
                         "apply Issuer shop/db-ca-self-signed",
                         "apply Certificate shop/db-ca",
@@ -348,7 +419,7 @@ class CertificatesTest {
             throw StoppedException.failed("interrupted");
         };
         assertThatThrownBy(() -> apply(OLD, EXTERNAL)).hasMessage("interrupted");
-        assertThat(kube.events).contains(RELOAD);
+        assertThat(events).contains(RELOAD);
         plan(OLD, OLD);
         assertThat(printed).doesNotContain(TLS);
         assertThat(CertificateChange.confirmed(change, plan(OLD, EXTERNAL)::lacksNames)

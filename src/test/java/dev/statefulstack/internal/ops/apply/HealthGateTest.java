@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.ops.apply;
 
-import static dev.statefulstack.internal.ops.engine.FakeCluster.error;
-import static dev.statefulstack.internal.ops.engine.FakeCluster.ok;
+import static dev.statefulstack.sweep.SimulatedCluster.error;
+import static dev.statefulstack.sweep.SimulatedCluster.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
@@ -10,11 +10,11 @@ import dev.statefulstack.etcd.EtcdStack;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
-import dev.statefulstack.internal.ops.engine.FakeCluster;
 import dev.statefulstack.internal.ops.engine.HealthGate;
 import dev.statefulstack.internal.ops.engine.Options;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.postgresql.PostgreSqlStack;
+import dev.statefulstack.sweep.SimulatedCluster;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -66,7 +66,7 @@ class HealthGateTest {
             default -> ETCD;
         };
         Plans plan = Plans.between(old, now.yaml());
-        FakeCluster cluster = new FakeCluster()
+        SimulatedCluster cluster = new SimulatedCluster()
                 .answers("statefulset/etcd", ok(set(old, pods)))
                 .answers("pod/etcd", ok(pods("etcd", pods)))
                 // As while a member is replaced.
@@ -117,7 +117,7 @@ class HealthGateTest {
                 """.formatted(role, replica, hasThree ? ", {\"name\": \"db-2\", \"state\": \"streaming\"}" : "");
         String states = hasThree ? "RRR" : "RR";
         String set = set(hasThree ? old : db.yaml(), states);
-        FakeCluster cluster = new FakeCluster()
+        SimulatedCluster cluster = new SimulatedCluster()
                 .answers(
                         "statefulset/db",
                         ok(change.equals("revert") ? set.replace("updateRevision: a", "updateRevision: b") : set))
@@ -136,7 +136,7 @@ class HealthGateTest {
 
         String message = blockage(plan, step, cluster, isRepair);
 
-        assertThat(cluster.calls).anyMatch(call -> call.startsWith("--namespace=shop exec db-1 -c db -- python3"));
+        assertThat(cluster.calls()).anyMatch(call -> call.startsWith("--namespace=shop exec db-1 -c db -- python3"));
         if (symptom == null) {
             assertThat(message).isEmpty();
         } else {
@@ -153,7 +153,7 @@ class HealthGateTest {
             long copied, String memory, boolean isRepair, boolean isBlocked) {
         var db = StatefulStack.valkey("db").namespace("shop").replicas(3);
         String sentinels = db.yaml().replaceFirst("\nkind: StatefulSet\n", "\n");
-        FakeCluster cluster = new FakeCluster()
+        SimulatedCluster cluster = new SimulatedCluster()
                 .answers("statefulset/db", ok(set(db.yaml(), "RRR") + "---\n" + set(sentinels, "RRR")))
                 .answers("pod/db", ok(pods("db", "RRR") + pods("db-sentinel", "RRR")))
                 .answers(
@@ -168,11 +168,11 @@ class HealthGateTest {
     }
 
     /** Why the gate blocks the step; empty if it passes. */
-    private static String blockage(Plans plan, String step, FakeCluster cluster, boolean isRepair) {
+    private static String blockage(Plans plan, String step, SimulatedCluster cluster, boolean isRepair) {
         Options options = new Options(
                 Plans.TIMEOUT, true, true, List.of(), List.of(), isRepair, false, false, Console.DEFAULT_THROTTLE);
-        HealthGate gate =
-                new HealthGate(cluster.cluster(), cluster.waiter, cluster.log, options, Systems.diagnostics());
+        RunnerOutput output = new RunnerOutput(cluster.answers("", ""));
+        HealthGate gate = new HealthGate(output.cluster, output.waiter, output.log, options, Systems.diagnostics());
         try {
             new Disruptions(plan.proposal(Snapshot.ofCluster(List.of())), plan.schedule())
                     .before(plan.step(step))

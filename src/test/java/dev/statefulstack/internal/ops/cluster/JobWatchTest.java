@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.model.stack.BackupPaths;
-import dev.statefulstack.internal.ops.engine.FakeCluster;
+import dev.statefulstack.sweep.SimulatedCluster;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +26,7 @@ class JobWatchTest {
                     + " spec: " + SPEC + ", status: {containerStatuses: [{name: first-backup, %s}]}}";
     private static final String RUNNING = "state: {running: {startedAt: '1'}}";
 
-    private final Timer timer = new FakeCluster();
+    private final Timer timer = new SimulatedCluster();
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
     /** The status of a member's init container in each minute. */

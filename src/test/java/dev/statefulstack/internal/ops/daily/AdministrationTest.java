@@ -15,6 +15,7 @@ import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.ops.live.Roles;
 import dev.statefulstack.internal.systems.catalog.Systems;
+import dev.statefulstack.sweep.SimulatedCluster;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -133,12 +134,12 @@ class AdministrationTest {
             """)
     void rolesAndLag(String manifests, String first, String second, String leader, String pod, String role, Long lag)
             throws IOException {
-        RunningShop cluster = new RunningShop(
-                Golden.read(manifests.split("/", -1)[0], manifests.split("/", -1)[1]));
-        cluster.answering(second == null ? "exec " : "exec \\S+-0 ", first.replace('~', '\n') + "\n")
-                .answering("exec \\S+-1 ", second == null ? "" : second.replace('~', '\n') + "\n");
+        SimulatedCluster cluster =
+                Shop.running(Golden.read(manifests.split("/", -1)[0], manifests.split("/", -1)[1]));
+        cluster.answers(second == null ? "exec " : "exec \\S+-0 ", first.replace('~', '\n') + "\n")
+                .answers("exec \\S+-1 ", second == null ? "" : second.replace('~', '\n') + "\n");
 
-        Roles roles = Roles.ask(cluster, cluster.stacks().getFirst(), Kube.QUICK);
+        Roles roles = Roles.ask(cluster, Shop.stacks(cluster).getFirst(), Kube.QUICK);
 
         assertThat(roles.leader()).contains(leader);
         assertThat(roles.role(pod).orElseThrow().name()).isEqualTo(role);

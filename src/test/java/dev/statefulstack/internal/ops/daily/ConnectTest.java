@@ -10,6 +10,7 @@ import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.Timer;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.secrets.DatedSecrets;
+import dev.statefulstack.sweep.SimulatedCluster;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 /** {@code shell} and {@code port-forward}. */
 class ConnectTest implements Foreground {
-    private final RunningShop shop = new RunningShop(RunningShop.SHOP);
+    private final SimulatedCluster shop = Shop.running(Shop.SHOP);
     private final List<String> started = new ArrayList<>();
     private final Deque<Integer> exitCodes = new ArrayDeque<>();
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
@@ -58,11 +59,11 @@ class ConnectTest implements Foreground {
     }
 
     private LiveStack.Member member(String stack, @Nullable String pod) {
-        return Destination.of(shop, shop.stack(stack), pod, Kube.QUICK);
+        return Destination.of(shop, Shop.stack(shop, stack), pod, Kube.QUICK);
     }
 
     private PortForward forward(String stack) {
-        return new PortForward(new Cluster(shop, Timer.SYSTEM, "", out), this, shop.stack(stack), null, out);
+        return new PortForward(new Cluster(shop, Timer.SYSTEM, "", out), this, Shop.stack(shop, stack), null, out);
     }
 
     private Shell shell(LiveStack stack, LiveStack.Member member, boolean isTerminal) {
@@ -73,9 +74,10 @@ class ConnectTest implements Foreground {
     void aCommandRunsOnThePrimaryWithTheClientsOptions() {
         exitCodes.add(7);
 
-        assertThat(shell(shop.stack("cache"), member("cache", null), false).run(List.of("valkey-cli", "get", "a b")))
+        assertThat(shell(Shop.stack(shop, "cache"), member("cache", null), false)
+                        .run(List.of("valkey-cli", "get", "a b")))
                 .isEqualTo(7);
-        shell(shop.stack("db"), member("db", null), true).open(new BufferedReader(new StringReader("")));
+        shell(Shop.stack(shop, "db"), member("db", null), true).open(new BufferedReader(new StringReader("")));
 
         assertThat(started)
                 .containsExactly(
@@ -85,7 +87,7 @@ class ConnectTest implements Foreground {
 
     @Test
     void withoutOnePrimaryTheUserChooses() {
-        shop.failing("exec db-1", Kube.Result.unfinished("timed out")).answering("exec cache-0", "role:master\r\n");
+        shop.answers("exec db-1", Kube.Result.unfinished("timed out")).answers("exec cache-0", "role:master\r\n");
 
         assertThatThrownBy(() -> member("db", null))
                 .hasMessageContainingAll("db-1 does not answer: timed out", "--pod: db-0, db-1, db-2");
@@ -97,25 +99,25 @@ class ConnectTest implements Foreground {
 
     @Test
     void aSystemWithoutAPrimaryIsNotAsked() {
-        shop.edit(all -> all.replace("{name: kafka-0,", "{name: other,"));
+        shop.remove("pod/kafka-0");
 
         assertThat(member("kafka", null).name()).isEqualTo("kafka-1");
-        assertThat(shop.calls).noneMatch(call -> call.contains("exec"));
+        assertThat(shop.calls()).noneMatch(call -> call.contains("exec"));
     }
 
     @Test
     void aStoppedOrCustomStackHasNoShell() throws IOException {
-        shop.edit(all -> all.replace("  replicas: 3\n", "  replicas: 0\n"));
-        RunningShop custom = new RunningShop(Golden.read("custom", "commands"));
+        shop.edit("statefulset/.*", "spec: {replicas: 0}");
+        SimulatedCluster custom = Shop.running(Golden.read("custom", "commands"));
 
         assertThatThrownBy(() -> member("db", null)).hasMessageStartingWith("shop/db is stopped");
-        assertThatThrownBy(() -> Destination.of(custom, custom.stack("ledger"), null, Kube.QUICK))
+        assertThatThrownBy(() -> Destination.of(custom, Shop.stack(custom, "ledger"), null, Kube.QUICK))
                 .hasMessageEndingWith("kubectl port-forward with statefulset/ledger");
     }
 
     @Test
     void etcdRunsEachLineAndStopsAtAFailure() throws IOException {
-        LiveStack etcd = new RunningShop(Golden.read("etcd", "secure")).stack("etcd");
+        LiveStack etcd = Shop.stack(Shop.running(Golden.read("etcd", "secure")), "etcd");
         Shell shell = shell(etcd, etcd.members().getFirst(), false);
         exitCodes.addAll(List.of(0, 5));
 
@@ -149,7 +151,7 @@ class ConnectTest implements Foreground {
     @Test
     void theUrlHasANameOfTheCertificate() {
         Map<String, String> data = DatedSecrets.foreign(List.of("*.db-headless.shop.svc.example.com"), 0);
-        shop.answering("secret/", "db-tls;" + data.get("tls.crt") + ";" + data.get("ca.crt") + ";");
+        shop.answers("secret/", "db-tls;" + data.get("tls.crt") + ";" + data.get("ca.crt") + ";");
 
         forward("db").run(0, () -> member("db", null));
 
@@ -168,7 +170,7 @@ class ConnectTest implements Foreground {
 
     @Test
     void withoutTheCaNothingIsForwarded() {
-        shop.failing("secret/", new Kube.Result(1, "", "Error from server (Forbidden): no"));
+        shop.answers("secret/", new Kube.Result(1, "", "Error from server (Forbidden): no"));
 
         assertThatThrownBy(() -> forward("db").run(0, () -> member("db", null)))
                 .hasMessageStartingWith("kubectl cannot read the CA in the Secret db-tls");

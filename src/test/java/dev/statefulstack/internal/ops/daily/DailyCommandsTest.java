@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,9 +33,10 @@ class DailyCommandsTest {
     @BeforeEach
     void aSecureKafkaRuns() throws IOException {
         String kafka = StatefulStack.kafka("kafka").namespace("shop").secure().yaml();
-        Files.writeString(
-                folder.resolve("live.yaml"),
-                new RunningShop(kafka).call("", "", "get").out());
+        String pods = Shop.running(kafka).objects("pod/.*").stream()
+                .map(pod -> "---\n" + pod + "\n")
+                .collect(Collectors.joining());
+        Files.writeString(folder.resolve("live.yaml"), kafka + pods);
         Files.writeString(folder.resolve("kubectl"), KUBECTL);
         // Its fourth argument is the client configuration.
         Files.writeString(

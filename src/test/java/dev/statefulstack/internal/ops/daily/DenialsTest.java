@@ -28,7 +28,7 @@ class DenialsTest {
                     StatefulStack.valkey("cache").namespace("shop"))
             .secure()
             .yaml();
-    private static final List<LiveStack> STACKS = new RunningShop(SHOP).stacks();
+    private static final List<LiveStack> STACKS = Shop.stacks(Shop.running(SHOP));
 
     private final List<String> problems = new ArrayList<>();
 

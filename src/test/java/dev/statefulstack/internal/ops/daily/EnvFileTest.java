@@ -70,7 +70,7 @@ class EnvFileTest {
     }
 
     private static LiveStack live(ServerBase<?> server) {
-        return new RunningShop(server.secure().yaml()).stack(server.name());
+        return Shop.stack(Shop.running(server.secure().yaml()), server.name());
     }
 
     private static Account account(ServerBase<?> server) {

@@ -17,6 +17,7 @@ import dev.statefulstack.internal.ops.cluster.Timer;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.internal.text.files.Subprocess;
+import dev.statefulstack.sweep.SimulatedCluster;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -88,8 +89,8 @@ class LoginTest implements Foreground {
         return 0;
     }
 
-    private static RunningShop secure(String system) throws IOException {
-        return new RunningShop(Golden.read(system, system.equals("redis") ? "secure-one-server" : "secure"));
+    private static SimulatedCluster secure(String system) throws IOException {
+        return Shop.running(Golden.read(system, system.equals("redis") ? "secure-one-server" : "secure"));
     }
 
     private static LiveStack.Member server(LiveStack stack) {
@@ -111,7 +112,7 @@ class LoginTest implements Foreground {
     @ParameterizedTest
     @MethodSource("systems")
     void everySystemUsesTheLoginAndHasNoSecretInAnArgument(String system) throws IOException {
-        LiveStack stack = secure(system).stacks().getFirst();
+        LiveStack stack = Shop.stacks(secure(system)).getFirst();
         LoginShell shell = shell(stack);
         String programs = shell.client().interactive() + " "
                 + shell.client().command().apply(shell.client().example());
@@ -136,7 +137,7 @@ class LoginTest implements Foreground {
         return new PodLauncher(
                         (timeout, input, words) -> exec(transit.apply(input), words),
                         this,
-                        server(secure("etcd").stack("etcd")),
+                        server(Shop.stack(secure("etcd"), "etcd")),
                         shell,
                         false,
                         out)
@@ -169,8 +170,8 @@ class LoginTest implements Foreground {
     @Test
     void kafkaReadsThePasswordBack() throws IOException {
         Properties properties = new Properties();
-        String line =
-                "jaas=" + shell(secure("kafka").stacks().getFirst()).variables().get("LOGIN_JAAS");
+        String line = "jaas="
+                + shell(Shop.stacks(secure("kafka")).getFirst()).variables().get("LOGIN_JAAS");
         properties.load(new ByteArrayInputStream(line.getBytes(StandardCharsets.UTF_8)));
         StreamTokenizer tokens = new StreamTokenizer(
                 new StringReader(properties.getProperty("jaas").replaceFirst(".* password=", "")));
@@ -181,8 +182,8 @@ class LoginTest implements Foreground {
 
     @Test
     void etcdctlRunsLocallyThroughAForwardedPort() throws IOException {
-        RunningShop kube = secure("etcd");
-        LiveStack etcd = kube.stack("etcd");
+        SimulatedCluster kube = secure("etcd");
+        LiveStack etcd = Shop.stack(kube, "etcd");
         Supplier<Shell> shell =
                 () -> new Shell(new Cluster(kube, Timer.SYSTEM, "", out), this, etcd, server(etcd), ORDERS, false, out);
 
@@ -211,7 +212,7 @@ class LoginTest implements Foreground {
             case "secrets" -> new Kube.Result(0, "secret/etcd-tls\nsecret/etcd-login-orders\n", "");
             default -> new Kube.Result(0, "", "");
         };
-        return Accounts.read(kube, secure("etcd").stack("etcd"), login);
+        return Accounts.read(kube, Shop.stack(secure("etcd"), "etcd"), login);
     }
 
     @Test

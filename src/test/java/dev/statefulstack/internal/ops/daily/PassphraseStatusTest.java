@@ -1,22 +1,23 @@
 package dev.statefulstack.internal.ops.daily;
 
-import static dev.statefulstack.internal.ops.daily.RunningShop.NOW;
-import static dev.statefulstack.internal.ops.daily.RunningShop.SHOP;
+import static dev.statefulstack.internal.ops.daily.Shop.NOW;
+import static dev.statefulstack.internal.ops.daily.Shop.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.sweep.SimulatedCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PassphraseStatusTest {
-    private final RunningShop shop = new RunningShop(SHOP);
+    private final SimulatedCluster shop = Shop.running(SHOP);
 
     @ParameterizedTest
     @ValueSource(strings = {"s3-keys=\n", "s3-keys=\nother=yes\n", "old-s3-keys=yes\n", ""})
     void anUnconfirmedCopyIsAProblem(String annotations) {
-        shop.answering("passphrase-copied", annotations);
-        Status status = shop.status(shop.stacks(), NOW);
+        shop.answers("passphrase-copied", annotations);
+        Status status = Shop.status(shop, NOW);
 
         assertThat(status.isWell()).isFalse();
         assertThat(status.text(false, ""))
@@ -28,8 +29,8 @@ class PassphraseStatusTest {
 
     @Test
     void anUnreadAnnotationIsUnknown() {
-        shop.failing("passphrase-copied", new Kube.Result(1, "", "Error from server (Forbidden): no"));
-        Status status = shop.status(shop.stacks(), NOW);
+        shop.answers("passphrase-copied", new Kube.Result(1, "", "Error from server (Forbidden): no"));
+        Status status = Shop.status(shop, NOW);
 
         assertThat(status.isWell()).isFalse();
         assertThat(status.text(false, ""))

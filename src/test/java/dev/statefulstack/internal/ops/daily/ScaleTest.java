@@ -9,6 +9,7 @@ import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.stack.Environment;
+import dev.statefulstack.sweep.SimulatedCluster;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -78,9 +79,9 @@ class ScaleTest {
 
     @Test
     void aStoppedStackIsWellOnlyIfItsManifestsStopIt() {
-        RunningShop shop = new RunningShop(KAFKA.stopped().yaml());
-        LiveStack stopped = shop.stack("kafka");
-        Status status = shop.status(shop.stacks(), RunningShop.NOW);
+        SimulatedCluster shop = Shop.running(KAFKA.stopped().yaml());
+        LiveStack stopped = Shop.stack(shop, "kafka");
+        Status status = Shop.status(shop, Shop.NOW);
         Status compared = status.comparedWith(Map.of(stopped.id(), stack("kafka-broker", "3")));
 
         assertThat(status.comparedWith(Map.of(stopped.id(), stopped)).isWell()).isTrue();

@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.ops.daily;
 
-import static dev.statefulstack.internal.ops.daily.RunningShop.NOW;
-import static dev.statefulstack.internal.ops.daily.RunningShop.SHOP;
+import static dev.statefulstack.internal.ops.daily.Shop.NOW;
+import static dev.statefulstack.internal.ops.daily.Shop.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
@@ -18,10 +18,12 @@ import dev.statefulstack.internal.ops.doctor.Doctor;
 import dev.statefulstack.internal.ops.doctor.Question;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.systems.catalog.Systems;
+import dev.statefulstack.sweep.SimulatedCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -39,12 +41,21 @@ class StatusTest {
             ---
             apiVersion: batch/v1
             kind: Job
-            metadata: {name: db-backup-1, namespace: shop, creationTimestamp: "%s", ownerReferences: [{name: db-backup}]}
+            metadata: {name: db-backup-1, namespace: shop, ownerReferences: [{name: db-backup}]}
             spec: {template: {spec: {containers: [{name: backup}]}}}
             status: {conditions: [{type: Failed, status: "True"}]}
             """;
 
-    private final RunningShop shop = new RunningShop(SHOP);
+    private final SimulatedCluster shop = Shop.running(SHOP);
+
+    /** Lets the StatefulSets report that all their pods are ready. */
+    private static SimulatedCluster settled(SimulatedCluster cluster) {
+        return cluster.edit("statefulset/.*", "status: {readyReplicas: 3}");
+    }
+
+    private static SimulatedCluster withFailedBackup(SimulatedCluster cluster, Instant time) {
+        return cluster.install(FAILED_JOB).edit("job/db-backup-1", "metadata: {creationTimestamp: '" + time + "'}");
+    }
 
     /** The versions change with the default images. */
     private static String withoutVersions(String text) {
@@ -53,8 +64,8 @@ class StatusTest {
 
     @Test
     void itPrintsWhatThePageShowsWithin80Columns() throws IOException {
-        Status all = shop.status(shop.stacks(), NOW);
-        String one = shop.status(List.of(shop.stack("db")), NOW).text(true, "");
+        Status all = Shop.status(shop, NOW);
+        String one = Shop.status(shop, List.of(Shop.stack(shop, "db")), NOW).text(true, "");
 
         assertThat(withoutVersions(Files.readString(Path.of("src/doc/operate/daily.md"))))
                 .contains(withoutVersions(all.text(false, "")) + "```", withoutVersions(one) + "```");
@@ -64,11 +75,11 @@ class StatusTest {
 
     @Test
     void itPrintsThePromotionWhileValkeyWaitsForItsPrimary() {
-        shop.answering(
+        shop.answers(
                 "info sentinel",
                 "master0:name=cache,status=sdown,address=cache-0.cache-headless.shop.svc.cluster.local:6379,slaves=2,sentinels=3");
 
-        Status status = shop.status(List.of(shop.stack("cache")), NOW);
+        Status status = Shop.status(shop, List.of(Shop.stack(shop, "cache")), NOW);
 
         assertThat(status.text(false, ""))
                 .containsOnlyOnce("statefulstack switchover cache -n shop --accept-risk writes-lost");
@@ -77,9 +88,9 @@ class StatusTest {
 
     @Test
     void jsonTellsNoValueFromAnUnknownOne() {
-        shop.failing("exec db-0 .*-- df", new Kube.Result(1, "", "df: I/O error"));
+        shop.answers("exec db-0 .*-- df", new Kube.Result(1, "", "df: I/O error"));
 
-        assertThat(shop.status(shop.stacks(), NOW).json("").replaceAll("\\s+", " "))
+        assertThat(Shop.status(shop, NOW).json("").replaceAll("\\s+", " "))
                 .startsWith("{ \"healthy\": false, \"stacks\": [ { \"name\": \"cache\", \"namespace\": \"shop\",")
                 .contains(
                         "\"state\": \"unknown\", \"ready\": 3, \"replicas\": 3, \"leader\": \"db-1\", \"lag\": 3200000,"
@@ -91,8 +102,8 @@ class StatusTest {
 
     @Test
     void aNearlyFullStackGetsAWarningWithItsOption() {
-        shop.failing("exec db-2 .*pg_stat_activity", new Kube.Result(0, "sessions|7|0|90\n", ""));
-        Status status = shop.status(List.of(shop.stack("db")), NOW);
+        shop.answers("exec db-2 .*pg_stat_activity", new Kube.Result(0, "sessions|7|0|90\n", ""));
+        Status status = Shop.status(shop, List.of(Shop.stack(shop, "db")), NOW);
 
         assertThat(status.text(false, ""))
                 .contains("db: warning: it is nearly full: connections 93% (90 of 97)", "max_connections");
@@ -103,11 +114,12 @@ class StatusTest {
 
     @Test
     void jsonKeepsItsReleasedFields() throws IOException {
-        assertThat(JsonFields.of(shop.status(List.of(shop.stack("db")), NOW).json("")))
+        assertThat(JsonFields.of(
+                        Shop.status(shop, List.of(Shop.stack(shop, "db")), NOW).json("")))
                 .containsAll(JsonFields.of(Files.readString(Path.of("src/test/compat/commands/status.json"))));
     }
 
-    private static Arguments row(String what, UnaryOperator<RunningShop> change, String... printed) {
+    private static Arguments row(String what, UnaryOperator<SimulatedCluster> change, String... printed) {
         return arguments(what, change, printed);
     }
 
@@ -115,26 +127,26 @@ class StatusTest {
         return Samples.of(Stream.of(
                         row(
                                 "a missing pod",
-                                shop -> shop.edit(all -> all.replace("{name: db-0,", "{name: other,")),
+                                shop -> shop.remove("pod/db-0"),
                                 "db postgresql 2/3 db-1 unknown unknown",
                                 "db-0 missing unknown unknown unknown 0 -",
                                 "db: db-0: missing"),
                         row(
                                 "a silent primary",
-                                shop -> shop.failing("exec db-1 .*python3", Kube.Result.unfinished("timed out")),
+                                shop -> shop.answers("exec db-1 .*python3", Kube.Result.unfinished("timed out")),
                                 "db postgresql 3/3 unknown",
                                 "db-1 ready unknown unknown 41%",
                                 "db: unknown: db-1 does not answer: timed out"),
                         row(
                                 "a volume that hangs, before the pod's other checks",
-                                shop -> shop.failing(
+                                shop -> shop.answers(
                                         "exec db-0 .*-- df",
                                         Kube.Result.unfinished("kubectl timed out after 30 seconds")),
                                 "db-0 ready unknown unknown unknown",
                                 "db: unknown: db-0 does not answer: kubectl timed out after 30 seconds"),
                         row(
                                 "an error after log lines",
-                                shop -> shop.failing(
+                                shop -> shop.answers(
                                         "exec db-2 .*-- df",
                                         new Kube.Result(
                                                 1,
@@ -143,56 +155,56 @@ class StatusTest {
                                 "db: unknown: db-2 does not answer: Error: late\n"),
                         row(
                                 "no permission to exec",
-                                shop -> shop.failing("exec ", FORBIDDEN),
+                                shop -> shop.answers("exec ", FORBIDDEN),
                                 "kafka kafka 3/3 unknown unknown unknown",
                                 "kafka: unknown: kafka-0 does not answer: Error from server (Forbidden)"),
                         row(
                                 "no permission for CronJobs and Secrets",
-                                shop -> shop.failing("(cronjobs|secret/)", FORBIDDEN),
+                                shop -> shop.answers("(cronjobs|secret/)", FORBIDDEN),
                                 "41% unknown unknown unknown",
                                 "db: unknown: the CronJobs and Jobs: ",
                                 "db: unknown: the certificates: "),
                         row(
                                 "two primaries",
-                                shop -> shop.answering("exec cache-0 .*-cli", "role:master\r\n"),
+                                shop -> shop.answers("exec cache-0 .*-cli", "role:master\r\n"),
                                 "cache: several members claim to lead: cache-0, cache-1"),
                         row(
                                 "no primary",
-                                shop -> shop.answering(
+                                shop -> shop.answers(
                                         "exec cache-1 .*-cli", "role:slave\r\nmaster_link_status:down\r\n"),
                                 "6/6 none unknown",
                                 "cache: cache-1: master_link_status:down",
                                 "cache: no member is the primary or leader"),
                         row(
                                 "a replica that the primary does not know",
-                                shop -> shop.answering("exec cache-1 .*-cli", "role:master\r\n"),
+                                shop -> shop.answers("exec cache-1 .*-cli", "role:master\r\n"),
                                 "cache: unknown: no member reports the lag of cache-0"),
                         row(
                                 "under-replicated partitions",
-                                shop -> shop.answering(
+                                shop -> shop.answers(
                                         "kafka-topics",
                                         "Topic: orders Partition: 0 Leader: 0 Replicas: 0,1,2 Isr: 0,1\ndescribed\n"),
                                 "kafka: 1 under-replicated partition, such as orders-0"),
                         row(
                                 "a full volume",
-                                shop -> shop.answering("exec kafka-1 .*-- df", "/dev/sdb 10000000 1 100 100% /data\n"),
+                                shop -> shop.answers("exec kafka-1 .*-- df", "/dev/sdb 10000000 1 100 100% /data\n"),
                                 " 100% ",
                                 "kafka: kafka-1: the volume at /data is full"),
                         row(
                                 "a failed backup",
-                                shop -> shop.edit(all -> all + FAILED_JOB.formatted(NOW.minusSeconds(60))),
+                                shop -> withFailedBackup(shop, NOW.minusSeconds(60)),
                                 "db: the last backup has failed"),
                         row(
                                 "a missing certificate",
-                                shop -> shop.answering("secret/", ""),
+                                shop -> shop.answers("secret/", ""),
                                 "db: the Secret db-members is missing, or has no certificate"))
                 .toList());
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("troubles")
-    void troubleFailsTheExitCode(String what, UnaryOperator<RunningShop> change, String[] printed) {
-        Status status = change.apply(shop).status(shop.stacks(), NOW);
+    void troubleFailsTheExitCode(String what, UnaryOperator<SimulatedCluster> change, String[] printed) {
+        Status status = Shop.status(change.apply(shop), NOW);
 
         assertThat(withoutVersions(status.text(true, "staging")))
                 .contains(printed)
@@ -204,14 +216,15 @@ class StatusTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("troubles")
     @Tag("exhaustive")
-    void askingBeforeThePodsAreKnownShowsTheSame(String what, UnaryOperator<RunningShop> change, String[] printed) {
-        troubleFailsTheExitCode(what, each -> change.apply(each.settled()), printed);
+    void askingBeforeThePodsAreKnownShowsTheSame(
+            String what, UnaryOperator<SimulatedCluster> change, String[] printed) {
+        troubleFailsTheExitCode(what, each -> change.apply(settled(each)), printed);
     }
 
     @Test
     void eachPodIsAskedOnce() {
-        assertThat(shop.settled().status(shop.stacks(), NOW).isWell()).isTrue();
-        assertThat(shop.calls)
+        assertThat(Shop.status(settled(shop), NOW).isWell()).isTrue();
+        assertThat(shop.calls())
                 .filteredOn(call -> call.contains(" exec "))
                 .extracting(call -> call.split(" ", -1)[2])
                 .hasSize(12)
@@ -220,15 +233,15 @@ class StatusTest {
 
     @Test
     void unreadablePodsAreNotMissing() {
-        List<LiveStack> stacks = shop.settled().stacks();
-        assertThatThrownBy(() -> shop.failing(" pods ", FORBIDDEN).status(stacks, NOW))
+        List<LiveStack> stacks = Shop.stacks(settled(shop));
+        assertThatThrownBy(() -> Shop.status(shop.answers(" pods ", FORBIDDEN), stacks, NOW))
                 .isInstanceOf(UnusableInputException.class)
                 .hasMessageStartingWith("kubectl cannot read the stacks in the namespace shop");
     }
 
     @Test
     void backupsAndCertificatesAge() {
-        assertThat(shop.status(shop.stacks(), NOW.plus(Duration.ofDays(400))).text(false, ""))
+        assertThat(Shop.status(shop, NOW.plus(Duration.ofDays(400))).text(false, ""))
                 .contains(
                         "400d    400d    expired",
                         "db: no backup has succeeded for more than 36 hours",
@@ -238,63 +251,62 @@ class StatusTest {
 
     @Test
     void aFailureBeforeTheLastSuccessIsOver() {
-        shop.edit(all -> all + FAILED_JOB.formatted(NOW.minus(Duration.ofDays(1))));
+        withFailedBackup(shop, NOW.minus(Duration.ofDays(1)));
 
-        assertThat(shop.status(shop.stacks(), NOW).isWell()).isTrue();
+        assertThat(Shop.status(shop, NOW).isWell()).isTrue();
     }
 
     @Test
     void aStoppedStackIsWellAndIsNotAsked() {
-        shop.edit(all -> all.replace("  replicas: 3\n", "  replicas: 0\n"));
-        Status status = shop.status(shop.stacks(), NOW.plus(Duration.ofDays(30)));
+        shop.edit("statefulset/.*", "spec: {replicas: 0}");
+        Status status = Shop.status(shop, NOW.plus(Duration.ofDays(30)));
 
         assertThat(withoutVersions(status.text(true, ""))).contains("db postgresql stopped - - - 30d");
         assertThat(status.isWell()).isTrue();
-        assertThat(shop.calls).noneMatch(call -> call.contains("exec"));
+        assertThat(shop.calls()).noneMatch(call -> call.contains("exec"));
     }
 
     @Test
     void anApplicationHasALine() {
-        RunningShop application = new RunningShop(StatefulStack.deployment("orders")
+        SimulatedCluster application = Shop.running(StatefulStack.deployment("orders")
                 .namespace("shop")
                 .image("registry.example.com/orders:2.0.1")
                 .replicas(2)
                 .yaml());
 
-        assertThat(withoutVersions(application.status(application.stacks(), NOW).text(false, "")))
+        assertThat(withoutVersions(Shop.status(application.edit("deployment/orders", "status: null"), NOW)
+                        .text(false, "")))
                 .contains("orders deployment 0/2 - - - - - -", "orders: deployment/orders: 0 of 2 pods are ready");
     }
 
     @Test
     void anotherBrokerAnswersForASilentOne() {
-        shop.failing("exec kafka-2 .*quorum", Kube.Result.unfinished("timed out"));
+        shop.answers("exec kafka-2 .*quorum", Kube.Result.unfinished("timed out"));
 
-        assertThat(withoutVersions(shop.status(shop.stacks(), NOW).text(false, "")))
+        assertThat(withoutVersions(Shop.status(shop, NOW).text(false, "")))
                 .contains("kafka kafka 3/3 kafka-2 0", "kafka: unknown: kafka-2 does not answer");
     }
 
     @Test
     void callsForObjectsDoNotGrowWithTheStacksAndNoCommandRunsTwice() {
-        shop.status(List.of(shop.stack("db")), NOW);
-        assertThat(shop.calls).filteredOn(call -> !call.contains(" exec ")).hasSize(9);
+        Shop.status(shop, List.of(Shop.stack(shop, "db")), NOW);
+        assertThat(shop.calls()).filteredOn(call -> !call.contains(" exec ")).hasSize(9);
 
-        shop.calls.clear();
-        shop.status(shop.stacks(), NOW);
-        assertThat(shop.calls).filteredOn(call -> !call.contains(" exec ")).hasSize(9);
-        assertThat(shop.calls)
+        shop.forgetCalls();
+        Shop.status(shop, NOW);
+        assertThat(shop.calls()).filteredOn(call -> !call.contains(" exec ")).hasSize(9);
+        assertThat(shop.calls())
                 .doesNotHaveDuplicates()
                 .allMatch(call -> call.matches("(?s)--namespace=shop (get|exec) .*"));
-        assertThat(shop.calls)
+        assertThat(shop.calls())
                 .filteredOn(call -> call.contains("kafka-metadata-quorum"))
                 .hasSize(1);
-        assertThat(shop.calls).noneMatch(call -> call.contains("secret/") && !call.contains("-o jsonpath="));
+        assertThat(shop.calls()).noneMatch(call -> call.contains("secret/") && !call.contains("-o jsonpath="));
     }
 
     @Test
     void doctorSuggestsCommandsInPlaceOfScripts() {
-        List<Document> objects = shop.get("shop", "all").stream()
-                .filter(each -> each.kind().matches("StatefulSet|Pod"))
-                .toList();
+        List<Document> objects = shop.get("shop", "statefulsets,pods");
         Doctor doctor = new Doctor(objects, ClusterReader.kindsWithout(objects), Systems.diagnostics());
         List<Question.Answer> timeouts = doctor.questions().stream()
                 .filter(question -> String.join(" ", question.arguments()).matches("(?s).*(python3|kafka-topics).*"))
@@ -312,30 +324,30 @@ class StatusTest {
 
     @Test
     void unreadableStacksAreNotAbsent() {
-        assertThatThrownBy(shop.failing("statefulsets", FORBIDDEN)::stacks)
+        assertThatThrownBy(() -> Shop.stacks(shop.answers("statefulsets", FORBIDDEN)))
                 .hasMessageStartingWith("kubectl cannot read the stacks in the namespace shop");
     }
 
     @Test
     void aStackIsFoundByThePodsLabelsOrByAStatefulSet() {
         // Argo CD's label tracking.
-        shop.edit(all ->
-                all.replaceAll("(?m)^    app.kubernetes.io/instance: .*", "    app.kubernetes.io/instance: argo"));
+        shop.edit("statefulset/.*", "metadata: {labels: {app.kubernetes.io/instance: argo}}");
 
-        assertThat(shop.stack("cache-sentinel").name()).isEqualTo("cache");
-        assertThatThrownBy(() -> shop.stack("argo")).hasMessageContaining("name one of cache, db, kafka, or select");
+        assertThat(Shop.stack(shop, "cache-sentinel").name()).isEqualTo("cache");
+        assertThatThrownBy(() -> Shop.stack(shop, "argo"))
+                .hasMessageContaining("name one of cache, db, kafka, or select");
     }
 
     @ParameterizedTest
     @CsvSource({"true, false", "false, true"})
     void aSuspensionIsAProblemUntilTheToolIsResumed(boolean isSuspended, boolean isWell) {
-        shop.failing(
+        shop.answers(
                 "configmaps",
                 new Kube.Result(
                         0,
                         "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {tool: FLUX, namespace: flux-system, name: shop, stacks: shop/db}}",
                         ""));
-        shop.failing(
+        shop.answers(
                 "kustomizations",
                 new Kube.Result(
                         0,
@@ -343,7 +355,7 @@ class StatusTest {
                                 + isSuspended + "}}",
                         ""));
 
-        Status status = shop.status(shop.stacks(), NOW);
+        Status status = Shop.status(shop, NOW);
         assertThat(status.isWell()).isEqualTo(isWell);
         assertThat(status.text(false, "").contains("db: the Flux Kustomization flux-system/shop is suspended"))
                 .isEqualTo(isSuspended);
@@ -352,10 +364,10 @@ class StatusTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
-            value = {"node-1 | 2 of 3 members (db-0, db-1)", "node-[12] | all 3 members (db-0, db-1, db-2)"})
+            value = {"pod/.*-1 | 2 of 3 members (db-0, db-1)", "pod/.*-[12] | all 3 members (db-0, db-1, db-2)"})
     void membersOnOneNodeAreAWarning(String moved, String warning) {
-        shop.edit(all -> all.replaceAll("nodeName: " + moved, "nodeName: node-0"));
-        Status status = shop.status(shop.stacks(), NOW);
+        shop.edit(moved, "spec: {nodeName: node-0}");
+        Status status = Shop.status(shop, NOW);
 
         assertThat(status.text(false, ""))
                 .contains("db: warning: the node node-0 has " + warning, "3 members (cache-sentinel-0, ")

@@ -10,6 +10,7 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.model.stack.CatchUp;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.sweep.SimulatedCluster;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -38,11 +39,11 @@ class CatchUpReportsTest {
                 "5 partitions, and 1 KiB",
                 "4 partitions, and 70 KiB",
                 "3 partitions, and 99 KiB");
-        CatchUpReports reports = new CatchUpReports(new FakeCluster()
+        CatchUpReports reports = new CatchUpReports(new SimulatedCluster()
                 .answers(
                         "cat " + CatchUp.REPORT,
                         lines.stream()
-                                .map(line -> FakeCluster.ok(CatchUp.PREFIX + line + "\n"))
+                                .map(line -> SimulatedCluster.ok(CatchUp.PREFIX + line + "\n"))
                                 .toArray(Kube.Result[]::new)));
 
         assertThat(lines.stream().flatMap(line -> reports.advance(new LiveStack.Member(set, "db-0", pod)).stream()))

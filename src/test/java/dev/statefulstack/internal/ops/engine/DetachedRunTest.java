@@ -7,8 +7,13 @@ import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Gauge;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.ops.cluster.ProgressLog;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.cluster.Waiter;
+import dev.statefulstack.sweep.SimulatedCluster;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,7 +43,7 @@ class DetachedRunTest {
         };
         Operation.Exec exec = new Operation.Exec("pod", "server", List.of("sh", "-c", script), List.of());
         return new DetachedRun(local, new Action(exec, null), exec, new Outcomes(text -> text), Duration.ofDays(1))
-                .await(new FakeCluster().waiter, new Gauge(List.of("true"), text -> text));
+                .await(waiter(), new Gauge(List.of("true"), text -> text));
     }
 
     private Kube.Result shell(List<String> program) {
@@ -82,5 +87,11 @@ class DetachedRunTest {
     @Test
     void aProgramThatDiesWithItsContainerHasNotSucceeded() {
         assertThatThrownBy(() -> run("kill -9 $PPID", () -> {})).hasMessageContaining("without a result");
+    }
+
+    private static Waiter waiter() {
+        SimulatedCluster cluster = new SimulatedCluster();
+        PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
+        return new Waiter(cluster, cluster, new ProgressLog(nowhere, cluster), namespace -> {});
     }
 }
