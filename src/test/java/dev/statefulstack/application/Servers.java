@@ -2,6 +2,7 @@ package dev.statefulstack.application;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.elasticsearch.ElasticsearchStack;
+import dev.statefulstack.nodes.TestedSystem;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.ServerBase;
@@ -10,18 +11,16 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** One server of each system, and applications for them. */
 final class Servers {
-    static final List<ServerBase<?>> ALL = List.of(
-            StatefulStack.kafka("kafka").namespace("shop"),
-            StatefulStack.postgresql("db").namespace("shop"),
-            StatefulStack.rabbitmq("rabbit").namespace("shop"),
-            StatefulStack.valkey("cache").namespace("shop").replicas(3),
-            StatefulStack.cassandra("ring").namespace("shop").replicas(3),
-            StatefulStack.elasticsearch("search").namespace("shop").replicas(3),
-            StatefulStack.zookeeper("zk").namespace("shop").replicas(3),
-            StatefulStack.etcd("etcd").namespace("shop").replicas(3));
+    /** The golden files call RabbitMQ's stack {@code rabbit}. */
+    static final List<ServerBase<?>> ALL = Stream.of(TestedSystem.values())
+            .<ServerBase<?>>map(system -> system.named(system == TestedSystem.RABBITMQ ? "rabbit" : system.stackName())
+                    .namespace("shop")
+                    .replicas(3))
+            .toList();
 
     private Servers() {}
 

@@ -2,10 +2,9 @@ package dev.statefulstack.kube;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.StatefulStack;
+import dev.statefulstack.nodes.TestedSystem;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Environment;
-import dev.statefulstack.stack.StackBase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The API server admits a first {@code apply}, although its dry run stores none of the objects that others depend on. */
-@Tag("release")
+@Tag("extended")
 class NamespaceAdminClusterTest {
     private static final ControlPlane CLUSTER = ControlPlane.get();
 
@@ -31,16 +30,9 @@ class NamespaceAdminClusterTest {
 
     @Test
     void aNamespacesAdministratorInstallsEverySystem() throws IOException {
-        List<AnyStack> stacks = Stream.<StackBase<?>>of(
-                        StatefulStack.postgresql("db"),
-                        StatefulStack.kafka("kafka"),
-                        StatefulStack.rabbitmq("mq"),
-                        StatefulStack.valkey("cache"),
-                        StatefulStack.cassandra("cassandra"),
-                        StatefulStack.elasticsearch("search"),
-                        StatefulStack.zookeeper("zk"),
-                        StatefulStack.etcd("etcd"))
-                .<AnyStack>map(stack -> stack.namespace("team").replicas(1))
+        List<AnyStack> stacks = Stream.of(TestedSystem.values())
+                .<AnyStack>map(system ->
+                        system.named(system.stackName()).namespace("team").replicas(1))
                 .toList();
         Files.writeString(
                 folder.resolve("m.yaml"), Environment.only(stacks).secure().yaml());

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A small, secure server gets twice as many clients as it admits. Nothing restarts, and a client that was there before can still write. */
-@Tag("release")
+@Tag("extended")
 class ConnectionLimitNodesTest {
     /** Longer than the liveness probes on client ports tolerate failures. */
     private static final int HOLD_SECONDS = 95;
@@ -34,15 +34,16 @@ class ConnectionLimitNodesTest {
     @Test
     void postgresql() throws IOException {
         check(
-                LoadProfile.POSTGRESQL.on(
-                        StatefulStack.postgresql("db").replicas(1).memory("512Mi")),
+                TestedSystem.POSTGRESQL
+                        .load()
+                        .on(StatefulStack.postgresql("db").replicas(1).memory("512Mi")),
                 Flood.ofTwice("postgresql", 100, "nearly full: connections .*max_connections"));
     }
 
     @Test
     void valkey() throws IOException {
         check(
-                LoadProfile.VALKEY.on(StatefulStack.valkey("db").memory("1Gi")),
+                TestedSystem.VALKEY.load().on(StatefulStack.valkey("db").memory("1Gi")),
                 new Flood(
                         "DB_ADDRESS=db-sentinel-0.db-sentinel-headless.production.svc.cluster.local:26379 load valkey 1 flood-sockets",
                         2 * 2218,
@@ -55,14 +56,16 @@ class ConnectionLimitNodesTest {
     void kafka() throws IOException {
         KafkaStack db = LoadProfile.withFastTls(StatefulStack.kafka("db"), KafkaStack::jvmOption);
         check(
-                LoadProfile.KAFKA.on(db.replicas(1).memory("1Gi").topic("orders.files", 1)),
+                TestedSystem.KAFKA.load().on(db.replicas(1).memory("1Gi").topic("orders.files", 1)),
                 Flood.ofTwice("kafka", 4096, "nearly full: connections .* of 4096"));
     }
 
     @Test
     void rabbitmq() throws IOException {
         check(
-                LoadProfile.RABBITMQ.on(StatefulStack.rabbitmq("db").replicas(1).memory("1Gi")),
+                TestedSystem.RABBITMQ
+                        .load()
+                        .on(StatefulStack.rabbitmq("db").replicas(1).memory("1Gi")),
                 Flood.ofTwice("rabbitmq", 2326, "nearly full: connections .* of 2326"));
     }
 
@@ -70,7 +73,7 @@ class ConnectionLimitNodesTest {
     void cassandra() throws IOException {
         CassandraStack db = LoadProfile.withFastTls(StatefulStack.cassandra("db"), CassandraStack::jvmOption);
         check(
-                LoadProfile.CASSANDRA.on(db.replicas(1).memory("2Gi")),
+                TestedSystem.CASSANDRA.load().on(db.replicas(1).memory("2Gi")),
                 Flood.ofTwice("cassandra", 4096, "nearly full: connections .* of 4096"));
     }
 
@@ -78,8 +81,9 @@ class ConnectionLimitNodesTest {
     @Test
     void zookeeper() throws IOException {
         check(
-                LoadProfile.ZOOKEEPER.on(
-                        StatefulStack.zookeeper("db").replicas(1).memory("512Mi")),
+                TestedSystem.ZOOKEEPER
+                        .load()
+                        .on(StatefulStack.zookeeper("db").replicas(1).memory("512Mi")),
                 Flood.ofTwice("zookeeper", 60, "used: data 0% .*connections 6\\d"));
     }
 
@@ -88,12 +92,12 @@ class ConnectionLimitNodesTest {
         ElasticsearchStack db =
                 LoadProfile.withFastTls(StatefulStack.elasticsearch("db"), ElasticsearchStack::jvmOption);
         check(
-                LoadProfile.ELASTICSEARCH.on(db.replicas(1).memory("1280Mi")),
+                TestedSystem.ELASTICSEARCH.load().on(db.replicas(1).memory("1280Mi")),
                 new Flood("load elasticsearch 1 flood", 2000, 2000, "used: memory .*heap .*connections 20\\d\\d"));
     }
 
     private static void check(LoadProfile profile, Flood... floods) throws IOException {
-        try (Scenario scenario = new Scenario(profile.system(), "monitoring", "load")) {
+        try (Scenario scenario = new Scenario(profile.system().script(), "monitoring", "load")) {
             scenario.diagnose(false);
             scenario.start(profile.yaml(scenario.namespace, 0));
 

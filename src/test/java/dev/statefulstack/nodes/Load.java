@@ -47,7 +47,7 @@ final class Load {
                         application,
                         "load",
                         LoadProfile.IMAGE,
-                        "exec load " + profile.system() + " $OBJECTS hold " + profile.connections()));
+                        "exec load " + profile.system().script() + " $OBJECTS hold " + profile.connections()));
         pod.getContainers()
                 .add(loop(application, "writer", writersImage, profile.writer().command()));
     }
@@ -65,7 +65,7 @@ final class Load {
     String run(String command, int... numbers) {
         var result = scenario.run("kubectl -n production exec deployment/orders -c load -- load %s %d %s %s"
                 .formatted(
-                        profile.system(),
+                        profile.system().script(),
                         profile.data().objects(),
                         command,
                         Arrays.stream(numbers).mapToObj(Integer::toString).collect(Collectors.joining(" "))));

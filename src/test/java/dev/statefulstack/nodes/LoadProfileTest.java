@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Finds in seconds what would end a loaded scenario at its start. */
 class LoadProfileTest {
@@ -21,8 +21,9 @@ class LoadProfileTest {
     }
 
     @ParameterizedTest
-    @FieldSource("dev.statefulstack.nodes.LoadProfile#ALL")
-    void theWriterHasTheLoginAndEachRevisionChangesTheServers(LoadProfile profile) {
+    @EnumSource
+    void theWriterHasTheLoginAndEachRevisionChangesTheServers(TestedSystem system) {
+        LoadProfile profile = system.load();
         String first = profile.yaml("loaded", 0);
 
         assertThat(first).containsSubsequence("name: load\n", "DB_CA_FILE", "name: writer\n", "DB_CA_FILE");

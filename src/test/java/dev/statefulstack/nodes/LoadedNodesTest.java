@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The loaded segment of each system. {@link LoadProfile} has the data and the load, and {@code -Dnodes.stages=REGEX} selects stages. */
-@Tag("release")
+/** The loaded segment of each system. {@link TestedSystem#load} has the data and the load, and {@code -Dnodes.stages=REGEX} selects stages. */
+@Tag("extended")
 class LoadedNodesTest {
     /** The node may reach every pod, as Prometheus may. */
     static final String SCRAPE = """
@@ -25,13 +25,13 @@ class LoadedNodesTest {
     void etcd() throws IOException {
         // 12.5 MB of live data, and 1.1 GB in the Raft log.
         check(
-                LoadProfile.ETCD,
+                TestedSystem.ETCD.load(),
                 run -> run.stage("large values", () -> run.load.run("overwrite", 0, 50, 250_000, 30, 150)));
     }
 
     @Test
     void postgresql() throws IOException {
-        check(LoadProfile.POSTGRESQL, run -> {
+        check(TestedSystem.POSTGRESQL.load(), run -> {
             run.stage("import", new PostgreSqlBulkLoad(run)::assertAllWalIsArchived);
             run.stage("store outage", new PostgreSqlBulkLoad(run)::assertAnOutageIsReported);
         });
@@ -39,50 +39,63 @@ class LoadedNodesTest {
 
     @Test
     void valkey() throws IOException {
-        check(LoadProfile.VALKEY, run -> {});
+        onFullServers(TestedSystem.VALKEY.load(), run -> rollAndReplace(run, TestedSystem.VALKEY.load()));
+    }
+
+    /** Valkey's stages together take longer than a segment may. */
+    @Test
+    void valkeyFailuresAndBackups() throws IOException {
+        onFullServers(TestedSystem.VALKEY.load(), LoadedNodesTest::failAndBackUp);
     }
 
     @Test
     void kafka() throws IOException {
-        check(LoadProfile.KAFKA, run -> {});
+        check(TestedSystem.KAFKA.load(), run -> {});
     }
 
     @Test
     void zookeeper() throws IOException {
-        check(LoadProfile.ZOOKEEPER, run -> {});
+        check(TestedSystem.ZOOKEEPER.load(), run -> {});
     }
 
     @Test
     void rabbitmq() throws IOException {
-        check(LoadProfile.RABBITMQ, run -> {});
+        check(TestedSystem.RABBITMQ.load(), run -> {});
     }
 
     @Test
     void elasticsearch() throws IOException {
-        check(LoadProfile.ELASTICSEARCH, run -> {});
+        check(TestedSystem.ELASTICSEARCH.load(), run -> {});
     }
 
     @Test
     void cassandra() throws IOException {
-        onFullServers(LoadProfile.CASSANDRA, run -> {
-            rollByApply(run);
-            rollByKubectl(run);
-            replaceLeader(run, LoadProfile.CASSANDRA);
-            checkStatusAndData(run);
-        });
+        onFullServers(TestedSystem.CASSANDRA.load(), run -> rollAndReplace(run, TestedSystem.CASSANDRA.load()));
     }
 
     /** Cassandra's stages together take longer than a segment may. Each restore test takes one node, as in a very large stack. */
     @Test
     void cassandraFailuresAndBackups() throws IOException {
-        var stack = LoadProfile.CASSANDRA.stack().apply(false);
-        var profile = LoadProfile.CASSANDRA.on(stack.edit(ConfigMap.class, "db-backup", BackupRun::testOnePart));
+        var stack = TestedSystem.CASSANDRA.load().stack().apply(false);
+        var profile =
+                TestedSystem.CASSANDRA.load().on(stack.edit(ConfigMap.class, "db-backup", BackupRun::testOnePart));
         onFullServers(profile, run -> {
-            loseLeader(run);
-            checkStatusAndData(run);
-            backUpAndTest(run);
+            failAndBackUp(run);
             run.stage("further samples", () -> assertSampleRotates(run));
         });
+    }
+
+    private static void rollAndReplace(LoadedRun run, LoadProfile profile) {
+        rollByApply(run);
+        rollByKubectl(run);
+        replaceLeader(run, profile);
+        checkStatusAndData(run);
+    }
+
+    private static void failAndBackUp(LoadedRun run) {
+        loseLeader(run);
+        checkStatusAndData(run);
+        backUpAndTest(run);
     }
 
     private static void assertSampleRotates(LoadedRun run) {
@@ -146,7 +159,7 @@ class LoadedNodesTest {
                 "replace",
                 () -> {
                     run.reviseOnce();
-                    if (profile.equals(LoadProfile.CASSANDRA)) {
+                    if (profile.system() == TestedSystem.CASSANDRA) {
                         // The new node learns the dead one's address in its first start, and replaces it in the
                         // second.
                         run.scenario.restarting(run.leader() + "/cassandra");

@@ -42,7 +42,8 @@ final class LoadedRun implements AutoCloseable {
 
     LoadedRun(LoadProfile profile) throws IOException {
         this.profile = profile;
-        backups = new BackupRun(profile.system() + "-loaded", List.of(profile.system(), "monitoring", "load"));
+        backups = new BackupRun(
+                profile.system().script() + "-loaded", List.of(profile.system().script(), "monitoring", "load"));
         scenario = backups.scenario;
         scenario.diagnose(false);
         load = new Load(scenario, profile);
@@ -55,7 +56,7 @@ final class LoadedRun implements AutoCloseable {
 
     void startAndFill(String yaml) {
         scenario.type(NamespaceAdmin.allowMovingData(scenario.namespace));
-        if (profile.equals(LoadProfile.ELASTICSEARCH)) {
+        if (profile.system() == TestedSystem.ELASTICSEARCH) {
             new SharedDirectory(scenario).start(yaml);
         } else {
             scenario.start(yaml);
@@ -64,7 +65,7 @@ final class LoadedRun implements AutoCloseable {
         scenario.describeWorkload(load::describe);
         scenario.stage("fill", () -> {
             load.fill();
-            if (profile.protocol().equals(Protocol.POSTGRESQL)) {
+            if (profile.system() == TestedSystem.POSTGRESQL) {
                 awaitHealth();
                 new PostgreSqlBulkLoad(this).finishFill();
             }
@@ -104,7 +105,7 @@ final class LoadedRun implements AutoCloseable {
 
     /** A default Valkey waits until its primary has loaded its files, and a replica has copied them. */
     Budget budgetOfKilledLeader() {
-        return profile.system().equals("valkey") ? Budget.AWAITED_PRIMARY : Budget.FAILURE;
+        return profile.system() == TestedSystem.VALKEY ? Budget.AWAITED_PRIMARY : Budget.FAILURE;
     }
 
     private void awaitHealth() {

@@ -9,23 +9,23 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A full, busy stack of the last release gets today's defaults, within the budget of a planned operation. */
-@Tag("release")
+@Tag("extended")
 class LoadedUpgradeNodesTest {
     private static final String ENDS_FAILOVER = "--accept-risk automatic-failover-ends";
 
     @Test
     void postgresql() throws IOException {
-        upgrade(LoadProfile.POSTGRESQL, "postgresql(\"db\").storage(\"4Gi\")", ENDS_FAILOVER);
+        upgrade(TestedSystem.POSTGRESQL.load(), "postgresql(\"db\").storage(\"4Gi\")", ENDS_FAILOVER);
     }
 
     @Test
     void valkey() throws IOException {
-        upgrade(LoadProfile.VALKEY, "valkey(\"db\")", ENDS_FAILOVER);
+        upgrade(TestedSystem.VALKEY.load(), "valkey(\"db\")", ENDS_FAILOVER);
     }
 
     @Test
     void etcd() throws IOException {
-        upgrade(LoadProfile.ETCD, "etcd(\"db\")", "");
+        upgrade(TestedSystem.ETCD.load(), "etcd(\"db\")", "");
     }
 
     private static void upgrade(LoadProfile profile, String stack, String flags) throws IOException {

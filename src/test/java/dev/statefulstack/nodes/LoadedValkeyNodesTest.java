@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Stages of {@link LoadedNodesTest} for a Valkey whose memory is not today's default. */
-@Tag("release")
+@Tag("extended")
 class LoadedValkeyNodesTest {
     @Test
     void with4Gi() throws IOException {
-        onFullServers(LoadProfile.VALKEY.withMemory("4Gi"), run -> {
+        onFullServers(TestedSystem.VALKEY.load().withMemory("4Gi"), run -> {
             run.scenario.stage("refused smaller memory", () -> assertSmallerMemoryIsRefused(run.scenario));
             run.stage("drain", () -> drain(run.scenario, run.leader()));
             checkStatusAndData(run);
@@ -27,7 +27,7 @@ class LoadedValkeyNodesTest {
         String generations = "get statefulsets -o jsonpath={..metadata.generation}";
         String before = scenario.kubectl(generations);
         String file = scenario.file(
-                "refused.yaml", LoadProfile.VALKEY.withMemory("1Gi").yaml(scenario.namespace, 0));
+                "refused.yaml", TestedSystem.VALKEY.load().withMemory("1Gi").yaml(scenario.namespace, 0));
 
         var result = scenario.run("statefulstack apply --yes " + file + " 2>&1 | tee -a apply.log");
 

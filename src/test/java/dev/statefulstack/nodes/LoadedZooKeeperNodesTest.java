@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** ZooKeeper never refuses a write, and its default heap is too small for 1 GB. So that much data needs more memory. */
-@Tag("release")
+@Tag("extended")
 class LoadedZooKeeperNodesTest {
     @Test
     void with4Gi() throws IOException {
-        LoadProfile profile = LoadProfile.ZOOKEEPER.withMemory("4Gi").withMegabytes(1000);
+        LoadProfile profile = TestedSystem.ZOOKEEPER.load().withMemory("4Gi").withMegabytes(1000);
         onFullServers(profile, run -> {
             loseLeader(run);
             replaceLeader(run, profile);

@@ -17,7 +17,7 @@ record SlowCatchUp(LoadProfile profile, String stack, String timeout, String thr
      * <p>If a second broker stops, the partition takes no writes, so that broker has nothing to catch up. The outage is as long as its
      * start. An empty broker starts within the budget, so a pause stands in for the loading of logs.
      */
-    static final SlowCatchUp KAFKA = new SlowCatchUp(LoadProfile.KAFKA, """
+    static final SlowCatchUp KAFKA = new SlowCatchUp(TestedSystem.KAFKA.load(), """
             var db = StatefulStack.kafka("db").replicas(3).topic("orders", 1).config("replica.fetch.max.bytes", "1024")
                 .editPods(pod -> pod.getSpec().getInitContainers().add(pod.getSpec().getContainers().get(0).edit()
                     .withName("pause").withCommand("sleep").withArgs("20").withPorts().withEnv().withVolumeMounts()
@@ -33,7 +33,8 @@ record SlowCatchUp(LoadProfile profile, String stack, String timeout, String thr
      * Elasticsearch throttles only the copying of files. So the last node rebuilds the first one's shard, as it does whenever a restart
      * exceeds the allocation delay. Until then, the second node has the only copy. 12 MB take 20 minutes.
      */
-    static final SlowCatchUp ELASTICSEARCH = new SlowCatchUp(LoadProfile.ELASTICSEARCH, """
+    static final SlowCatchUp ELASTICSEARCH =
+            new SlowCatchUp(TestedSystem.ELASTICSEARCH.load(), """
             var db = revision == 0 ? StatefulStack.elasticsearch("db") : StatefulStack.elasticsearch("db").bootstrapped();
             """, "5m", """
             es /orders/_mapping -X PUT -d '{"properties": {"file": {"type": "binary"}}}'

@@ -8,15 +8,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A rollout waits for a member that needs longer to catch up than any hook waits. */
+@Tag("extended")
 class SlowCatchUpNodesTest {
     @Test
-    @Tag("release")
     void kafka() throws IOException {
         checkRolloutsWait(SlowCatchUp.KAFKA);
     }
 
     @Test
-    @Tag("release")
     void elasticsearch() throws IOException {
         checkRolloutsWait(SlowCatchUp.ELASTICSEARCH);
     }

@@ -24,7 +24,7 @@ final class SlowCatchUpRun implements AutoCloseable {
 
     SlowCatchUpRun(SlowCatchUp catchUp) throws IOException {
         this.catchUp = catchUp;
-        scenario = new Scenario(catchUp.profile().system(), "client");
+        scenario = new Scenario(catchUp.profile().system().script(), "client");
         scenario.diagnose(false);
     }
 

@@ -8,6 +8,7 @@ import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.connect.KafkaConnectStack;
 import dev.statefulstack.kafka.KafkaStack;
+import dev.statefulstack.nodes.TestedSystem;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.Probe;
 import dev.statefulstack.plan.Prometheus;
@@ -234,15 +235,9 @@ class SizingTest {
     }
 
     static Stream<BuiltInBase<?>> systems() {
-        return Stream.of(
-                VALKEY.proxy("haproxy:3.2.27"),
-                KAFKA,
-                StatefulStack.etcd("db"),
-                StatefulStack.zookeeper("db"),
-                StatefulStack.postgresql("db"),
-                StatefulStack.rabbitmq("db"),
-                StatefulStack.cassandra("db"),
-                StatefulStack.elasticsearch("db"));
+        return Stream.concat(
+                Stream.of(VALKEY.proxy("haproxy:3.2.27")),
+                TestedSystem.allNamed("db").map(stack -> (BuiltInBase<?>) stack));
     }
 
     @ParameterizedTest

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Holds fields.txt to what the API server says. To write it anew: {@code mvn test -Pkube-check -Dtest=FieldTableTest -Dfields=accept}.
+ * Holds fields.txt to what the API server says. To write it anew: {@code mvn test -Dtest=FieldTableTest -Dfields=accept}.
  *
  * <p>That takes tens of thousands of questions. So the table has a checksum of itself and of all that decides the answers: while it is
  * right, to ask again would prove nothing new.

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** Holds removed.txt to k8s.io/api. To write it anew: {@code mvn test -Pkube-check -Dtest=RemovedApisTest -Dremoved=accept}. */
+/** Holds removed.txt to k8s.io/api. To write it anew: {@code mvn test -Dtest=RemovedApisTest -Dremoved=accept}. */
 @NeedsApiServer
 class RemovedApisTest {
     private static final Path TABLE = Path.of("src/main/texts/rules/removed.txt");

@@ -7,9 +7,9 @@ import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.doctor.Question.Answer;
 import dev.statefulstack.internal.systems.catalog.Systems;
+import dev.statefulstack.nodes.TestedSystem;
 import dev.statefulstack.script.Processes;
 import dev.statefulstack.stack.AnyStack;
-import dev.statefulstack.stack.ServerBase;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,7 +18,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -155,15 +154,7 @@ class AskServersTest {
 
     @Test
     void everyUnansweredQuestionIsShownInOneLine() {
-        Stream.<ServerBase<?>>of(
-                        StatefulStack.kafka("db"),
-                        StatefulStack.postgresql("db"),
-                        StatefulStack.rabbitmq("db"),
-                        StatefulStack.valkey("db"),
-                        StatefulStack.cassandra("db"),
-                        StatefulStack.elasticsearch("db"),
-                        StatefulStack.zookeeper("db"),
-                        StatefulStack.etcd("db"))
+        TestedSystem.allNamed("db")
                 .<AnyStack>map(
                         stack -> stack.namespace("production").replicas(3).secure())
                 .forEach(stack -> assertThat(doctor(stack).questions())
