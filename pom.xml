@@ -63,13 +63,12 @@
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>
     <snakeyaml.version>2.7</snakeyaml.version>
-    <!-- Tags of tests: "exhaustive" are slow or repeat others on a large scale, and run with -Pfull or -Pkube-check, as in CI;
-         "release" start real servers for what few changes touch: load, upgrades, restores, rotations and security
-         phases. "extended" are their rare variants. src/release/tests.sh runs both, and so does -Dleft.out=none. -->
+    <!-- Tags of tests: "exhaustive" are slow or repeat others on a large scale, and run with -Pfull, as in CI. "release" and
+         "extended" are the two tiers outside CI. src/release/tests.sh runs them, and so does -Dleft.out=none. -->
     <left.out>exhaustive,release,extended</left.out>
-    <!-- How many cases the sampling tests try: "large" in those profiles. -->
+    <!-- How many cases the sampling tests try: "large" with -Pfull. -->
     <samples>small</samples>
-    <!-- Only those profiles build the Maven projects of examples and src/it. -->
+    <!-- Only -Pfull builds the Maven projects of examples and src/it. -->
     <projects.skip>true</projects.skip>
     <jmh.version>1.37</jmh.version>
     <!-- The files that the library reads, as a class. -->
@@ -419,7 +418,7 @@
           <excludes>
             <!-- They start a control plane of Kubernetes: mvn verify -Pcluster. -->
             <exclude>**/*ClusterTest.java</exclude>
-            <!-- They start nodes that run containers: mvn verify -Pnodes. -->
+            <!-- They start nodes that run containers: mvn verify -Pcluster. -->
             <exclude>**/*NodesTest.java</exclude>
             <!-- They need the jars of this build, so they run behind them. -->
             <exclude>**/PageCommandsTest.java</exclude>
@@ -996,67 +995,15 @@
       </properties>
     </profile>
     <profile>
-      <!-- mvn verify -Pkube-check: like -Pfull, but builds the API server's own code first, which tests ask where it is built. -->
-      <id>kube-check</id>
-      <properties>
-        <left.out>release,extended</left.out>
-        <samples>large</samples>
-        <projects.skip>${skipTests}</projects.skip>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>kube-check</id>
-                <phase>process-test-resources</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${project.basedir}/src/kube/programs.sh</executable>
-                  <arguments>
-                    <argument>build</argument>
-                    <argument>check</argument>
-                    <argument>check-oldest</argument>
-                    <argument>flux</argument>
-                    <argument>kubectl</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-              <execution>
-                <!-- Go is here already, and keeps what it has built. -->
-                <id>workflows</id>
-                <phase>process-test-resources</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${project.basedir}/src/kube/programs.sh</executable>
-                  <arguments>
-                    <argument>go</argument>
-                    <argument>run</argument>
-                    <argument>github.com/rhysd/actionlint/cmd/actionlint@v1.7.12</argument>
-                    <!-- Otherwise it depends on the machine whether shellcheck and pyflakes run too. -->
-                    <argument>-shellcheck=</argument>
-                    <argument>-pyflakes=</argument>
-                    <argument>examples/ci/github-actions.yml</argument>
-                    <argument>examples/ci/github-actions-lint.yml</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn verify -Pcluster: applies the manifests to a real control plane, without containers. -->
+      <!-- mvn verify -Pcluster: applies the manifests to a real control plane (*ClusterTest), and to real nodes that run the real
+           servers (*NodesTest). -->
       <id>cluster</id>
       <properties>
-        <cluster.tests>*ClusterTest</cluster.tests>
+        <!-- A tag expression of JUnit, by default for the tier of CI. -->
+        <cluster.tags>!exhaustive &amp; !release &amp; !extended</cluster.tags>
+        <cluster.tests>*ClusterTest,*NodesTest</cluster.tests>
+        <!-- Each fork of *NodesTest has its own cluster, but there is only one control plane for *ClusterTest. -->
+        <cluster.forks>1</cluster.forks>
       </properties>
       <build>
         <plugins>
@@ -1080,47 +1027,6 @@
                   </arguments>
                 </configuration>
               </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>cluster</id>
-                <phase>integration-test</phase>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <!-- There is one control plane. -->
-                  <forkCount>1</forkCount>
-                  <includes>
-                    <include>**/${cluster.tests}.java</include>
-                  </includes>
-                  <excludes combine.self="override"/>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn verify -Pnodes: applies the manifests to a cluster of real nodes that run the real servers. -->
-      <id>nodes</id>
-      <properties>
-        <nodes.tests>*NodesTest</nodes.tests>
-        <nodes.clusters>1</nodes.clusters>
-        <nodes.reruns>1</nodes.reruns>
-        <nodes.prepare.skip>false</nodes.prepare.skip>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
               <execution>
                 <id>nodes</id>
                 <phase>pre-integration-test</phase>
@@ -1128,7 +1034,6 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <skip>${nodes.prepare.skip}</skip>
                   <executable>${project.basedir}/src/nodes/cluster.sh</executable>
                   <arguments>
                     <argument>prepare</argument>
@@ -1146,19 +1051,17 @@
             <artifactId>maven-surefire-plugin</artifactId>
             <executions>
               <execution>
-                <id>nodes</id>
+                <id>cluster</id>
                 <phase>integration-test</phase>
                 <goals>
                   <goal>test</goal>
                 </goals>
                 <configuration>
-                  <!-- Each has a cluster of its own, and mostly waits. -->
-                  <forkCount>${nodes.clusters}</forkCount>
-                  <!-- The same order in every run. -->
-                  <runOrder>alphabetical</runOrder>
-                  <rerunFailingTestsCount>${nodes.reruns}</rerunFailingTestsCount>
+                  <forkCount>${cluster.forks}</forkCount>
+                  <groups>${cluster.tags}</groups>
+                  <excludedGroups combine.self="override"/>
                   <includes>
-                    <include>${nodes.tests}</include>
+                    <include>${cluster.tests}</include>
                   </includes>
                   <excludes combine.self="override"/>
                 </configuration>
@@ -1167,18 +1070,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- A given cluster needs none of the programs that the profile above builds. -->
-      <id>nodes-kubeconfig</id>
-      <activation>
-        <property>
-          <name>nodes.kubeconfig</name>
-        </property>
-      </activation>
-      <properties>
-        <nodes.prepare.skip>true</nodes.prepare.skip>
-      </properties>
     </profile>
     <profile>
       <!-- mvn -q -Pbenchmark test-compile exec:exec -->

@@ -6,6 +6,6 @@ set -euo pipefail
 awk -F'\t' '$4 == "overloaded" { stages[$1] = stages[$1] "|\\Q" $3 "\\E" }
   END { for (test in stages) print test, substr(stages[test], 2) }' "$1/stages.tsv" | sort |
   while read -r test stages; do
-    mvn --batch-mode -Pnodes surefire:test@nodes -Dnodes.reruns=0 -Dsurefire.reportNameSuffix=alone \
+    mvn --batch-mode -Pcluster surefire:test@cluster -Dsurefire.reportNameSuffix=alone \
       "-Dtest=$test" -Dnodes.alone=true "-Dnodes.stages=$stages" </dev/null
   done

@@ -9,7 +9,7 @@
 #
 # PROGRAM is check (the newest version of Kubernetes), check-oldest, cluster, kubectl, helm, state-metrics, or flux. They lie in the user's cache, so that every
 # checkout with the same sources finds them. kubectl-oldest comes from conda-forge instead, and needs micromamba.
-# Only release tests need git-server and the controllers: argocd, kustomize-controller, source-controller, cert-manager and prometheus-operator.
+# Only tests outside CI need git-server and the controllers: argocd, kustomize-controller, source-controller, cert-manager and prometheus-operator.
 set -euo pipefail
 
 folder=${XDG_CACHE_HOME:-$HOME/.cache}/statefulstack/kube

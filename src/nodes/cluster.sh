@@ -61,7 +61,7 @@ prepare() {
   local maven=(mvn)
   if [ $# -gt 0 ]; then maven=("$1/bin/mvn" "-Dmaven.repo.local=$2"); fi
   if [ "${3:-}" = 'offline true' ]; then maven+=(--offline); fi
-  # Only release tests need these modules, so their images build them.
+  # Only tests outside CI need these modules, so their images build them.
   local left_out='!cassandra-4.1,!elasticsearch-8.19-secure,!kafka-4.3,!load,!opensearch-2.19,!zookeeper-3.8,!zookeeper-3.9.4'
   "${maven[@]}" -q --batch-mode -f "$checkout/src/nodes/servers/pom.xml" -pl "$left_out" process-classes
   bash "$checkout/src/kube/programs.sh" build cluster kubectl

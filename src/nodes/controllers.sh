@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Third-party controllers for release tests. They run as processes beside the nodes, with the administrator's permissions.
+# Third-party controllers for tests outside CI. They run as processes beside the nodes, with the administrator's permissions.
 #
 #   controllers.sh build NAME   builds its programs; outside the cluster, whose network has no way out
 #   controllers.sh serve NAME   installs its CRDs, and runs it in the working directory; inside the cluster. Creates the file NAME.ready

@@ -81,7 +81,7 @@ scripts() {
   cp -a --no-preserve=ownership "$checkout/src/nodes/images/files/$2/." "$1"
 }
 
-# maven MODULE: builds a module of src/nodes/servers that "cluster.sh prepare" leaves out, because only release tests need it.
+# maven MODULE: builds a module of src/nodes/servers that "cluster.sh prepare" leaves out, because only tests outside CI need it.
 maven() {
   reads "$here/servers/$1"
   mvn -q --batch-mode -f "$here/servers/pom.xml" -pl "$1" process-classes

@@ -12,7 +12,8 @@ kubeconfig=$(realpath "$2")
 cd "$(dirname "$0")/../.."
 
 rm -f target/surefire-reports/TEST-*NodesTest.xml
-mvn --batch-mode -Pnodes test-compile surefire:test@nodes "-Dnodes.kubeconfig=$kubeconfig" "-Dgroups=$tag" -Dleft.out=none "${@:3}"
+mvn --batch-mode -Pcluster test-compile surefire:test@cluster "-Dnodes.kubeconfig=$kubeconfig" "-Dcluster.tags=$tag" \
+  '-Dcluster.tests=*NodesTest' -Dsurefire.runOrder=alphabetical -Dsurefire.rerunFailingTestsCount=1 "${@:3}"
 
 reports=(target/surefire-reports/TEST-*NodesTest.xml)
 if ! grep -qs '<testcase ' "${reports[@]}"; then

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the release tests, and records their results. See --help, and "Release tests" in src/doc/contributing/run-tests.md.
+# Runs the tiers release and extended, and records their results. See --help, and "The runner" in src/doc/contributing/run-tests.md.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 if ! python3 -c 'import sys; sys.exit(sys.version_info < (3, 15))'; then

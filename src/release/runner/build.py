@@ -1,26 +1,23 @@
 """A copy of the build: a clone in the user's cache, which one runner uses at a time.
 
 The next runner checks out its own commit there. Git touches only the files that differ, so the copy
-keeps its images and servers unless their inputs have changed.
+keeps its images and servers unless their sources have changed.
 """
 
 import fcntl
-import hashlib
 import itertools
 import os
 import re
-import shutil
 import subprocess
 import time
 from collections.abc import Callable
 from pathlib import Path
 
 from compiled import SOURCES, copy_classes
-from host import CACHE, Refusal, git, lock, machine, read
-from inputs import Inputs
+from host import CACHE, Refusal, git, machine, read
 
 KEEP_SECONDS = 7 * 24 * 3600
-ARCHIVE = "statefulstack-*-bin.tar.gz"
+PRODUCT = ("src/main/", "src/launcher/", "templates/", "pom.xml")
 
 
 def remove(*paths: Path) -> None:
@@ -41,18 +38,18 @@ def reserve() -> tuple[Path, int]:
 
 
 class Build:
-    def __init__(self, inputs: Inputs, is_compiled: bool) -> None:
-        self.inputs = inputs
+    def __init__(self, commit: str, is_compiled: bool) -> None:
+        self.commit = commit
         # Child processes inherit the lock, because they may outlive a killed runner.
         self.folder, self.lock = reserve()
         self.target = self.folder / "target"
         self._check_out()
         if is_compiled:
             self._remove_classes()
-            copy_classes(inputs, self.folder)
+            copy_classes(commit, self.folder)
         else:
-            self._once("classes", inputs.of_folders(*SOURCES), self._compile)
-        self._once("class-path", inputs.of_folders("pom.xml"), self._resolve)
+            self._once("classes", self._version(*SOURCES), self._compile)
+        self._once("class-path", self._version("pom.xml"), self._resolve)
 
     def class_path(self) -> str:
         return f"{self.target}/test-classes:{self.target}/classes:{read(self.target / 'class-path').strip()}"
@@ -65,12 +62,12 @@ class Build:
 
     def prepare(self, with_control_plane: bool) -> None:
         """Builds what tests need besides the classes. Some need the servers' jars even without nodes."""
-        self._pack()
+        self._once("command", self._version(*PRODUCT), self._pack)
         for module in self.folder.glob("src/nodes/servers/*/pom.xml"):
             self._remove_changed_server(module.parent.name)
         # "prepare" does nothing while a prerequisite is missing.
         missing = self.run("bash", "src/nodes/cluster.sh", "missing")
-        key = self.inputs.of_folders("src/nodes/servers/", "src/nodes/cluster.sh", "src/kube/") + missing
+        key = self._version("src/nodes/servers/", "src/nodes/cluster.sh", "src/kube/") + missing
         self._once("servers", key, lambda: self._build("the servers", "bash", "src/nodes/cluster.sh", "prepare"))
         if with_control_plane:
             self._maven("the control plane", "-Pcluster", "exec:exec@control-plane")
@@ -84,16 +81,20 @@ class Build:
     def _check_out(self) -> None:
         git("init", "--quiet", self.folder)
         remove(*self.folder.glob(".git/*.lock"))
-        self.run("git", "-c", "gc.auto=0", "fetch", "--update-shallow", Path.cwd(), self.inputs.commit)
-        self.run("git", "checkout", "--force", "-B", "tested", self.inputs.commit)
+        self.run("git", "-c", "gc.auto=0", "fetch", "--update-shallow", Path.cwd(), self.commit)
+        self.run("git", "checkout", "--force", "-B", "tested", self.commit)
         self.run("git", "clean", "-dfx", "--exclude=/target")
         self.target.mkdir(exist_ok=True)
         expired = (logs for logs in self.target.glob("nodes-*") if logs.stat().st_mtime < time.time() - KEEP_SECONDS)
-        remove(*expired, *self.target.glob("packed.*"), *self.target.glob("statefulstack-*"))
+        remove(*expired, *self.target.glob("packed.*"))
+
+    def _version(self, *paths: str) -> str:
+        """Returns git's listing of these files and folders, which changes with their content."""
+        return git("ls-tree", self.commit, "--", *paths)
 
     def _once(self, name: str, key: str, action: Callable[[], None]) -> None:
         stamp = self.target / f"{name}.stamp"
-        if read(stamp) != key:
+        if not stamp.exists() or read(stamp) != key:
             remove(stamp)
             action()
             stamp.write_text(key)
@@ -112,7 +113,7 @@ class Build:
 
     def _remove_changed_server(self, module: str) -> None:
         """Maven would leave the jars of the old versions beside the new ones."""
-        key = self.inputs.of_folders("src/nodes/servers/pom.xml", f"src/nodes/servers/{module}/pom.xml")
+        key = self._version("src/nodes/servers/pom.xml", f"src/nodes/servers/{module}/pom.xml")
         self._once(module, key, lambda: remove(self.target / "servers.stamp", self.target / "servers" / module))
 
     def _compile(self) -> None:
@@ -124,17 +125,5 @@ class Build:
         self._maven("the class path", goal, "-Dmdep.outputFile=target/class-path")
 
     def _pack(self) -> None:
-        """Packs the command, unless any copy has packed the same classes."""
-        product = hashlib.sha256(self.inputs.of_folders("pom.xml", "src/launcher/").encode())
-        for file in sorted(self.target.glob("classes/**/*")):
-            if file.is_file():
-                product.update(file.name.encode() + file.read_bytes())
-        packed = CACHE / f"packed-{product.hexdigest()[:16]}"
-        with lock("pack"):
-            remove(*(old for old in CACHE.glob("packed-*") if old.stat().st_mtime < time.time() - KEEP_SECONDS))
-            if not any(packed.glob(ARCHIVE)):
-                self._maven("the packed command", "exec:exec@launcher", "jar:jar", "shade:shade@default", "assembly:single@command")
-                packed.mkdir(exist_ok=True)
-                archive = next(self.target.glob(ARCHIVE))
-                archive.replace(packed / archive.name)
-            shutil.copy(next(packed.glob(ARCHIVE)), self.target)
+        remove(*self.target.glob("statefulstack-*"))
+        self._maven("the packed command", "exec:exec@launcher", "jar:jar", "shade:shade@default", "assembly:single@command")

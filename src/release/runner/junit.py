@@ -10,7 +10,6 @@ from typing import NamedTuple
 
 from build import Build
 from host import CACHE, Refusal, git, read, replace
-from inputs import TESTS, Inputs, systems_of
 from results import Stage, read_stages
 
 JAVA = Path(os.environ["JAVA_HOME"], "bin/java") if os.environ.get("JAVA_HOME") else "java"
@@ -36,12 +35,11 @@ class Test(NamedTuple):
 class Run(NamedTuple):
     outcome: str
     seconds: int
-    systems: str
     stages: list[Stage]
 
 
-def list_tests(inputs: Inputs, build: Callable[[], Build]) -> list[Test]:
-    file = CACHE / f"tests-{inputs.of_folders(TESTS)}"
+def list_tests(commit: str, build: Callable[[], Build]) -> list[Test]:
+    file = CACHE / ("tests-" + git("rev-parse", f"{commit}:src/test/java"))
     if not file.exists():
         replace(file, build().run(JAVA, *WAITING, "-cp", build().class_path(), "dev.statefulstack.ReleaseTests"))
     return [Test(*line.split("\t")) for line in read(file).splitlines()]
@@ -76,4 +74,4 @@ def launch(build: Build, test: Test, properties: list[str]) -> Run:
     except Refusal as problem:
         print(problem)
         outcome, stages = "failed", []
-    return Run(outcome, round(time.monotonic() - begin), systems_of(read(record / "images").split()), stages)
+    return Run(outcome, round(time.monotonic() - begin), stages)

@@ -1,16 +1,17 @@
 """Prints results."""
 
-from inputs import Inputs
 from junit import Test
 from results import Result, Results, Stage
 
-NODE_TEST_MINUTES = 45
+TEST_MINUTES = 45
 
 
 def line(test: Test, state: str, result: Result | None) -> str:
     minutes = float(result.seconds) / 60 if result else 0
     last_run = f"{result.commit} {minutes:4.0f} min" if result else "-"
-    note = f" (too long: over {NODE_TEST_MINUTES} min)" if test.has_nodes() and minutes > NODE_TEST_MINUTES else ""
+    note = f" (too long: over {TEST_MINUTES} min)" if minutes > TEST_MINUTES else ""
+    if result and state == "outdated":
+        note += f" (last result: {result.result})"
     return f"{state:11} {last_run:21} {test.tag:8} {test.name}{note}"
 
 
@@ -19,8 +20,8 @@ def print_run(test: Test, result: Result, stages: list[Stage]) -> None:
     print("\n".join([line(test, result.result, result), *problems]))
 
 
-def print_status(tests: list[Test], results: Results, inputs: Inputs) -> None:
-    states = {test.name: results.state(test.name, inputs) for test in tests}
+def print_status(tests: list[Test], results: Results, commit: str) -> None:
+    states = {test.name: results.state(test.name, commit) for test in tests}
     for test in tests:
         print(line(test, states[test.name], results.tests.get(test.name)))
     for tag in ("release", "extended"):

@@ -5,15 +5,22 @@ from collections.abc import Iterable, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
+from commit import is_same
 from host import Refusal, read, replace
-from inputs import Inputs
 
 RESULTS = Path("src/release/results.tsv")
 STAGES = Path("src/release/stages.tsv")
 # From best to worst. "overloaded" is behind "known-fault", because its repeat may still fail.
 VERDICTS = ("passed", "known-fault", "overloaded", "failed")
 NUMBER = r"\d+(\.\d+)?"
-FORMATS = {"seconds": NUMBER, "downtime": f"-|{NUMBER}", "lost": r"-|\d+", "load": NUMBER, "verdict": "|".join(VERDICTS)}
+FORMATS = {
+    "commit": "[0-9a-f]+",
+    "seconds": NUMBER,
+    "downtime": f"-|{NUMBER}",
+    "lost": r"-|\d+",
+    "load": NUMBER,
+    "verdict": "|".join(VERDICTS),
+}
 
 
 class Result(NamedTuple):
@@ -21,11 +28,9 @@ class Result(NamedTuple):
     result: str
     commit: str
     seconds: str
-    systems: str
-    inputs: str
 
-    def is_current(self, inputs: Inputs) -> bool:
-        return self.inputs == inputs.of_test(self.test, self.systems)
+    def is_current(self, commit: str) -> bool:
+        return is_same(self.commit, commit)
 
 
 class Stage(NamedTuple):
@@ -77,10 +82,10 @@ class Results:
         self.tests = {row[0]: Result(*row) for row in read_rows(RESULTS, Result._fields)}
         self.stages = read_stages(STAGES)
 
-    def state(self, test: str, inputs: Inputs) -> str:
+    def state(self, test: str, commit: str) -> str:
         if test not in self.tests:
             return "not-run"
-        return self.tests[test].result if self.tests[test].is_current(inputs) else "outdated"
+        return self.tests[test].result if self.tests[test].is_current(commit) else "outdated"
 
     def stages_of(self, test: str) -> list[Stage]:
         return [stage for stage in self.stages if stage.test == test]

@@ -4,8 +4,8 @@ import time
 from contextlib import nullcontext
 
 from build import Build
+from commit import head
 from host import Refusal, lock, machine
-from inputs import Inputs
 from junit import Test, launch
 from page import write_page
 from report import print_run
@@ -22,17 +22,16 @@ def read_results() -> Results:
             time.sleep(30)
 
 
-def overloaded_stages(results: Results, test: Test, inputs: Inputs) -> list[str]:
+def overloaded_stages(results: Results, test: Test, commit: str) -> list[str]:
     names = sorted({stage.stage for stage in results.stages_of(test.name) if stage.verdict == "overloaded"})
-    return names if names and results.state(test.name, inputs) in ("overloaded", "failed") else []
+    return names if names and results.state(test.name, commit) in ("overloaded", "failed") else []
 
 
 def run(build: Build, test: Test, properties: list[str], stages: str | None) -> None:
     with lock("control-plane") if test.has_control_plane() else nullcontext(), machine():
         done = launch(build, test, [*properties, f"nodes.stages={stages}"] if stages else properties)
-    key = build.inputs.of_test(test.name, done.systems)
     verdict = worst(done.outcome, done.stages)
-    result = Result(test.name, verdict, build.inputs.commit[:12], str(done.seconds), done.systems, key)
+    result = Result(test.name, verdict, build.commit[:12], str(done.seconds))
     if (properties or stages) and verdict in ("passed", "overloaded"):
         result = result._replace(result="partial")
     if properties:
@@ -43,13 +42,13 @@ def run(build: Build, test: Test, properties: list[str], stages: str | None) -> 
 
 
 def repeat_alone(build: Build, test: Test) -> None:
-    if not overloaded_stages(read_results(), test, build.inputs):
+    if not overloaded_stages(read_results(), test, build.commit):
         return
     print(f"repeating {test.name} as soon as no other test runs")
     with machine(alone=True):
         # Another runner may have repeated it meanwhile.
         results = read_results()
-        names = overloaded_stages(results, test, build.inputs)
+        names = overloaded_stages(results, test, build.commit)
         if not names:
             return
         done = launch(build, test, ["nodes.alone=true", "nodes.stages=" + "|".join(rf"\Q{name}\E" for name in names)])
@@ -86,9 +85,9 @@ def merge(first: list[Stage], repeated: list[Stage]) -> list[Stage]:
 def record(test: Test, result: Result, stages: list[Stage], is_whole: bool = True) -> None:
     print_run(test, result, stages)
     with lock("results"):
-        results, head = read_results(), Inputs()
+        results, newest_commit = read_results(), head()
         old = results.tests.get(test.name)
-        if old and old.is_current(head) and not result.is_current(head):
+        if old and old.is_current(newest_commit) and not result.is_current(newest_commit):
             print(f"not recorded: {test.name} already has a result for the checkout's newer code")
             return
         if old and result.result == "skipped":

@@ -6,8 +6,8 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -28,7 +28,7 @@ final class ReleaseTests {
 
     record Listed(String tag, String selector) {}
 
-    /** Returns them by {@code Class#method}. A test with both tags is {@code extended}. */
+    /** Returns them by {@code Class#method}. */
     static Map<String, Listed> all() throws IOException, ClassNotFoundException {
         Map<String, Listed> tests = new TreeMap<>();
         try (Stream<Path> files = Files.walk(SOURCES)) {
@@ -56,10 +56,13 @@ final class ReleaseTests {
                             type.getName(),
                             method.getName(),
                             ClassSupport.nullSafeToString(method.getParameterTypes()));
-            Optional<String> tag = Stream.of("extended", "release")
+            List<String> tags = Stream.of("extended", "release")
                     .filter(each -> hasTag(type, each) || hasTag(method, each))
-                    .findFirst();
-            if (tag.isPresent() && tests.put(name, new Listed(tag.get(), selector)) != null) {
+                    .toList();
+            if (tags.size() > 1) {
+                throw new IllegalStateException(name + " has the tags of two tiers; remove one");
+            }
+            if (!tags.isEmpty() && tests.put(name, new Listed(tags.getFirst(), selector)) != null) {
                 throw new IllegalStateException("two release tests are named " + name + "; rename one");
             }
         }

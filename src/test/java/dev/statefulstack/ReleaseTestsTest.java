@@ -17,7 +17,7 @@ class ReleaseTestsTest {
     @Test
     void listsTaggedMethodsAndClasses() throws Exception {
         assertThat(ReleaseTests.all())
-                .containsKeys("MistakesNodesTest#theServersFail", "SequencesTest#noSequenceBreaksAnInvariant")
+                .containsKeys("MistakesNodesTest#theServersFail", "SequencesTest#noSequenceBreaksAnInvariantFrom137")
                 .doesNotContainKey("ReleaseTestsTest#listsTaggedMethodsAndClasses")
                 .allSatisfy((name, test) -> assertThat(name)
                         .endsWith("#"

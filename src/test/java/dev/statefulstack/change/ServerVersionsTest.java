@@ -167,7 +167,7 @@ class ServerVersionsTest {
     }
 
     @ParameterizedTest
-    @Tag("release")
+    @Tag("extended")
     @CsvSource(delimiter = '|', textBlock = CHANGES)
     void soDoAMirrorADigestAndANewName(String system, String was, String is, String outcome, String rules) {
         String old = official(system, was);

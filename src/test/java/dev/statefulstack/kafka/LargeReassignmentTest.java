@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /** Drains one of 100 brokers with 100,000 partitions. The tools are simulated, with the limits of the real ones. */
-@Tag("release")
+@Tag("extended")
 class LargeReassignmentTest {
     private static final int BROKERS = 100;
     private static final int PER_TOPIC = 50;

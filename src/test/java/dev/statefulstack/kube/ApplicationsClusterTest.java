@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Applications that share their Deployment with an autoscaler or another tool, on a real control plane. */
-@Tag("release")
+@Tag("extended")
 class ApplicationsClusterTest {
     private static final ControlPlane CLUSTER = ControlPlane.get();
     private static final String APPLY = "statefulstack apply --yes --skip-health-checks ";

@@ -137,7 +137,7 @@ class ApplyClusterTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void theFixesWorkAsPastedIntoAnEmptyCluster() throws IOException {
         Files.writeString(folder.resolve("shop.jsh"), SHOP.replace("NAMESPACE", "apply-empty"));
 
@@ -168,7 +168,7 @@ class ApplyClusterTest {
 
     /** {@code secrets --create} makes the store's Secret with its passphrase, so the keys must be added to that one. */
     @Test
-    @Tag("release")
+    @Tag("extended")
     void theStepsOfPlanWorkAsPastedIntoAnEmptyCluster() throws IOException {
         Files.writeString(folder.resolve("shop.jsh"), SHOP.replace("NAMESPACE", "plan-empty"));
 
@@ -447,7 +447,7 @@ class ApplyClusterTest {
 
     /** A full stop is the procedure with the worst state in between: no pod at all. */
     @Test
-    @Tag("release")
+    @Tag("extended")
     void aFullStopContinuesAfterEachOfItsCommands() throws IOException {
         ZooKeeperStack stack = StatefulStack.zookeeper("zk").namespace("apply-stop");
         running("apply-stop", stack.yaml());

@@ -19,7 +19,7 @@ public @interface NeedsApiServer {
     /** Looks for the programs once for all tests. */
     final class Condition implements ExecutionCondition {
         private static final String MISSING = "the tests that ask Kubernetes' own code, which is not built yet:"
-                + " mvn verify -Pkube-check builds it, with Go, in some minutes";
+                + " src/kube/programs.sh build check check-oldest flux kubectl builds it, with Go, in some minutes";
 
         private static final boolean BUILT = ApiServer.NEWEST.isBuilt()
                 && ApiServer.OLDEST.isBuilt()

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A chart from {@code helm create} uses a secure PostgreSQL with nothing but the patch. */
-@Tag("release")
+@Tag("extended")
 class ApplicationsFromHelmNodesTest {
     private static final String OTHER = "helm-web";
 

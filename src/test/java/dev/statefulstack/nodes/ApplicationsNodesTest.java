@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Applications without any configuration use their own data in secure servers, and are refused on each other's. */
+@Tag("extended")
 class ApplicationsNodesTest {
     /**
      * @param stack is named after its system, which is how the applications know it
@@ -23,7 +24,6 @@ class ApplicationsNodesTest {
     private record Server(ServerBase<?> stack, String refusal) {}
 
     @Test
-    @Tag("release")
     void sentinelsPostgreSqlRabbitMqAndKafka() throws IOException {
         List<Server> servers = List.of(
                 new Server(StatefulStack.valkey("valkey").replicas(3).cpu("50m").memory("256Mi"), "NOPERM"),
@@ -37,7 +37,6 @@ class ApplicationsNodesTest {
 
     /** Quarkus has no property for the CA of the last two. The second login has data to be refused on. */
     @Test
-    @Tag("extended")
     void oneValkeyElasticsearchAndCassandra() throws IOException {
         use(
                 List.of(
@@ -53,7 +52,6 @@ class ApplicationsNodesTest {
 
     /** The Quarkus application does not start without its RabbitMQ. */
     @Test
-    @Tag("extended")
     void migrationsBypassThePooler() throws IOException {
         List<Server> servers = List.of(
                 new Server(small(StatefulStack.postgresql("postgresql").pooler()), "permission denied for database"),

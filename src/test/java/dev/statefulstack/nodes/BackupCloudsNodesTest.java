@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Backups in emulators of Google Cloud Storage and Azure Blob Storage, with explicit endpoints and static keys. */
-@Tag("release")
+@Tag("extended")
 class BackupCloudsNodesTest {
     private static final String EMULATORS =
             Path.of("src/nodes/emulators.sh").toAbsolutePath().toString();

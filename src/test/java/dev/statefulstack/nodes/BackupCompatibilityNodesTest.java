@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The manifests of older commits fill a bucket. Today's manifests list, test, expire and restore those backups. */
-@Tag("release")
+@Tag("extended")
 class BackupCompatibilityNodesTest {
     private static String oldManifests(String system) throws IOException {
         return StoredData.read("9945a91", "backups/" + system + ".yaml");

@@ -102,7 +102,7 @@ class BackupNodesTest {
 
     /** The volumes go, but the namespace stays with its completed Jobs. */
     @Test
-    @Tag("release")
+    @Tag("extended")
     void onlyAnEmptyStackWaitsForTheStore() throws IOException {
         ValkeyStack cache =
                 StatefulStack.valkey("cache").namespace("production").backup(STORE);
@@ -134,7 +134,7 @@ class BackupNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void applyTakesABackupBeforeItDeletesAVolume() throws IOException {
         EtcdStack etcd = StatefulStack.etcd("etcd")
                 .namespace("production")
@@ -197,7 +197,7 @@ class BackupNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void valkey() throws IOException {
         ValkeyStack cache =
                 StatefulStack.valkey("cache").namespace("production").secure().backup(STORE);
@@ -243,7 +243,7 @@ class BackupNodesTest {
 
     /** The backup's check loads each value whole. This one is larger than the memory of other systems' backup Jobs. */
     @Test
-    @Tag("release")
+    @Tag("extended")
     void valkeyWithOneVeryLargeKey() throws IOException {
         ValkeyStack cache = StatefulStack.valkey("cache")
                 .namespace("production")
@@ -262,7 +262,7 @@ class BackupNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void aBackupThatLacksMemoryLeavesItsServerReady() throws IOException {
         ZooKeeperStack zooKeeper = StatefulStack.zookeeper("zookeeper")
                 .namespace("production")
@@ -287,7 +287,7 @@ class BackupNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void zooKeeper() throws IOException {
         ZooKeeperStack zooKeeper = StatefulStack.zookeeper("zookeeper")
                 .namespace("production")
@@ -320,7 +320,7 @@ class BackupNodesTest {
 
     /** With one replica of each row, a node with other tokens would miss rows. */
     @Test
-    @Tag("release")
+    @Tag("extended")
     void cassandra() throws IOException {
         CassandraStack cassandra = StatefulStack.cassandra("cassandra")
                 .namespace("production")
@@ -383,7 +383,7 @@ class BackupNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void rabbitMq() throws IOException {
         RabbitMqStack rabbitMq = StatefulStack.rabbitmq("rabbitmq")
                 .namespace("production")
@@ -496,7 +496,7 @@ class BackupNodesTest {
 
     /** The S3 module is not on Maven Central, so the snapshots go to a directory that all nodes mount. */
     @Test
-    @Tag("release")
+    @Tag("extended")
     void elasticsearch() throws IOException {
         ElasticsearchStack search = StatefulStack.elasticsearch("search")
                 .namespace("production")

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Captures seeded tables of a real PostgreSQL. Either Kafka has all rows of a table, or the Job names it. {@code -Dseed} changes the data. */
-@Tag("release")
+@Tag("extended")
 class CaptureComparisonTest {
     private static final String NAME = "capture-db-orders";
     private static final String AS_DECLARED = "the connectors are as declared";

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Cassandra on real nodes, with three replicas of each row. */
+@Tag("extended")
 class CassandraNodesTest {
     private static final String SERVICE = "cassandra.production.svc.cluster.local";
     private static final String READ = "SELECT id FROM shop.orders LIMIT 1";
@@ -24,7 +25,6 @@ class CassandraNodesTest {
             StatefulStack.cassandra("cassandra").namespace("production").replicas(3);
 
     @Test
-    @Tag("release")
     @Tag("published-cassandra")
     void aSecureClusterLosesNoAcknowledgedWrite() throws IOException {
         CassandraStack shop = Refusals.withTestClients(THREE.secure().login("shop"));
@@ -98,7 +98,6 @@ class CassandraNodesTest {
     }
 
     @Test
-    @Tag("extended")
     void noAcknowledgedWriteIsLost() throws IOException {
         try (Scenario scenario = new Scenario("cassandra")) {
             start(scenario, Golden.read("cassandra", "three-nodes"));
@@ -126,7 +125,6 @@ class CassandraNodesTest {
 
     /** The Job adds the replicas, and copies the rows to them. */
     @Test
-    @Tag("extended")
     void replicationFollowsTheNumberOfNodes() throws IOException {
         CassandraStack one =
                 THREE.memory("2Gi").secure().login("shop").initialReplicas(1).replicas(1);
@@ -156,7 +154,6 @@ class CassandraNodesTest {
 
     /** After a node has left, one with a new disk does not guess which was its own: a person has to remove it. */
     @Test
-    @Tag("extended")
     void itGrowsShrinksAndNeedsAPersonForALostDisk() throws IOException {
         try (Scenario scenario = new Scenario("cassandra")) {
             // Two must fit on a node. With Cassandra's default wait for gossip, a join begins before the startup ends.
@@ -186,7 +183,6 @@ class CassandraNodesTest {
     }
 
     @Test
-    @Tag("extended")
     void severeFailures() throws IOException {
         CassandraStack small = THREE.memory("2Gi").storage("1Gi");
         try (Scenario scenario = new Scenario("cassandra")) {

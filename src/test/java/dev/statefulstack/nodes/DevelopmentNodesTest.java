@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The tutorial works, and real servers run in the shapes of {@code Environment.development()}. */
+@Tag("extended")
 class DevelopmentNodesTest {
     private static final String PAGE = "tutorial";
 
@@ -26,7 +27,6 @@ class DevelopmentNodesTest {
             """.formatted(Path.of("target/servers/kafka-4.4/lib").toAbsolutePath());
 
     @Test
-    @Tag("extended")
     void theTutorialWorksAndFiveSmallServersBecomeReady() throws IOException {
         try (Scenario scenario = new Scenario("kafka", "postgresql", "valkey", "rabbitmq", "elasticsearch")) {
             try {
@@ -39,7 +39,6 @@ class DevelopmentNodesTest {
     }
 
     @Test
-    @Tag("release")
     void theQuickstartWorks() throws IOException, InterruptedException {
         try (Scenario scenario = new Scenario("kafka")) {
             try {
@@ -52,7 +51,6 @@ class DevelopmentNodesTest {
     }
 
     @Test
-    @Tag("release")
     void theShopOfTheTutorialWorks() throws IOException {
         try (BackupRun run = new BackupRun("postgresql")) {
             try {
@@ -82,7 +80,6 @@ class DevelopmentNodesTest {
     }
 
     @Test
-    @Tag("extended")
     void theOtherSystemsBecomeReady() throws IOException {
         try (Scenario scenario = new Scenario("cassandra", "etcd", "zookeeper")) {
             Environment environment = Environment.only(

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each generated setting takes effect, and a user's value reaches the server as written. {@link SettingsCase} has the stacks. */
-@Tag("release")
+@Tag("extended")
 class EffectiveSettingsNodesTest {
 
     @Test

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Elasticsearch on real nodes, secure or with only TLS and a password. */
+@Tag("extended")
 class ElasticsearchNodesTest {
     static final String NOT_IN_IMAGE = "-- hostname ";
 
@@ -43,7 +44,6 @@ class ElasticsearchNodesTest {
     private static final ElasticsearchStack WITH_MAILER = SECURE.login("mailer", Grant.read("orders"));
 
     @Test
-    @Tag("release")
     @Tag("published-elasticsearch")
     void aSecureClusterLosesNoWrite() throws IOException {
         try (Scenario scenario = new Scenario("elasticsearch")) {
@@ -75,7 +75,6 @@ class ElasticsearchNodesTest {
     }
 
     @Test
-    @Tag("release")
     void aPermissionIsGrantedAndRevoked() throws IOException {
         ElasticsearchStack plain = SECURE.replicas(1).memory("2Gi");
         String role =
@@ -104,7 +103,6 @@ class ElasticsearchNodesTest {
     }
 
     @Test
-    @Tag("extended")
     void noAcknowledgedWriteIsLost() throws IOException {
         try (Scenario scenario = new Scenario("elasticsearch")) {
             Client client = start(scenario);
@@ -117,7 +115,6 @@ class ElasticsearchNodesTest {
 
     /** An update takes minutes, because each pod has to be ready for one before the next is replaced. */
     @Test
-    @Tag("extended")
     void itIsUpdatedGrowsAndShrinks() throws IOException {
         try (Scenario scenario = new Scenario("elasticsearch")) {
             Client client = start(scenario);
@@ -131,7 +128,6 @@ class ElasticsearchNodesTest {
     }
 
     @Test
-    @Tag("extended")
     void theOldestVersionRestartsWithoutBootstrapSettings() throws IOException {
         SearchCluster cluster = SearchCluster.withoutTls("elasticsearch");
         try (Scenario scenario = new Scenario("elasticsearch-older")) {
@@ -186,7 +182,6 @@ class ElasticsearchNodesTest {
 
     /** Without {@code founded}, and with a copy of each shard on every member. */
     @Test
-    @Tag("extended")
     void severeFailures() throws IOException {
         ElasticsearchStack small = THREE.memory("2Gi").storage("4Gi");
         try (Scenario scenario = new Scenario("elasticsearch")) {
@@ -205,7 +200,6 @@ class ElasticsearchNodesTest {
 
     /** The modules for S3 and for schedules are in no public repository. So the server lets these requests in, and refuses them then. */
     @Test
-    @Tag("extended")
     void theCommandsForSnapshotsAndANewCertificate() throws IOException {
         GivenCluster.skipTest("it expects the build's own image, which lacks the S3 and scheduling modules");
         ElasticsearchStack search = StatefulStack.elasticsearch("search")

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  *   <li>The doctor explains the refusals.
  * </ol>
  */
-@Tag("release")
+@Tag("extended")
 class FrameworksNodesTest {
     @Test
     void valkey() throws IOException {

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Keeps {@code frameworks.md} and its release test together, without a cluster. */
+/** Keeps {@code frameworks.md} and its test on real nodes together, without a cluster. */
 class FrameworksPageTest {
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code apply} runs procedures under a tool that prunes and heals, and that a parent manages, while a login writes. */
+@Tag("extended")
 class GitOpsProceduresNodesTest {
     private static final PostgreSqlStack NEWER = PostgreSqlMembers.SHOP
             .cpu("100m")
@@ -23,13 +24,11 @@ class GitOpsProceduresNodesTest {
             "kubectl -n production get pods shop-0 shop-1 shop-2 -o jsonpath={..metadata.uid}";
 
     @Test
-    @Tag("extended")
     void argoCd() throws IOException {
         largerVolumesAndAMajorUpgrade("argocd");
     }
 
     @Test
-    @Tag("release")
     void flux() throws IOException {
         largerVolumesAndAMajorUpgrade("flux");
     }

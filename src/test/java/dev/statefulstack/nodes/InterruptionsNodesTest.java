@@ -15,63 +15,54 @@ import org.junit.jupiter.api.Test;
  * Interrupts operations on an installation of the last release, while an application writes. That release's command installs it,
  * and this build's runs the operations. Each must keep the invariants of sequences, and pass the checks of a {@link Scenario}'s stage.
  */
+@Tag("extended")
 class InterruptionsNodesTest {
     @Test
-    @Tag("release")
     void postgresql() throws IOException {
         play(InterruptedSequence.POSTGRESQL);
     }
 
     @Test
-    @Tag("extended")
     void postgresqlCommands() throws IOException {
         play(InterruptedSequence.POSTGRESQL_COMMANDS);
     }
 
     @Test
-    @Tag("extended")
     void kafka() throws IOException {
         play(InterruptedSequence.KAFKA);
     }
 
     @Test
-    @Tag("extended")
     void kafkaCommands() throws IOException {
         play(InterruptedSequence.KAFKA_COMMANDS);
     }
 
     @Test
-    @Tag("release")
     void etcd() throws IOException {
         play(InterruptedSequence.ETCD);
     }
 
     @Test
-    @Tag("extended")
     void valkey() throws IOException {
         play(InterruptedSequence.VALKEY);
     }
 
     @Test
-    @Tag("extended")
     void cassandra() throws IOException {
         play(InterruptedSequence.CASSANDRA);
     }
 
     @Test
-    @Tag("extended")
     void rabbitmq() throws IOException {
         play(InterruptedSequence.RABBITMQ);
     }
 
     @Test
-    @Tag("extended")
     void elasticsearch() throws IOException {
         play(InterruptedSequence.ELASTICSEARCH);
     }
 
     @Test
-    @Tag("release")
     void zookeeper() throws IOException {
         play(InterruptedSequence.ZOOKEEPER);
     }

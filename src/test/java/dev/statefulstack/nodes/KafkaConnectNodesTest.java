@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
 /** Captures, mirrors and other connectors on secure stacks. */
+@Tag("extended")
 class KafkaConnectNodesTest {
     static final KafkaStack KAFKA = broker("kafka");
     static final KafkaConnectStack CONNECT = StatefulStack.kafkaConnect("connect")
@@ -74,7 +75,6 @@ class KafkaConnectNodesTest {
     }
 
     @Test
-    @Tag("release")
     void everyCommittedRowReachesItsTopic() throws IOException {
         try (Scenario scenario = new Scenario("kafka", "kafka-connect", "postgresql", "kcat", "monitoring")) {
             CaptureRun run = new CaptureRun(scenario);
@@ -93,7 +93,6 @@ class KafkaConnectNodesTest {
     }
 
     @Test
-    @Tag("extended")
     void aCaptureIsChangedRepairedAndRemoved() throws IOException {
         try (Scenario scenario = new Scenario("kafka", "kafka-connect", "postgresql", "kcat", "monitoring")) {
             CaptureRun run = new CaptureRun(scenario);
@@ -107,7 +106,6 @@ class KafkaConnectNodesTest {
     }
 
     @Test
-    @Tag("extended")
     @Tag("published-connect")
     void aConsumerSkipsNoRecordAfterTheCutover() throws IOException {
         try (Scenario scenario = new Scenario("kafka", "kafka-connect", "monitoring")) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The program of Kafka's Job, from the generated ConfigMap, against a local broker. The oldest and the newest client take turns. */
-@Tag("release")
+@Tag("extended")
 class KafkaProgramTest {
     private static final String OLDEST = "kafka-admin";
     private static final String NEWEST = "kafka-4.4";

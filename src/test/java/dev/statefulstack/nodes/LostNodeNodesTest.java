@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
  * The Kubernetes node of the leader loses power and stays away. Writes must continue without help, and the command that {@code doctor}
  * prints must bring the member back on another node.
  */
+@Tag("extended")
 class LostNodeNodesTest {
     private static final Pattern TAINT = Pattern.compile("kubectl .*taint node .*");
 
@@ -34,49 +35,41 @@ class LostNodeNodesTest {
             """;
 
     @Test
-    @Tag("release")
     void kafka() throws IOException {
         check(TestedSystem.KAFKA);
     }
 
     @Test
-    @Tag("release")
     void postgresql() throws IOException {
         check(TestedSystem.POSTGRESQL);
     }
 
     @Test
-    @Tag("extended")
     void rabbitmq() throws IOException {
         check(TestedSystem.RABBITMQ);
     }
 
     @Test
-    @Tag("release")
     void valkey() throws IOException {
         check(TestedSystem.VALKEY);
     }
 
     @Test
-    @Tag("extended")
     void cassandra() throws IOException {
         check(TestedSystem.CASSANDRA);
     }
 
     @Test
-    @Tag("extended")
     void elasticsearch() throws IOException {
         check(TestedSystem.ELASTICSEARCH);
     }
 
     @Test
-    @Tag("extended")
     void zookeeper() throws IOException {
         check(TestedSystem.ZOOKEEPER);
     }
 
     @Test
-    @Tag("release")
     void etcd() throws IOException {
         check(TestedSystem.ETCD);
     }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A Kafka whose declarations are too large for client-side apply. */
-@Tag("release")
+@Tag("extended")
 class ManyTopicsNodesTest {
     private static final int TOPICS = 3000;
     private static final String PREFIX = "orders.region-eu-central-";

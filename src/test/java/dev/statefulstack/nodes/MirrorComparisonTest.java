@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Mirrors seeded topics between real brokers. Either the target has all of a topic, or the Job names it. {@code -Dseed} changes the data. */
-@Tag("release")
+@Tag("extended")
 @SuppressWarnings("FutureReturnValueIgnored") // the test reads the source back
 class MirrorComparisonTest {
     private static final String[] QUICK_CLEANUP = {

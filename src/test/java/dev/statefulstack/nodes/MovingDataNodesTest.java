@@ -5,51 +5,44 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Larger volumes, another StorageClass and {@code replace} on a secure stack of each system, with kills, while an application writes. */
+@Tag("extended")
 class MovingDataNodesTest {
     @Test
-    @Tag("release")
     void kafka() throws IOException {
         run(TestedSystem.KAFKA);
     }
 
     @Test
-    @Tag("release")
     void postgresql() throws IOException {
         run(TestedSystem.POSTGRESQL);
     }
 
     @Test
-    @Tag("extended")
     void rabbitmq() throws IOException {
         run(TestedSystem.RABBITMQ);
     }
 
     @Test
-    @Tag("release")
     void valkey() throws IOException {
         run(TestedSystem.VALKEY);
     }
 
     @Test
-    @Tag("extended")
     void cassandra() throws IOException {
         run(TestedSystem.CASSANDRA);
     }
 
     @Test
-    @Tag("extended")
     void elasticsearch() throws IOException {
         run(TestedSystem.ELASTICSEARCH);
     }
 
     @Test
-    @Tag("extended")
     void zookeeper() throws IOException {
         run(TestedSystem.ZOOKEEPER);
     }
 
     @Test
-    @Tag("release")
     void etcd() throws IOException {
         run(TestedSystem.ETCD);
     }

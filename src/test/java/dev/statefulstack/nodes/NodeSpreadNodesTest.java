@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The default spread with the real scheduler, on three Kubernetes nodes. */
-@Tag("release")
+@Tag("extended")
 class NodeSpreadNodesTest {
     private static final String ZONE = "topology.kubernetes.io/zone";
     private static final EtcdStack ETCD = StatefulStack.etcd("etcd")

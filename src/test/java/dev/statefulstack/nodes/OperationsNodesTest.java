@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 /** Daily operations on a secure stack of each system, while an application writes. */
 class OperationsNodesTest {
     @Test
-    @Tag("release")
+    @Tag("extended")
     void kafka() throws IOException {
         run(TestedSystem.KAFKA);
     }
@@ -25,7 +25,7 @@ class OperationsNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void valkey() throws IOException {
         run(TestedSystem.VALKEY);
     }
@@ -49,7 +49,7 @@ class OperationsNodesTest {
     }
 
     @Test
-    @Tag("release")
+    @Tag("extended")
     void etcd() throws IOException {
         run(TestedSystem.ETCD);
     }

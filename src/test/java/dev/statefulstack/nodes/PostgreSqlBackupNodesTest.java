@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** PostgreSQL's backups and its WAL archive, against an S3 server. */
+@Tag("extended")
 class PostgreSqlBackupNodesTest {
     private static final PostgreSqlStack SHOP =
             StatefulStack.postgresql("shop").namespace("production").memory("512Mi");
@@ -50,7 +51,6 @@ class PostgreSqlBackupNodesTest {
     }
 
     @Test
-    @Tag("release")
     void aRunningClusterIsBackedUpAndRestoredToAPointInTime() throws IOException {
         PostgreSqlStack shop = SHOP.secure().login("orders");
         try (BackupRun run = new BackupRun("postgresql")) {
@@ -117,7 +117,6 @@ class PostgreSqlBackupNodesTest {
 
     /** It runs with OpenShift's user IDs. */
     @Test
-    @Tag("extended")
     void anUnreachableStoreDoesNotFillTheVolume() throws IOException {
         PostgreSqlStack copy = StatefulStack.postgresql("copy")
                 .namespace("production")
@@ -195,7 +194,6 @@ class PostgreSqlBackupNodesTest {
     }
 
     @Test
-    @Tag("release")
     void pageChecksumErrorsAreReportedAndCanBeIgnored() throws IOException {
         PostgreSqlStack shop = SHOP.replicas(1).backup(STORE);
         try (BackupRun run = new BackupRun("postgresql")) {
@@ -241,7 +239,6 @@ class PostgreSqlBackupNodesTest {
     }
 
     @Test
-    @Tag("extended")
     void memoryDoesNotGrowWithTheData() throws IOException {
         PostgreSqlStack shop = SHOP.replicas(1);
         try (BackupRun run = new BackupRun("postgresql")) {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A primary that is killed, or loses parts of the network. Routes and processes are those of the test's own cluster. */
+@Tag("extended")
 class PostgreSqlCutOffNodesTest {
     private static final List<String> PODS = List.of("shop-0", "shop-1", "shop-2");
     private static final String ADDRESS = ".status.podIP";
@@ -20,13 +21,11 @@ class PostgreSqlCutOffNodesTest {
     private static final String SILENT = ".*node.*";
 
     @Test
-    @Tag("extended")
     void asynchronous() throws IOException {
         suffer(SHOP.mayLoseWrites(), Scenario::mayLoseWrites);
     }
 
     @Test
-    @Tag("release")
     void synchronousReplication() throws IOException {
         suffer(SHOP, UnaryOperator.identity());
     }

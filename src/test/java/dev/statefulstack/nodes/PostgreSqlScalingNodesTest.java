@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The default replication follows the number of members, while a client writes. */
-@Tag("release")
+@Tag("extended")
 class PostgreSqlScalingNodesTest {
     private static final PostgreSqlStack THREE = SHOP.cpu("300m").memory("512Mi");
 

@@ -32,6 +32,9 @@ class PostgreSqlUpgradeNodesTest {
             .extension("orders", "pgaudit")
             .backup(STORE);
 
+    private static final PostgreSqlStack LOGICAL =
+            NEWER.synchronousReplication().config("wal_level", "logical");
+
     /** Of every table but the one that the client writes to, whose rows the scenario checks. */
     private static final String CHECKSUMS = "SELECT tablename, tableowner, query_to_xml(format("
             + "'SELECT count(*), sum(hashtextextended(t::text, 0)) FROM %I t', tablename), false, true, '')"
@@ -101,24 +104,29 @@ class PostgreSqlUpgradeNodesTest {
         }
     }
 
+    /** Starts the older version with its primary on another member than the one that pg_upgrade runs on. */
+    private static PostgreSqlMembers startWithTimeouts(Scenario scenario) throws IOException {
+        PostgreSqlMembers members = start(scenario, older(LOGICAL).yaml(), LOGICAL.clientView(), 1);
+        // The writing login has no timeouts. Any session of the stack that keeps these fails.
+        members.atPrimary("postgres", "CREATE DATABASE hurried");
+        for (String timeout : List.of("statement", "transaction", "idle_session")) {
+            members.atPrimary("postgres", "ALTER DATABASE hurried SET " + timeout + "_timeout = 1");
+        }
+        members.handOverTo("shop-1");
+        return members;
+    }
+
     @Test
-    void itChecksRollsBackAndSurvivesKills() throws IOException {
-        PostgreSqlStack newer = NEWER.synchronousReplication().config("wal_level", "logical");
+    void itChecksAndRollsBack() throws IOException {
         try (BackupRun run = new BackupRun("postgresql", "postgresql-older")) {
             Scenario scenario = run.scenario;
-            String older = older(newer).yaml();
-            PostgreSqlMembers members = start(scenario, older, newer.clientView(), 1);
+            PostgreSqlMembers members = startWithTimeouts(scenario);
             String checksums = members.atPrimary("orders", CHECKSUMS);
             members.atPrimary("orders", CREATE_SLOT);
-            // The writing login has no timeouts. Any session of the stack that keeps these fails.
-            members.atPrimary("postgres", "CREATE DATABASE hurried");
-            for (String timeout : List.of("statement", "transaction", "idle_session")) {
-                members.atPrimary("postgres", "ALTER DATABASE hurried SET " + timeout + "_timeout = 1");
-            }
-            members.handOverTo("shop-1");
+
             String pods = "kubectl -n production get pods shop-0 shop-1 shop-2 -o jsonpath={..metadata.uid}";
             String running = scenario.type(pods);
-            String apply = "statefulstack apply --yes --prune " + scenario.file("manifests.yaml", newer.yaml())
+            String apply = "statefulstack apply --yes --prune " + scenario.file("manifests.yaml", LOGICAL.yaml())
                     + " 2>&1 | tee -a apply.log";
 
             assertThat(scenario.run(apply).out())
@@ -140,23 +148,33 @@ class PostgreSqlUpgradeNodesTest {
                     .contains("on the primary, the logical replication slot cdc exists");
             members.atPrimary("orders", DROP_SLOT);
             assertThat(scenario.type(pods)).isEqualTo(running);
-            BackupSource oldHistory = run.printedCall();
 
             Applies applies = new Applies(scenario);
             scenario.within(Budget.INTERRUPTED_STOP).stage("a rollback after a killed pg_upgrade", () -> {
                 applies.killAt("job/shop-pg-upgrade: running");
                 scenario.type("kubectl -n production wait job/shop-pg-upgrade --for=condition=Complete --timeout=5m");
                 disableOldCluster(scenario);
-                scenario.file("manifests.yaml", older);
+                scenario.file("manifests.yaml", older(LOGICAL).yaml());
                 applies.run();
             });
             hasData(members, "17", checksums, "shop-0");
             assertThat(scenario.type("kubectl -n production logs shop-0 -c shop"))
                     .contains("rolling back an interrupted pg_upgrade");
+        }
+    }
+
+    @Test
+    void itSurvivesKills() throws IOException {
+        try (BackupRun run = new BackupRun("postgresql", "postgresql-older")) {
+            Scenario scenario = run.scenario;
+            PostgreSqlMembers members = startWithTimeouts(scenario);
+            String checksums = members.atPrimary("orders", CHECKSUMS);
+            BackupSource oldHistory = BackupRun.printedCall(run.succeeds("--now"));
+            Applies applies = new Applies(scenario);
 
             String fallback = "kubectl -n production get pvc data-shop-2 -o jsonpath={.metadata.uid}";
             String volume = scenario.type(fallback);
-            scenario.file("manifests.yaml", newer.yaml());
+            scenario.file("manifests.yaml", LOGICAL.yaml());
             scenario.within(Budget.INTERRUPTED_STOP).stage("the upgrade, killed in each step", () -> {
                 Stream.of(
                                 "pg-check: running",

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A real Prometheus runs what the Prometheus Operator makes of the monitors and rules of all secure systems. */
-@Tag("release")
+@Tag("extended")
 class PrometheusOperatorNodesTest {
     /** Does what the operator's volumes and its config reloader do. Backups are overdue after minutes, and no alert waits. */
     private static final String FETCH = """

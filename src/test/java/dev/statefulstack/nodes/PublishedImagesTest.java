@@ -49,7 +49,7 @@ class PublishedImagesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "<testcase name/>, 0, -Dgroups=published-etcd -Dleft.out=none",
+        "<testcase name/>, 0, -Dcluster.tags=published-etcd",
         "'', 1, no test has run",
         "<testsuite/>, 1, no test has run",
         "<testcase name><skipped/></testcase>, 1, a test was skipped"

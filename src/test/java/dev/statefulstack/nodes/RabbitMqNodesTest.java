@@ -14,13 +14,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** RabbitMQ on real nodes, with a quorum queue. */
+@Tag("extended")
 class RabbitMqNodesTest {
     private static final RabbitMqStack THREE =
             StatefulStack.rabbitmq("rabbitmq").namespace("production").replicas(3);
     private static final String LESS_MEMORY = "1536Mi";
 
     @Test
-    @Tag("release")
     @Tag("published-rabbitmq")
     void aSecureStackLosesNoAcknowledgedWrite() throws IOException {
         RabbitMqStack withoutMailer = Refusals.withTestClients(THREE.secure().login("orders"));
@@ -48,7 +48,6 @@ class RabbitMqNodesTest {
     }
 
     @Test
-    @Tag("extended")
     void noAcknowledgedWriteIsLost() throws IOException {
         try (Scenario scenario = new Scenario("rabbitmq")) {
             // Its pods have an init container, which once hid this cause.
@@ -65,7 +64,6 @@ class RabbitMqNodesTest {
     }
 
     @Test
-    @Tag("extended")
     void loginsWorkBesideDefinitions() throws IOException {
         RabbitMqStack one =
                 THREE.replicas(1).definitions("{\"vhosts\": [{\"name\": \"shop\"}]}", "rabbitmq-users", "users.json");
@@ -109,7 +107,6 @@ class RabbitMqNodesTest {
 
     /** Queues that the definitions declare get a replica on every node. */
     @Test
-    @Tag("extended")
     void theOldestVersionFormsAClusterWithDefinitions() throws IOException {
         RabbitMqStack stack = THREE.image("rabbitmq:3.10.8-management")
                 .tls("rabbitmq-tls")
@@ -225,7 +222,6 @@ class RabbitMqNodesTest {
     }
 
     @Test
-    @Tag("extended")
     void itGrowsShrinksAndStopsAsAWhole() throws IOException {
         try (Scenario scenario = new Scenario("rabbitmq")) {
             start(scenario);
@@ -254,7 +250,6 @@ class RabbitMqNodesTest {
     }
 
     @Test
-    @Tag("extended")
     void severeFailures() throws IOException {
         try (Scenario scenario = new Scenario("rabbitmq")) {
             RabbitMqStack small = THREE.storage("1Gi");

@@ -183,7 +183,6 @@ public final class RealNodes {
             assertThat(result.exitCode())
                     .as("images of %s: %s", script, result.err())
                     .isZero();
-            RunRecord.append("images", List.of(script));
             names.addAll(result.out().lines().toList());
         }
         return List.copyOf(names);

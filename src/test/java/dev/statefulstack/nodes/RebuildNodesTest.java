@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * Rebuilds the example shop, with a pooler, an extension and a capture, by the steps of {@code rebuild.md}. Only the source, the bucket,
  * its keys, its CA and the passphrase outlast the namespace.
  */
-@Tag("release")
+@Tag("extended")
 class RebuildNodesTest {
     private static final String APPLICATIONS = ", orders, catalog, mailer).secure()";
     private static final String NO_APPLICATIONS = ").secure()";

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The checks of {@link Refusals} pass where a server is closed, and fail where it is open. */
-@Tag("release")
+@Tag("extended")
 class RefusalsNodesTest {
     private static final ValkeyStack CACHE =
             StatefulStack.valkey("cache").namespace("production").replicas(1).cpu("100m");

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rotates each credential of a secure stack. The application is never refused, and the old credential is refused afterwards. */
-@Tag("release")
+@Tag("extended")
 class RotationsNodesTest {
     @Test
     void kafka() throws IOException {

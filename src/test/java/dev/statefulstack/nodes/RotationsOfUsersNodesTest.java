@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Gives a login's user more than is declared, on one small server. The rotation must name all of it, and its fixes must work as printed. */
-@Tag("release")
+@Tag("extended")
 class RotationsOfUsersNodesTest {
     private static final String ROTATE = "secrets --rotate db-login-orders --yes";
 

@@ -8,7 +8,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The files in {@code -Dnodes.record=FOLDER}, from which the release runner and CI learn what a test has used and measured. */
+/** The file in {@code -Dnodes.record=FOLDER}, from which the release runner and CI learn what a test has measured. */
 final class RunRecord {
     private static final String FOLDER = System.getProperty("nodes.record", "");
     private static final int LONGEST_CELL = 500;
@@ -34,7 +34,7 @@ final class RunRecord {
                         .orElseThrow(() -> new IllegalStateException("create the scenario in the test's own thread")));
     }
 
-    static void append(String file, List<?> cells) {
+    static void append(List<?> cells) {
         if (FOLDER.isEmpty()) {
             return;
         }
@@ -44,7 +44,7 @@ final class RunRecord {
                 .collect(Collectors.joining("\t", "", "\n"));
         try {
             Files.writeString(
-                    Files.createDirectories(Path.of(FOLDER)).resolve(file),
+                    Files.createDirectories(Path.of(FOLDER)).resolve("stages.tsv"),
                     row,
                     StandardOpenOption.CREATE,
                     StandardOpenOption.APPEND);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Real servers start with nothing but what {@code statefulstack secrets} generates. */
-@Tag("release")
+@Tag("extended")
 class SecretsNodesTest {
     private static final String JOBS_END =
             "kubectl -n production wait jobs --all --for=condition=Complete --timeout=10m";

@@ -10,99 +10,84 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A running cluster gets {@code secure()} while an application writes. One that starts in plaintext is backed up in each phase. */
+@Tag("extended")
 class SecurityPhasesNodesTest {
     @Test
-    @Tag("release")
     void kafka() throws IOException {
         fromPlaintext(TestedSystem.KAFKA);
     }
 
     @Test
-    @Tag("release")
     void postgresql() throws IOException {
         fromPlaintext(TestedSystem.POSTGRESQL);
     }
 
     @Test
-    @Tag("release")
     void rabbitmq() throws IOException {
         fromPlaintext(TestedSystem.RABBITMQ);
     }
 
     @Test
-    @Tag("release")
     void valkey() throws IOException {
         fromPlaintext(TestedSystem.VALKEY);
     }
 
     @Test
-    @Tag("release")
     void cassandra() throws IOException {
         fromPlaintext(TestedSystem.CASSANDRA);
     }
 
     @Test
-    @Tag("release")
     void elasticsearch() throws IOException {
         fromPlaintext(TestedSystem.ELASTICSEARCH);
     }
 
     @Test
-    @Tag("release")
     void zookeeper() throws IOException {
         fromPlaintext(TestedSystem.ZOOKEEPER);
     }
 
     @Test
-    @Tag("release")
     void etcd() throws IOException {
         fromPlaintext(TestedSystem.ETCD);
     }
 
     @Test
-    @Tag("extended")
     void kafkaWithTls() throws IOException {
         fromTls(TestedSystem.KAFKA);
     }
 
     @Test
-    @Tag("extended")
     void postgresqlWithTls() throws IOException {
         fromTls(TestedSystem.POSTGRESQL);
     }
 
     @Test
-    @Tag("extended")
     void rabbitmqWithTls() throws IOException {
         fromTls(TestedSystem.RABBITMQ);
     }
 
     @Test
-    @Tag("extended")
     void valkeyWithTls() throws IOException {
         fromTls(TestedSystem.VALKEY);
     }
 
     @Test
-    @Tag("extended")
     void cassandraWithTls() throws IOException {
         fromTls(TestedSystem.CASSANDRA);
     }
 
     @Test
-    @Tag("extended")
     void elasticsearchWithTls() throws IOException {
         fromTls(TestedSystem.ELASTICSEARCH);
     }
 
     @Test
-    @Tag("extended")
     void zookeeperWithTls() throws IOException {
         fromTls(TestedSystem.ZOOKEEPER);
     }
 
     @Test
-    @Tag("extended")
     void etcdWithTls() throws IOException {
         fromTls(TestedSystem.ETCD);
     }

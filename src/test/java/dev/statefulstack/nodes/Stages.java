@@ -78,6 +78,6 @@ final class Stages {
                         : result.problems().stream()
                                 .map(problem -> problem.replaceFirst("(?s)(\n|[ '=]/).*", ""))
                                 .collect(Collectors.joining("; ")));
-        RunRecord.append("stages.tsv", row);
+        RunRecord.append(row);
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When a replica is promoted, and when writes wait for the primary. Routes and processes are those of the test's own cluster. */
-@Tag("release")
+@Tag("extended")
 class ValkeyDurabilityNodesTest {
     private static final List<String> PODS = List.of("cache-0", "cache-1", "cache-2");
     private static final String PROMOTE = "statefulstack switchover cache -n production --accept-risk writes-lost";

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** ZooKeeper on real nodes. */
+@Tag("extended")
 class ZooKeeperNodesTest {
     private static final String SERVICE = "zookeeper.production.svc.cluster.local:2181";
     private static final List<String> TLS = List.of(
@@ -34,7 +35,6 @@ class ZooKeeperNodesTest {
     private static final ZooKeeperStack SECURE = WITHOUT_MAILER.login("mailer", Grant.read("orders"));
 
     @Test
-    @Tag("release")
     void noAcknowledgedWriteIsLostWhenSecure() throws IOException {
         try (Scenario scenario = new Scenario("zookeeper")) {
             scenario.start(SECURE.yaml());
@@ -50,7 +50,6 @@ class ZooKeeperNodesTest {
     }
 
     @Test
-    @Tag("extended")
     void aLoginIsRestoredAndTheCertificateRenewed() throws IOException {
         try (Scenario scenario = new Scenario("zookeeper")) {
             scenario.start(SECURE.yaml());
@@ -147,7 +146,6 @@ class ZooKeeperNodesTest {
     }
 
     @Test
-    @Tag("extended")
     @Tag("published-zookeeper")
     void noAcknowledgedWriteIsLost() throws IOException {
         try (Scenario scenario = new Scenario("zookeeper")) {
@@ -161,7 +159,6 @@ class ZooKeeperNodesTest {
     }
 
     @Test
-    @Tag("extended")
     void itGrowsAndShrinks() throws IOException {
         try (Scenario scenario = new Scenario("zookeeper")) {
             Client client = start(scenario);
@@ -174,7 +171,6 @@ class ZooKeeperNodesTest {
     }
 
     @Test
-    @Tag("extended")
     void oneServerBecomesThree() throws IOException {
         try (Scenario scenario = new Scenario("zookeeper")) {
             Client client = start(scenario, THREE.replicas(1).yaml());
@@ -191,7 +187,6 @@ class ZooKeeperNodesTest {
     }
 
     @Test
-    @Tag("extended")
     void severeFailures() throws IOException {
         try (Scenario scenario = new Scenario("zookeeper")) {
             ZooKeeperStack small = THREE.storage("1Gi");
@@ -207,7 +202,6 @@ class ZooKeeperNodesTest {
     }
 
     @Test
-    @Tag("extended")
     void oneSecureServerRunsAsAnyUser() throws IOException {
         try (Scenario scenario = new Scenario("zookeeper")) {
             OpenShiftNodesTest.start(scenario, SECURE.replicas(1));
@@ -216,7 +210,6 @@ class ZooKeeperNodesTest {
     }
 
     @Test
-    @Tag("extended")
     void tlsAloneNeedsNoClientCertificate() throws IOException {
         try (Scenario scenario = new Scenario("zookeeper")) {
             scenario.start(THREE.replicas(1)
@@ -237,7 +230,6 @@ class ZooKeeperNodesTest {
     }
 
     @Test
-    @Tag("extended")
     void itRunsAsAnyUserThatTheClusterGives() throws IOException {
         try (Scenario scenario = new Scenario("zookeeper")) {
             OpenShiftNodesTest.start(scenario, THREE.replicas(1));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
 /** Runs checkov and Trivy on README's shop, and holds the page and the ignore files to their findings. */
-@Tag("release")
+@Tag("extended")
 class ScannersTest {
     private static final Path EXAMPLES = Path.of("examples/scanners");
     private static final Page PAGE = Page.of(Path.of("src/doc/security/scanners.md"));

@@ -38,7 +38,6 @@ final class Checkout {
             method=${*: -2:1} outcome=passed
             stage() { echo "T#t,$method,$1,$2,9,$3,15,0,7,0,0,-,2.5,${4--},-" | tr , '\\t' >>"$record/stages.tsv"; }
             echo "$*" >"$TOP/$method.arguments"
-            [ "$method" = simulator ] || printf 'client\\n%s\\n' "$method" >"$record/images"
             eval "${!method}"
             echo "$outcome" >"${*: -1}"
             """;
@@ -56,8 +55,7 @@ final class Checkout {
                 LoadedNodesTest#valkey\trelease\tvalkey
                 RareTest#simulator\textended\tsimulator
                 """);
-        write("src/test/java/nodes/EtcdNodesTest.java", "package nodes; Harness");
-        write("src/test/java/nodes/Harness.java", "package nodes; import kube.Helper;");
+        write("src/test/java/nodes/Harness.java", "");
         run(0, """
                 chmod +x ../bin/*
                 cp -R "$PROJECT"/src/{doc,release} src

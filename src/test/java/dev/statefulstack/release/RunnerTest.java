@@ -29,11 +29,22 @@ class RunnerTest {
 
     @Test
     void anotherCloneContinuesAfterAKill() throws Exception {
-        checkout.run(137, "valkey='kill -KILL $PPID' tests");
+        checkout.run(137, "valkey='kill -KILL $PPID' tests --jobs 1");
 
         assertThat(checkout.run(0, "commit; git clone -q . ../clone; cd ../clone; tests"))
                 .containsOnlyOnce("running")
                 .contains("running Loaded", "release: 2 of 2");
+    }
+
+    @Test
+    void aPassHoldsForItsCommitAndForOneThatAddsOnlyTheRecords() throws Exception {
+        String commit = checkout.run(0, "git rev-parse --short=12 HEAD").strip();
+        checkout.run(0, "etcd='stage drain passed 1' tests --extended; commit; tests --status --extended");
+
+        assertThat(checkout.read("src/release/results.tsv")).contains("RareTest#simulator\tpassed\t" + commit);
+        assertThat(checkout.run(1, "change README.md; tests --status"))
+                .containsPattern("outdated +" + commit + " .*#etcd \\(last result: passed\\)")
+                .contains("release: 0 of 2", "extended: 0 of 1");
     }
 
     @ParameterizedTest
@@ -61,7 +72,8 @@ class RunnerTest {
 
     @Test
     void jobsRunAtOnce() throws Exception {
-        checkout.run(0, "etcd='await test -e $TOP/valkey.arguments' tests --jobs 2");
+        checkout.run(0, "etcd='await test -e $TOP/valkey.arguments' tests");
+        checkout.run(0, "etcd='await test -e $TOP/simulator.arguments' tests --again --extended --jobs 2");
     }
 
     @Test
@@ -95,25 +107,29 @@ class RunnerTest {
         assertThat(checkout.run(0, """
                 change src/test/resources/a
                 mkdir -p target/{classes,test-classes/nodes}
-                touch target/test-classes/nodes/{EtcdNodesTest,Harness}.class
+                touch target/test-classes/nodes/Harness.class
                 tests --compiled etcd
                 """)).doesNotContain("building the classes");
 
         assertThat(checkout.run(2, "echo >>src/test/java/nodes/Harness.java; tests --compiled"))
                 .contains("Harness.java differs");
         assertThat(checkout.run(2, "commit; tests --compiled")).contains("Harness.java is newer than its class");
+        assertThat(checkout.run(
+                        2, "touch target/test-classes/nodes/Harness.class; change templates/a; tests --compiled"))
+                .contains("templates/a is not in target/classes");
+        checkout.run(0, "cp templates/a target/classes; tests --compiled etcd");
     }
 
     @Test
     void outdatedDurationsStayWhileTheirTestsExist() throws Exception {
         checkout.write("src/release/results.tsv", """
-                EtcdNodesTest#etcd\tpassed\tabc\t3600\tall\t-
-                GoneTest#a\tpassed\tabc\t3600\tall\t-
-                RareTest#simulator\tpassed\tabc\t7200\tall\t-
+                EtcdNodesTest#etcd\tpassed\tabc\t3600
+                GoneTest#a\tpassed\tabc\t3600
+                RareTest#simulator\tpassed\tabc\t7200
                 """);
 
         assertThat(checkout.run(1, "tests valkey; tests --status"))
-                .containsOnlyOnce("too long")
+                .contains("#etcd (too long", "#simulator (too long")
                 .contains("release: 1 of 2 have passed; 1.0 hours", "extended: 0 of 1 have passed; 2.0 hours");
         assertThat(checkout.read("src/release/results.tsv")).doesNotContain("Gone");
     }
@@ -124,7 +140,7 @@ class RunnerTest {
         "tests Rare, add --extended",
         "tests [, not a regular expression",
         "tests --jobs 0, at least 1",
-        "echo ======= >src/release/results.tsv; tests, results.tsv:1: expected 6"
+        "echo ======= >src/release/results.tsv; tests, results.tsv:1: expected 4"
     })
     void badInputIsRefused(String command, String message) throws Exception {
         assertThat(checkout.run(2, command)).contains(message);

@@ -29,7 +29,9 @@ import dev.statefulstack.zookeeper.ZooKeeperStack;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -233,27 +235,40 @@ class FaultSweepTest {
     @ParameterizedTest
     @MethodSource("sampleOfProcedures")
     void aSampleOfFaultsBreaksNoInvariant(Procedure procedure) {
-        check(procedure, SAMPLE);
+        check(procedure, SAMPLE, index -> true);
     }
 
     @ParameterizedTest
     @MethodSource("procedures")
-    @Tag("release")
-    void noFaultBreaksAnInvariant(Procedure procedure) {
-        check(procedure, Integer.MAX_VALUE);
+    @Tag("extended")
+    void noFaultOfTheFirstHalfBreaksAnInvariant(Procedure procedure) {
+        check(procedure, Integer.MAX_VALUE, index -> index % 2 == 0);
     }
 
-    private static void check(Procedure procedure, int most) {
+    /** All faults together take longer than an extended test may. */
+    @ParameterizedTest
+    @MethodSource("procedures")
+    @Tag("extended")
+    void noFaultOfTheSecondHalfBreaksAnInvariant(Procedure procedure) {
+        check(procedure, Integer.MAX_VALUE, index -> index % 2 != 0);
+    }
+
+    /** @param part selects faults by their position in the shuffled list */
+    private static void check(Procedure procedure, int most, IntPredicate part) {
         Sweep sweep = new Sweep(procedure);
         List<Injection> all = sweep.injections();
         all.removeIf(injection -> !injection.fault().name().matches(System.getProperty("sweep.fault", ".*")));
         Collections.shuffle(all, new Random(SEED));
-        List<String> violations = all.stream()
+        List<Injection> selected = IntStream.range(0, all.size())
+                .filter(part)
                 .limit(most)
+                .mapToObj(all::get)
+                .toList();
+        List<String> violations = selected.stream()
                 .map(sweep::violation)
                 .filter(violation -> !violation.isEmpty())
                 .toList();
-        System.out.println(procedure + ": " + Math.min(most, all.size()) + " of " + all.size() + " faults");
+        System.out.println(procedure + ": " + selected.size() + " of " + all.size() + " faults");
         assertThat(violations.stream()
                         .map(violation -> violation.lines().limit(2).collect(Collectors.joining(": "))))
                 .as(() -> violations.getFirst())

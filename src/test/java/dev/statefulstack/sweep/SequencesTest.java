@@ -24,14 +24,18 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class SequencesTest {
     private static final long FIRST_SEED = Long.getLong("sequences.seed", 1);
-    private static final int RELEASE_COUNT = 10_000;
+    private static final int EXTENDED_COUNT = 10_000;
 
     static LongStream sample() {
         return seeds(Integer.getInteger("sequences.count", Samples.size(1, 50)));
     }
 
-    static LongStream all() {
-        return seeds(RELEASE_COUNT);
+    static LongStream even() {
+        return seeds(EXTENDED_COUNT).filter(seed -> seed % 2 == 0);
+    }
+
+    static LongStream odd() {
+        return seeds(EXTENDED_COUNT).filter(seed -> seed % 2 != 0);
     }
 
     private static LongStream seeds(int count) {
@@ -86,9 +90,16 @@ class SequencesTest {
     }
 
     @ParameterizedTest
-    @MethodSource("all")
-    @Tag("release")
-    void noSequenceBreaksAnInvariant(long seed) {
+    @MethodSource("even")
+    @Tag("extended")
+    void noSequenceBreaksAnInvariantBefore137(long seed) {
+        check(seed);
+    }
+
+    @ParameterizedTest
+    @MethodSource("odd")
+    @Tag("extended")
+    void noSequenceBreaksAnInvariantFrom137(long seed) {
         check(seed);
     }
 
