@@ -17,7 +17,7 @@ JAVA = Path(os.environ["JAVA_HOME"], "bin/java") if os.environ.get("JAVA_HOME") 
 WAITING = ("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=200m")
 COMPUTING = ("-XX:+UseSerialGC", "-Xmn1g")
 # As for Surefire in pom.xml.
-ENVIRONMENT = {"APPROVALTESTS_DISABLE_SCRIPT_DOWNLOADS": "1", "STATEFULSTACK_CACHE": "off"}
+ENVIRONMENT = {"STATEFULSTACK_CACHE": "off"}
 
 
 class Test(NamedTuple):
