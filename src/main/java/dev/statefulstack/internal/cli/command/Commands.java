@@ -222,7 +222,7 @@ public final class Commands {
     /** Prints the error and the synopsis. The full help would hide the error. */
     private int reportUsageError(ParameterException wrong, String[] arguments) {
         CommandLine command = wrong.getCommandLine();
-        if (failure != err) {
+        if (!failure.equals(err)) {
             // Only Maven separates failures, and its user typed no command line.
             failure.println(wrong.getMessage());
             return command.getCommandSpec().exitCodeOnInvalidInput();

@@ -51,7 +51,7 @@ abstract class ProjectCommand implements Callable<Integer> {
             sources.select(script);
         }
         sources.requireSource("");
-        if (main.failure == main.err) {
+        if (main.failure.equals(main.err)) {
             // The Maven goals pass default directories, which a project may lack.
             sources.requireExisting();
         }

@@ -36,8 +36,6 @@ public enum Layout {
     /** The file that Kustomize, Argo CD and Flux look for. */
     private static final String KUSTOMIZATION = "kustomization";
 
-    /** The files of {@code Environment.with} in any layout, with or without a namespace in their name. */
-
     /** Returns the value of {@code --layout}. */
     @Override
     public String toString() {
