@@ -19,7 +19,7 @@ class JsonTest {
                         "a\b", text, "b", Arrays.asList(1, 2.5, true, null, List.of()), "c", Map.of("d", Map.of()))))
                 .isEqualTo("""
                         {
-                          "a\\u0008": "\\"\\\\/\\n\\r\\t\\u0008\\u000c\\u0000\\u001b\\u007f\u0085é\\u2028\\u2029\\ud83d\\ude00",
+                          "a\\u0008": "\\"\\\\/\\n\\r\\t\\u0008\\u000c\\u0000\\u001b\\u007f\205é\\u2028\\u2029\\ud83d\\ude00",
                           "b": [
                             1,
                             2.5,

@@ -69,16 +69,16 @@ class StrictnessTest {
 
     private static final String STRICT =
             "; write strict JSON, with double quotes around keys and strings, and without comments or trailing commas";
-    private static final String NO_KEY = "was expecting double-quote to start property name" + STRICT;
+    private static final String NO_NAME = "was expecting double-quote to start property name" + STRICT;
     private static final String NO_VALUE =
             "expected a valid value (JSON String, Number, Array, Object or token 'null', 'true' or 'false')" + STRICT;
 
     /** What kubectl reads as JSON up to version 1.32, and as YAML since. */
     private static final Map<String, String> LOOSE = Map.ofEntries(
-            Map.entry("{\"k\": \"v\",\n}\n", "2:1: unexpected character ('}'): " + NO_KEY),
+            Map.entry("{\"k\": \"v\",\n}\n", "2:1: unexpected character ('}'): " + NO_NAME),
             Map.entry("{\"l\": [1,], \"k\": \"v\"}\n", "1:10: unexpected character (']'): " + NO_VALUE),
-            Map.entry("{\n  # why\n  \"k\": \"v\"}\n", "2:3: unexpected character ('#'): " + NO_KEY),
-            Map.entry("{k: \"v\"}\n", "1:2: unexpected character ('k'): " + NO_KEY),
+            Map.entry("{\n  # why\n  \"k\": \"v\"}\n", "2:3: unexpected character ('#'): " + NO_NAME),
+            Map.entry("{k: \"v\"}\n", "1:2: unexpected character ('k'): " + NO_NAME),
             Map.entry("{\"k\": 'v'}\n", "1:7: unexpected character ('''): " + NO_VALUE),
             Map.entry(
                     "{\"k\": \"v\", \"l\": 0644}\n",
