@@ -68,7 +68,9 @@ public final class SimulatedCluster implements Kube, Timer {
 
     /** Returns the part of this cluster that answers the calls for a namespace. Before the first request for it, this part does. */
     public SimulatedCluster namespace(String name) {
-        return name.equals(store.namespace) ? this : otherNamespaces.computeIfAbsent(name, SimulatedCluster::new);
+        return name.equals(store.namespace)
+                ? this
+                : otherNamespaces.computeIfAbsent(name, _ -> new SimulatedCluster(name));
     }
 
     /** Stores the objects without a call, in place of those with their names, and lets their pods become ready. */
