@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-programs-dbb698857c
+  name: cache-config-programs-ac170c019d
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -433,19 +433,6 @@ data:
       fi
     }
 
-    # A primary from older manifests has upstream's limits, which cut off this replica's resync under writes.
-    # Its maxmemory is 60% of its memory, so a fifth of that is the share that the current manifests give to the buffer.
-    prepare_old_primary() {
-      ask "$primary" 6379 config get client-output-buffer-limit | grep -qE '(slave|replica) 268435456 67108864 60' || return 0
-      limit=$(ask "$primary" 6379 info memory | field maxmemory)
-      limit=$((${limit:-0} / 5))
-      ask "$primary" 6379 config set client-output-buffer-limit "replica $((limit > 268435456 ? limit : 268435456)) 0 0" >/dev/null || true
-      # Its hook lets it ping after the handover, which forces a full resync: see before-stop.sh. Sentinel's messages keep the links alive.
-      ask "$primary" 6379 config set repl-ping-replica-period 1000000 >/dev/null || true
-      # It has no room for a fork that copies all pages. One that waits for neither the network nor compression ends much sooner.
-      ! $has_disk || ask "$primary" 6379 config set repl-diskless-sync no rdbcompression no >/dev/null || true
-    }
-
     may_start=may_start_with_data waited=0 priority='' yield_until=''
     if [ -e "$marker" ] || ! $has_disk || ! { exists /data/*/*.manifest || exists /data/*.rdb; }; then
       may_start=may_start_empty
@@ -455,7 +442,6 @@ data:
     until sleep 1 && find_primary 2 && $may_start; do :; done
 
     echo "the primary is $primary"
-    [ "$primary" = "$SELF" ] || ! $raises_buffer || prepare_old_primary
     [ "$primary" = "$SELF" ] || set -- --replicaof "$primary" 6379
     [ -z "$priority" ] || set -- "$@" --replica-priority "$priority"
     if $is_durable; then
@@ -473,7 +459,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cache-config-47c2d44968
+  name: cache-config-31e3d58d33
   namespace: production
   labels:
     app.kubernetes.io/instance: cache
@@ -504,7 +490,6 @@ data:
   etc.redis.settings.sh: |
     is_durable='true'
     has_disk='true'
-    raises_buffer='true'
     replica_priority='100'
 ---
 apiVersion: v1
@@ -833,7 +818,7 @@ spec:
         app.kubernetes.io/managed-by: statefulstack
         app.kubernetes.io/name: redis
       annotations:
-        statefulstack.dev/config-checksum: fa8265514a9570281761b9d44b34aeb805d04f870e9cc21b72f21de8ef302d71
+        statefulstack.dev/config-checksum: f298bc954a599d09b2fda14e5c6e60293d214397c0424a6f86118622bf7f03d1
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -978,9 +963,9 @@ spec:
         projected:
           sources:
           - configMap:
-              name: cache-config-47c2d44968
+              name: cache-config-31e3d58d33
           - configMap:
-              name: cache-config-programs-dbb698857c
+              name: cache-config-programs-ac170c019d
       - name: members
         configMap:
           name: cache-members
