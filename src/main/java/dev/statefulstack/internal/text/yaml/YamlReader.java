@@ -32,7 +32,7 @@ public final class YamlReader {
     private static final String SEPARATOR = "---";
 
     private static final String FIX =
-            "fix this line or the one above: use spaces instead of tabs and non-breaking spaces,"
+            "fix this line or an earlier one: close each quote and bracket, use spaces instead of tabs and non-breaking spaces,"
                     + " and quote a string with special characters";
 
     /** The end of a SnakeYAML message that quotes the input, which may be part of a password. Names of tokens stay. */

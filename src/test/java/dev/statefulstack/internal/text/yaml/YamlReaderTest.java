@@ -273,7 +273,7 @@ class YamlReaderTest {
     void whatIsWrongHasAPlaceAndAFix() {
         assertThat(problem("a:\n\tb: 1\n")).startsWith("f.yaml:2:1: ").contains("(TAB)", "use spaces instead of tabs");
         assertThat(problem("a: b: c\n"))
-                .startsWith("f.yaml:1:5: mapping values are not allowed here; fix this line or the one above");
+                .startsWith("f.yaml:1:5: mapping values are not allowed here; fix this line or an earlier one");
         assertThat(problem("a: x\0y\n")).startsWith("f.yaml:1:5: there is a control character, U+0000;");
         assertThat(problem("a: .inf\n")).startsWith("f.yaml:1:4: '.inf' is a number that JSON cannot represent");
         assertThat(problem("? [a]\n: b\n")).isEqualTo("f.yaml:1:3: a key is a map or a list; quote the key");
