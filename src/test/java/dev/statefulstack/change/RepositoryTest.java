@@ -171,7 +171,7 @@ class RepositoryTest {
                   new/dashboard.json:1: not a manifest
                   new/job.yaml:1: a Job with generateName, which creates a new object each time
                   new/list.yaml:1: not a manifest
-                  new/tsconfig.json:1: not a manifest
+                  new/tsconfig.json:2: not a manifest
                   new/values.yaml:1: not a manifest
 
                 Plan: 0 to add, 1 to change, 0 to remove.
