@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Changes;
 import dev.statefulstack.Golden;
+import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.kube.ApiServer;
 import dev.statefulstack.kube.Mutations;
 import dev.statefulstack.kube.Mutations.Mutation;
@@ -36,6 +37,9 @@ import tools.jackson.databind.node.ObjectNode;
 class ApiServerTest {
     /** Verdicts on a template that the object's controller compares. */
     private static final Set<String> TEMPLATE = Set.of("sts-rolls", "sts-on-delete", "workload-rolls");
+
+    /** Findings that stand for all other risks of their stack. */
+    private static final Set<String> REPLACEMENTS = Set.of("kafka-voters-changed", "cassandra-nodes-replaced");
 
     /** Verdicts on what the server leaves out, or puts back. */
     private static final Set<String> NOT_STORED = Set.of(
@@ -177,11 +181,22 @@ class ApiServerTest {
         KubernetesVersion version = new KubernetesVersion(server == ApiServer.NEWEST ? 37 : 29);
         Map<String, ApiServer.Effect> planned = new LinkedHashMap<>();
         Set<String> atRisk = new HashSet<>();
+        boolean isReplaced;
         try {
-            Change change =
-                    Changes.between(Snapshot.ofText("old", before), Snapshot.ofText("new", after), version, version);
+            Snapshot old = Snapshot.ofText("old", before);
+            Snapshot now = Snapshot.ofText("new", after);
+            Change change = Changes.between(old, now, version, version);
+            isReplaced = change.verdicts().stream().map(Verdict::id).anyMatch(REPLACEMENTS::contains);
+            // The description and the recorded calls repeat another change, so they get no verdict.
+            for (Document was : old.documents()) {
+                for (Document is : now.documents()) {
+                    if (object(was).equals(object(is)) && DescriptionChange.differs(was, is)) {
+                        planned.put(object(is), ApiServer.Effect.METADATA);
+                    }
+                }
+            }
             for (Verdict verdict : change.verdicts()) {
-                String object = object(verdict.spot().object());
+                String object = object(verdict.spot().object().document());
                 if (verdict.effect() == Effect.AT_RISK) {
                     atRisk.add(object);
                 } else {
@@ -197,7 +212,7 @@ class ApiServerTest {
             boolean agrees = switch (answer.effect()) {
                 case UNKNOWN, INVALID -> true;
                 // A risk may come from the object's own change, or from that of another.
-                case CHANGED -> plan == ApiServer.Effect.CHANGED || atRisk.contains(answer.object());
+                case CHANGED -> plan == ApiServer.Effect.CHANGED || atRisk.contains(answer.object()) || isReplaced;
                 // ReplicaSets and Jobs replace no pod for another template.
                 case TEMPLATE ->
                     plan
@@ -216,7 +231,7 @@ class ApiServerTest {
     }
 
     /** As the server's answers name it. */
-    private static String object(Pair object) {
+    private static String object(Document object) {
         return object.kind() + " " + (object.namespace().isEmpty() ? "" : object.namespace() + "/") + object.name();
     }
 

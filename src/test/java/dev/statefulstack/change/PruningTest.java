@@ -162,7 +162,7 @@ class PruningTest {
         var kafka = StatefulStack.kafka("kafka")
                 .dedicatedControllers(3)
                 .tls("tls")
-                .insecure()
+                .allow("kafka-external-plaintext", "it is a test")
                 .external(ExternalAccess.loadBalancers("kafka-{id}.example.com"));
         var cache = StatefulStack.valkey("cache");
         List<Change> changes = new ArrayList<>(List.of(
