@@ -24,12 +24,12 @@ def manifests = { String file, String source ->
 }
 
 // An aggregator project, and a project without stacks: no output and no files.
-assert log =~ /(?m)^\[INFO\] empty 1 \.+ SUCCESS/
+assert log =~ /(?m)^\[INFO\] empty \.+ SUCCESS/
 assert !new File(basedir, 'empty/manifests').exists()
 assert !new File(basedir, 'empty/target/generated-manifests').exists()
 
 // Stacks in two namespaces and in a script, two layouts, the file of a removed stack, and a hand-written file.
-assert log =~ /(?m)^\[INFO\] good 1 \.+ SUCCESS/
+assert log =~ /(?m)^\[INFO\] good \.+ SUCCESS/
 assert files('good/manifests') == ['.statefulstack', 'by-hand.yaml', 'eu/west/kafka.yaml', 'eu/west/west.yaml',
         'kafka.production.yaml', 'kafka.test.yaml']
 assert new File(basedir, 'good/manifests/.statefulstack').readLines().drop(1) ==
