@@ -47,7 +47,6 @@ public final class Change {
     private final List<Document> leftAlone;
     private final Applier applier;
     private final List<SkippedFile.Compared> skippedFiles;
-    private final Redactor redactor;
     private final ShellLine shell;
 
     /** Summarizes the stacks for some verdicts. Only reports need that. */
@@ -63,15 +62,13 @@ public final class Change {
             String hint,
             Applier applier,
             List<SkippedFile.Compared> skipped,
-            Redactor redactor,
-            String context,
+            ShellLine shell,
             Function<List<Verdict>, Summary> stacks) {
         this.stacks = stacks;
-        this.redactor = redactor;
-        shell = new ShellLine(context, redactor::message);
+        this.shell = shell;
         this.skippedFiles = skipped;
         List<Verdict> sorted = new ArrayList<>(verdicts);
-        sorted.replaceAll(verdict -> verdict.redacted(redactor, shell));
+        sorted.replaceAll(verdict -> verdict.redacted(shell));
         sorted.sort(Comparator.comparing(Verdict::effect).thenComparing(Verdict::severity));
         this.verdicts = List.copyOf(sorted);
         this.applied = applied;
@@ -182,8 +179,7 @@ public final class Change {
                 hint,
                 new Applier(Applier.Tool.KUBECTL, false),
                 skipped,
-                redactor,
-                "",
+                new ShellLine("", redactor::message),
                 all -> Summary.of(pairs, all, systems, redactor));
     }
 
@@ -195,8 +191,7 @@ public final class Change {
                 adapted.add(applier.adapt(verdict));
             }
         }
-        return new Change(
-                adapted, applied, manifests, leftAlone, hint, applier, skippedFiles, redactor, shell.context(), stacks);
+        return new Change(adapted, applied, manifests, leftAlone, hint, applier, skippedFiles, shell, stacks);
     }
 
     /**
@@ -232,38 +227,21 @@ public final class Change {
                         0));
             }
         });
-        return new Change(
-                adapted, applied, manifests, leftAlone, hint, applier, skippedFiles, redactor, shell.context(), stacks);
+        return with(adapted);
     }
 
     /** Returns the plan with verdicts that say more. */
     Change withVerdicts(UnaryOperator<Verdict> completed) {
-        return new Change(
-                verdicts.stream().map(completed).toList(),
-                applied,
-                manifests,
-                leftAlone,
-                hint,
-                applier,
-                skippedFiles,
-                redactor,
-                shell.context(),
-                stacks);
+        return with(verdicts.stream().map(completed).toList());
     }
 
     /** Returns the plan without some verdicts that have no steps. */
     Change without(Predicate<Verdict> isDropped) {
-        return new Change(
-                verdicts.stream().filter(isDropped.negate()).toList(),
-                applied,
-                manifests,
-                leftAlone,
-                hint,
-                applier,
-                skippedFiles,
-                redactor,
-                shell.context(),
-                stacks);
+        return with(verdicts.stream().filter(isDropped.negate()).toList());
+    }
+
+    private Change with(List<Verdict> others) {
+        return new Change(others, applied, manifests, leftAlone, hint, applier, skippedFiles, shell, stacks);
     }
 
     /** One verdict stands for all objects of the namespace. */
@@ -281,8 +259,8 @@ public final class Change {
     /** Returns the plan with commands that name this kubectl context. */
     public Change inContext(String context) {
         String notes = KubectlText.inContext(context, hint);
-        return new Change(
-                verdicts, applied, manifests, leftAlone, notes, applier, skippedFiles, redactor, context, stacks);
+        ShellLine named = new ShellLine(context, shell.redaction());
+        return new Change(verdicts, applied, manifests, leftAlone, notes, applier, skippedFiles, named, stacks);
     }
 
     /** The rules that are not specific to a system. */

@@ -85,7 +85,7 @@ final class Invalid {
                         taken ? Effect.IGNORED : Effect.REJECTED,
                         RULE,
                         new Spot(pair, path, pair.spot().before(), place(finding, pair)),
-                        pair.document().redactor().message(finding.what(), finding.position())
+                        Report.redacted(finding, pair.document().redactor()).what()
                                 + (taken
                                         ? "; before Kubernetes " + VALIDATES + ", the API server accepts the"
                                                 + " StatefulSet but rejects its pods"

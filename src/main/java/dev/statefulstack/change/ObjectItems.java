@@ -10,13 +10,13 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.model.stack.DesiredState;
 import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.internal.model.stack.Task;
-import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -38,7 +38,7 @@ final class ObjectItems {
 
     /** @param isDerived for the items of generated objects. No call explains a change of the others */
     static List<SummaryItem> of(
-            List<Pair> pairs, StackVersion now, Predicate<SummaryItem> isDerived, Redactor redactor) {
+            List<Pair> pairs, StackVersion now, Predicate<SummaryItem> isDerived, Function<Pair, List<SummaryItem>> fieldsOf) {
         ObjectItems objects = new ObjectItems(now, isDerived);
         Map<SummaryItem, List<Document>> fields = new LinkedHashMap<>();
         // A new policy may be the successor of one with another name.
@@ -49,9 +49,7 @@ final class ObjectItems {
         for (Pair pair : pairs) {
             objects.addObject(pair);
             if (pair.isKept()) {
-                FieldItems.of(pair, redactor).stream()
-                        .distinct()
-                        .forEach(item -> Groups.add(fields, item, pair.document()));
+                fieldsOf.apply(pair).stream().distinct().forEach(item -> Groups.add(fields, item, pair.document()));
             }
             if (pair.kind().equals("NetworkPolicy") && pair.after() != null) {
                 objects.addTraffic(pair, pair.before() == null ? removedPolicies : List.of(pair.before()));

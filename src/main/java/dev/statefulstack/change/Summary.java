@@ -190,7 +190,7 @@ record Summary(List<StackLine> stacks, List<String> newImages) {
             all.add(SummaryItem.of(Kind.LIBRARY, "statefulstack upgrade"));
         }
         FileItems.of(old, now, redactor).forEach(item -> all.add(item.derivedIf(isDerived.test(item))));
-        all.addAll(ObjectItems.of(pairs, now, isDerived, redactor));
+        all.addAll(ObjectItems.of(pairs, now, isDerived, pair -> FieldItems.of(pair, redactor)));
         all.removeIf(item -> shape.stream().anyMatch(fact -> ShapeItems.covers(fact, item)));
         all.addAll(shape);
         List<SummaryItem> items = new ArrayList<>(all);

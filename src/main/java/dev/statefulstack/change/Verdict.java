@@ -6,7 +6,6 @@ import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.action.ShellLine;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.Optional;
 
 /**
@@ -53,13 +52,13 @@ public record Verdict(Effect effect, Rule rule, Spot spot, String what, Remedy r
     }
 
     /** The same without the secrets of the manifests. */
-    Verdict redacted(Redactor redactor, ShellLine shell) {
-        Spot shown = new Spot(spot.object(), redactor.message(spot.path()), spot.before(), spot.after());
+    Verdict redacted(ShellLine shell) {
+        Spot shown = new Spot(spot.object(), shell.redaction().apply(spot.path()), spot.before(), spot.after());
         return new Verdict(
                 effect,
                 rule,
                 shown,
-                KubectlText.inContext(shell.context(), redactor.message(what)),
+                KubectlText.inContext(shell.context(), shell.redaction().apply(what)),
                 remedy.redact(shell),
                 pods);
     }

@@ -1,6 +1,7 @@
 package dev.statefulstack.check;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -33,8 +34,20 @@ public final class Report {
         return new Report(false);
     }
 
-    public boolean isRedacted() {
-        return isRedacted;
+    /** Returns a finding without the secrets of the manifests that it is about. */
+    public static Finding redacted(Finding finding, Redactor manifests) {
+        return new Finding(
+                finding.rule(),
+                manifests.message(finding.path()),
+                finding.position(),
+                manifests.message(finding.what(), finding.position()),
+                manifests.message(finding.fix()),
+                finding.origin());
+    }
+
+    /** Adds a finding that may quote the secrets of a manifest. */
+    public void add(Finding finding, Redactor manifest) {
+        add(isRedacted ? redacted(finding, manifest) : finding);
     }
 
     /** Adds a finding unless it is a duplicate: the groups of one stack share most of their settings. */

@@ -3,10 +3,8 @@ package dev.statefulstack.lint;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.stored.BaselineLine;
 import dev.statefulstack.internal.text.files.FileNames;
-import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.tree.Position;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -111,8 +109,7 @@ final class Baseline {
         return failures;
     }
 
-    Outcome apply(List<Finding> findings, List<Document> documents, List<String> files, Redactor redactor) {
-        ValueKeys keys = new ValueKeys(findings, documents, redactor);
+    Outcome apply(List<Finding> findings, ValueKeys keys, List<String> files) {
         Map<Finding, Mistake> mistakes = new LinkedHashMap<>();
         for (Finding finding : findings) {
             if (Lint.canBeInBaseline(finding.id())) {

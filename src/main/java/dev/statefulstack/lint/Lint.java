@@ -215,13 +215,7 @@ public final class Lint {
         }
         findings.addAll(KustomizeRules.findings(rendering));
         Redactor redactor = redactor(all, rendering, findings);
-        findings.replaceAll(finding -> new Finding(
-                finding.rule(),
-                redactor.message(finding.path()),
-                finding.position(),
-                redactor.message(finding.what(), finding.position()),
-                redactor.message(finding.fix()),
-                finding.origin()));
+        findings.replaceAll(finding -> Report.redacted(finding, redactor));
         findings.sort(ORDER);
         Baseline known = baseline == null ? Baseline.none() : Baseline.read(baseline);
         List<String> failures = new ArrayList<>(sources.failures());

@@ -54,7 +54,7 @@ public final class LintResult {
         for (Source source : sources) {
             files.add(source.name());
         }
-        Baseline.Outcome outcome = baseline.apply(all, clusters.documents(), files, redactor);
+        Baseline.Outcome outcome = baseline.apply(all, new ValueKeys(all, clusters.documents(), redactor), files);
         this.findings = List.copyOf(outcome.findings());
         this.known = outcome.known();
         this.baseline = outcome.text();

@@ -26,7 +26,6 @@ import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.model.stack.BackupPaths;
 import dev.statefulstack.internal.systems.system.SystemSpec;
-import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.tree.MapNode;
@@ -345,8 +344,7 @@ final class MajorUpgrade {
                 .strip();
         if (!found.isEmpty()) {
             throw console.failure(
-                    "on " + member + ", " + Redactor.text(found),
-                    "do that before the downtime begins, or apply the old manifests");
+                    "on " + member + ", " + found, "do that before the downtime begins, or apply the old manifests");
         }
     }
 

@@ -2,7 +2,6 @@ package dev.statefulstack.script;
 
 import dev.statefulstack.internal.text.files.FileNames;
 import dev.statefulstack.internal.text.redact.RedactedSource;
-import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.internal.text.yaml.SourceText;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -99,7 +98,7 @@ record Script(String file, String text) {
     /** The redacted source line, with a caret under the offset. */
     String excerpt(int offset) {
         int start = lineStart(offset);
-        RedactedSource source = new RedactedSource(text, Redactor.ofText(text));
+        RedactedSource source = new RedactedSource(text);
         int index = (int) text.substring(0, start).lines().count();
         String line = source.line(index).stripTrailing();
         String before = source.before(index, text.codePointCount(start, offset));

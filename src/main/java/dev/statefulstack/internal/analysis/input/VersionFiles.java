@@ -8,7 +8,6 @@ import dev.statefulstack.internal.model.manifest.Clusters;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.internal.text.yaml.ParsedFile;
 import dev.statefulstack.internal.text.yaml.Source;
 import dev.statefulstack.internal.text.yaml.SourceText;
@@ -183,8 +182,7 @@ public final class VersionFiles {
     private void skip(Rendering.Incomplete kustomization) {
         String file = relativePath(kustomization.root().name());
         NotBuilt reason = kustomization.reasons().getFirst();
-        String what = "not built: " + Redactor.text(reason.message()) + "; "
-                + reason.cause().fix();
+        String what = "not built: " + reason.message() + "; " + reason.cause().fix();
         StringBuilder inputs = new StringBuilder();
         kustomization.inputs().forEach(input -> inputs.append(text(input)));
         built.put(file, false);

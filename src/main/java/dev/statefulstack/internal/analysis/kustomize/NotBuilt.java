@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.analysis.kustomize;
 
 import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.tree.Position;
 
 /**
@@ -44,8 +45,9 @@ public record NotBuilt(Cause cause, Position position, String what) {
         }
     }
 
-    /** The cause and its details. */
+    /** The cause and its details, without secrets: the URL of a remote base may have a token. */
     public String message() {
-        return cause == Cause.FAILED ? cause.summary() + ": " + what : what + ": " + cause.summary();
+        String shown = Redactor.text(what);
+        return cause == Cause.FAILED ? cause.summary() + ": " + shown : shown + ": " + cause.summary();
     }
 }

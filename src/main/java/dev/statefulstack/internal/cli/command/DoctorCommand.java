@@ -149,7 +149,7 @@ final class DoctorCommand implements Callable<Integer> {
                             namespace == null ? "" : namespace,
                             LiveStacks.in(objects, Systems.administrations()))
                     : Operations.NONE;
-            commands.out.print(operations.report());
+            commands.out.print(doctor.printable(operations.report()));
             String deployments =
                     doctor.deploymentWarnings(stacks) + (file == null ? blockedClients(cluster, objects) : "");
             if (!doctor.hasStatefulSets()) {

@@ -6,7 +6,6 @@ import com.github.difflib.patch.AbstractDelta;
 import com.github.difflib.patch.Chunk;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.text.redact.RedactedSource;
-import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.List;
 
 /** A diff of two files, short enough for a build log. */
@@ -35,8 +34,8 @@ final class Difference {
             return "  more than " + MAX_EDITS + " lines differ: " + old.size() + " lines in the folder, " + now.size()
                     + " from the stacks\n";
         }
-        RedactedSource shownOld = new RedactedSource(before, Redactor.ofText(before));
-        RedactedSource shownNow = new RedactedSource(after, Redactor.ofText(after));
+        RedactedSource shownOld = new RedactedSource(before);
+        RedactedSource shownNow = new RedactedSource(after);
         for (AbstractDelta<String> delta : deltas) {
             difference.add("  line " + (delta.getSource().getPosition() + 1));
             difference.add("  - ", shownOld, delta.getSource());

@@ -30,7 +30,7 @@ public interface Console {
     /** Adds a line to the progress. */
     void say(String line);
 
-    /** Returns the exception that ends the procedure. */
+    /** Returns the exception that ends the procedure. The reason is redacted, so it may quote a server. */
     RuntimeException failure(String reason, String fix);
 
     /** Returns what this or an interrupted run has stored; empty for nothing. Anybody who can write ConfigMaps may have changed it. */

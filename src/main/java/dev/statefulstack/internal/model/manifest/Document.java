@@ -288,14 +288,9 @@ public final class Document {
         }
         boolean isCertain = kustomized == null || kustomized.leaves(rule);
         String shownFix = !rule.fixInJava().isEmpty() && isGenerated() ? rule.fixInJava() : fix;
-        boolean redacts = report().isRedacted();
-        report().add(new Finding(
-                isCertain ? rule : rule.as(Severity.INFO),
-                path.isEmpty() ? toString() : this + " " + (redacts ? redactor().message(path) : path),
-                position,
-                redacts ? redactor().message(what, position) : what,
-                redacts ? redactor().message(shownFix) : shownFix,
-                origin()));
+        String place = path.isEmpty() ? toString() : this + " " + path;
+        Rule reported = isCertain ? rule : rule.as(Severity.INFO);
+        report().add(new Finding(reported, place, position, what, shownFix, origin()), redactor());
     }
 
     private boolean isAllowed(Rule rule) {

@@ -19,7 +19,6 @@ import dev.statefulstack.internal.ops.rotate.RenewalRun;
 import dev.statefulstack.internal.ops.secrets.CertificatePlan;
 import dev.statefulstack.internal.ops.secrets.CertificateStatus;
 import dev.statefulstack.internal.ops.secrets.CertificateStatus.Renewer;
-import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import java.util.ArrayList;
@@ -204,8 +203,8 @@ final class Certificates {
             if (!awaited.isEmpty()) {
                 session.log.heading("Apply the sources of the certificates.");
                 session.lock.check();
-                Redactor redactor = Document.redactor(manifests);
-                session.runner(text -> Redactor.text(redactor.message(text))).apply(sources(awaited));
+                session.log.hideSecretsOf(manifests);
+                session.runner().apply(sources(awaited));
                 awaited.forEach(status -> await(session, status));
             }
         });

@@ -24,7 +24,6 @@ import dev.statefulstack.internal.ops.engine.Survey;
 import dev.statefulstack.internal.ops.engine.Target;
 import dev.statefulstack.internal.ops.live.OperationRecord.Section;
 import dev.statefulstack.internal.ops.live.StackName;
-import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -241,11 +240,10 @@ final class Planner {
     /** Throws if the API server rejects a manifest in one of the namespaces that were just created. */
     void checkNewNamespaces(List<String> namespaces) {
         StringBuilder rejected = new StringBuilder();
-        Redactor redactor = Document.redactor(target.documents());
         cluster.dryRun(target.manifests(), document -> namespaces.contains(document.namespace()))
                 .forEach((document, answer) -> {
                     if (!answer.isEmpty()) {
-                        rejected.append("\n  " + document + ": " + redactor.message(Redactor.text(answer)));
+                        rejected.append("\n  " + document + ": " + answer);
                     }
                 });
         if (rejected.length() > 0) {

@@ -26,7 +26,6 @@ import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.rollout.Evictions;
 import dev.statefulstack.internal.ops.rollout.HeldSets;
 import dev.statefulstack.internal.ops.rollout.Roller;
-import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -132,7 +131,7 @@ final class Rollouts {
                     apply.documents().stream().map(this::withHold).toList());
         }
         if (operation instanceof Write.RolloutRestart && target != null && canHold(target)) {
-            session.runner(Redactor::text)
+            session.runner()
                     .run(RolloutHold.hold(target), "holding the rollout of " + WorkloadStatus.resource(target));
             held.put(target.toString(), target);
         } else if (target != null && (operation instanceof Wait.RolledOut || operation instanceof Wait.JobComplete)) {

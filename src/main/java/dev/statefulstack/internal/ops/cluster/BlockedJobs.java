@@ -5,7 +5,6 @@ import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.model.stack.BackupPaths;
 import dev.statefulstack.internal.model.stack.Labels;
-import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +27,7 @@ final class BlockedJobs {
     /** The user may just have corrected the Secret. So only an attempt that began during this wait counts. */
     void checkStore(Document job, JobPod pod) {
         if (isRepeatedNow(job, pod) && pod.ofExit("exitCode").equals(BackupPaths.MISCONFIGURED)) {
-            throw StoppedException.failed(job + " cannot use the backup store: " + cause(pod)
+            throw StoppedException.failed(job + " cannot use the backup store: " + pod.cause()
                     + "\n  fix: correct that, and run the same command");
         }
     }
@@ -52,7 +51,7 @@ final class BlockedJobs {
                         .toList();
         for (JobPod member : refusals) {
             if (isRepeatedNow(member.pod(), member)) {
-                throw StoppedException.failed(member.pod() + " waits for a restore: " + cause(member)
+                throw StoppedException.failed(member.pod() + " waits for a restore: " + member.cause()
                         + "\n  fix: do that, and run the same command");
             }
         }
@@ -61,10 +60,6 @@ final class BlockedJobs {
     private boolean isRepeatedNow(Document owner, JobPod pod) {
         return pod.began().compareTo(settled.computeIfAbsent(owner.uid(), uid -> pod.lastStart())) > 0
                 && pod.restarts() >= STORE_RETRIES;
-    }
-
-    private static String cause(JobPod pod) {
-        return Redactor.text(pod.lastLine().replaceFirst("^error: ", ""));
     }
 
     /** A rollout may bring what is missing, such as an image with an extension. So only an attempt that began after it counts. */

@@ -27,11 +27,13 @@ final class DryRun {
 
     private final Cluster cluster;
     private final List<Document> manifests;
+    private final Redactor redactor;
     private final PrintStream err;
 
     DryRun(Cluster cluster, List<Document> manifests, PrintStream err) {
         this.cluster = cluster;
         this.manifests = manifests;
+        redactor = Document.redactor(manifests);
         this.err = err;
     }
 
@@ -62,7 +64,7 @@ final class DryRun {
                 // Other tools than kubectl apply leave that annotation out.
                 .filter(line -> line.startsWith(WARNING) && !line.contains("last-applied-configuration"))
                 .distinct()
-                .forEach(line -> err.println(Printable.line("the API server: " + Redactor.text(line))));
+                .forEach(line -> err.println(Printable.line("the API server: " + redacted(line))));
         List<String> taken = new ArrayList<>(all.out().lines().toList());
         boolean mayAsk = true;
         for (Document document : call.manifests()) {
@@ -76,10 +78,15 @@ final class DryRun {
             if (NOT_ALLOWED.matcher(answer).find()) {
                 mayAsk = false;
             } else if (answer.isEmpty() || !awaitsPrerequisite(document, answer)) {
-                answers.put(document, PREAMBLE.matcher(answer).replaceFirst(""));
+                answers.put(document, redacted(PREAMBLE.matcher(answer).replaceFirst("")));
             }
         }
         return mayAsk;
+    }
+
+    /** The API server quotes the values that it rejects. */
+    private String redacted(String answer) {
+        return redactor.message(Redactor.text(answer));
     }
 
     /** Whether applying the manifests can remove the error's cause. A prerequisite that the cluster already has changes nothing. */

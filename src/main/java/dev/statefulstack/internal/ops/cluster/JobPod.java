@@ -4,15 +4,19 @@ import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The attempts of a program in a Job's pod, or in a container that runs before a server. */
 record JobPod(Document pod, String container) {
+    private static final String PROGRESS = "progress: ";
+
     static JobPod ofBackup(Document pod) {
         return new JobPod(pod, BackupJobs.purpose(new Workload(pod)));
     }
@@ -60,6 +64,20 @@ record JobPod(Document pod, String container) {
                 .lines()
                 .reduce((first, last) -> last)
                 .orElse("exit code " + ofExit("exitCode"));
+    }
+
+    /** Returns why that attempt has failed, without secrets. */
+    String cause() {
+        return Redactor.text(lastLine().replaceFirst("^error: ", ""));
+    }
+
+    /** Returns the last progress that the running program has logged, without secrets. */
+    Optional<String> progress(Kube kube) {
+        return (isRunning() ? log(kube, "--tail=20") : "")
+                .lines()
+                .filter(line -> line.startsWith(PROGRESS))
+                .reduce((first, last) -> last)
+                .map(line -> Redactor.text(line.substring(PROGRESS.length())));
     }
 
     /** Returns the program's log; empty if it cannot be read. */

@@ -3,7 +3,6 @@ package dev.statefulstack.internal.ops.cluster;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.text.redact.Redactor;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,8 +13,6 @@ import java.util.Map;
 final class JobWatch {
     /** Each look takes two kubectl calls, which a short Job is not worth. */
     private static final Duration INTERVAL = Duration.ofSeconds(9);
-
-    private static final String PROGRESS = "progress: ";
 
     private record Look(Duration time, String note) {}
 
@@ -80,11 +77,6 @@ final class JobWatch {
             return stack + ": not as declared, trying again";
         }
         // Other lines may differ with each retry, and would keep the wait from timing out.
-        return (newest.isRunning() ? newest.log(kube, "--tail=20") : "")
-                .lines()
-                .filter(line -> line.startsWith(PROGRESS))
-                .reduce((first, last) -> last)
-                .map(line -> stack + ": " + Redactor.text(line.substring(PROGRESS.length())))
-                .orElse("");
+        return newest.progress(kube).map(line -> stack + ": " + line).orElse("");
     }
 }

@@ -2,11 +2,20 @@ package dev.statefulstack.internal.ops.cluster;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Printable;
+import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.text.redact.Redactor;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 
-/** Lines with the elapsed time. They are only appended, so a terminal and a CI log show the same. */
+/**
+ * Lines with the elapsed time. They are only appended, so a terminal and a CI log show the same.
+ *
+ * <p>No line shows a secret of the command's manifests. Only text from outside is also searched for what looks like a secret, because
+ * a line of ours such as {@code pod/auth-0: not ready} looks like one too.
+ */
 @Internal
 public final class ProgressLog {
     private static final Duration SILENCE = Duration.ofMinutes(1);
@@ -14,6 +23,7 @@ public final class ProgressLog {
     private final PrintStream out;
     private final Timer timer;
     private final Duration start;
+    private Function<String, String> known = Function.identity();
     private Duration last;
     private String status = "";
     private boolean isWaiting;
@@ -23,6 +33,21 @@ public final class ProgressLog {
         this.timer = timer;
         start = timer.now();
         last = start;
+    }
+
+    /** From now on, hides the secrets of these manifests. */
+    public synchronized void hideSecretsOf(List<Document> documents) {
+        known = known.andThen(Document.redactor(documents)::message);
+    }
+
+    /** Returns a message of ours without the secrets of the manifests. */
+    synchronized String withoutKnownSecrets(String message) {
+        return known.apply(message);
+    }
+
+    /** Returns what kubectl or a server has printed, without secrets. Pass all of it, before it is split or shortened. */
+    public String redacted(String output) {
+        return Redactor.text(withoutKnownSecrets(output));
     }
 
     public synchronized void heading(String text) {
@@ -58,7 +83,8 @@ public final class ProgressLog {
     private void print(String text) {
         last = timer.now();
         long seconds = last.minus(start).toSeconds();
-        out.println(String.format(Locale.ROOT, "%3d:%02d ", seconds / 60, seconds % 60) + Printable.line(text));
+        out.println(String.format(Locale.ROOT, "%3d:%02d ", seconds / 60, seconds % 60)
+                + Printable.line(withoutKnownSecrets(text)));
         out.flush();
     }
 }

@@ -68,6 +68,11 @@ public final class StoppedException extends RuntimeException {
         }
     }
 
+    /** Returns a copy whose message has no secret that the log knows. */
+    public StoppedException redactedBy(ProgressLog log) {
+        return new StoppedException(log.withoutKnownSecrets(String.valueOf(getMessage())), isPause, namespaces);
+    }
+
     public boolean isPause() {
         return isPause;
     }

@@ -71,7 +71,7 @@ public final class Waiter {
     /**
      * From now on, asks the meter whenever a wait's status stands still.
      *
-     * @param next returns what has advanced since its last call, which counts as progress; empty for nothing
+     * @param next returns what has advanced since its last call, which counts as progress; empty for nothing. It may quote a server
      */
     public void measure(Supplier<String> next) {
         meter = next;
@@ -104,7 +104,7 @@ public final class Waiter {
                 reading = "";
                 measured = timer.now();
             } else if (timer.hasPassed(period, measured)) {
-                String advance = meter.get();
+                String advance = log.redacted(meter.get());
                 isProgress = !advance.isEmpty();
                 reading = isProgress ? "; " + advance : reading;
                 measured = timer.now();

@@ -10,7 +10,6 @@ import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.OperationRecords;
 import dev.statefulstack.internal.ops.live.StackName;
-import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -54,12 +53,9 @@ public record Operations(List<OperationRecord> unfinished, String problem) {
                 .toList();
     }
 
-    /** Returns the lines for {@code doctor}. */
+    /** Returns the lines for {@code doctor}, which redacts them. */
     public String report() {
-        return Redactor.text(unfinished.stream().map(OperationRecord::report).collect(Collectors.joining()))
-                .lines()
-                .map(line -> line + "\n")
-                .collect(Collectors.joining());
+        return unfinished.stream().map(OperationRecord::report).collect(Collectors.joining());
     }
 
     void check(LiveStack stack, Findings findings) {

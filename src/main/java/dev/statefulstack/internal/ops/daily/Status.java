@@ -17,7 +17,7 @@ import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.Roles;
-import dev.statefulstack.internal.text.redact.Redactor;
+import dev.statefulstack.internal.text.redact.Excerpt;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -244,9 +244,7 @@ public final class Status {
         }
 
         private static List<String> masked(Set<String> lines) {
-            return lines.stream()
-                    .map(line -> Redactor.text(line).strip().replaceAll("\\s+", " "))
-                    .toList();
+            return lines.stream().map(Excerpt::of).toList();
         }
 
         private static void checkHold(LiveStack stack, Findings findings) {

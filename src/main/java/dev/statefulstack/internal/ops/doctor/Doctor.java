@@ -141,6 +141,11 @@ public final class Doctor {
         return Printable.text(redactor.message(DeploymentProblems.in(live, stacks)));
     }
 
+    /** Returns other text about the cluster, such as its operation records, without secrets. */
+    public String printable(String text) {
+        return Printable.text(redactor.message(Redactor.text(text)));
+    }
+
     /** A server that is only nearly full, or has another warning, is still healthy. */
     private static String warnings(List<Answer> answers) {
         Stream<String> nearlyFull =

@@ -1,6 +1,6 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.internal.text.redact.Redactor;
+import dev.statefulstack.internal.text.redact.Excerpt;
 
 /**
  * One problem of a StatefulSet or a pod.
@@ -45,8 +45,7 @@ record Problem(Kind kind, String pod, String what, String why, String next, Stri
 
     /** Redacts a message and shortens it to one line. */
     static String line(String text) {
-        String line = Redactor.text(text).strip().replaceAll("\\s+", " ");
-        return line.length() > MAX_LENGTH ? line.substring(0, MAX_LENGTH) + "..." : line;
+        return Excerpt.of(text, MAX_LENGTH);
     }
 
     boolean canFollowFrom(Problem other) {

@@ -48,7 +48,6 @@ public final class ActionRunner {
     private final Timer timer;
     private final ProgressLog log;
     private final Duration timeout;
-    private final UnaryOperator<String> redaction;
     private final Outcomes outcomes;
     private final ExecRunner execs;
     private List<Document> watched = List.of();
@@ -63,9 +62,8 @@ public final class ActionRunner {
         timer = cluster.timer();
         this.log = log;
         this.timeout = timeout;
-        this.redaction = redaction;
         outcomes = new Outcomes(redaction);
-        execs = new ExecRunner(kube, waiter, timeout, redaction);
+        execs = new ExecRunner(kube, waiter, timeout, outcomes);
     }
 
     /** From now on, each wait also shows the pods of these workloads, and counts them and the bytes that they copy as progress. */
@@ -151,7 +149,7 @@ public final class ActionRunner {
             throw StoppedException.failed("kubectl apply failed:"
                     + outcomes.quoted(result.err().isBlank() ? result.problem() : result.err()));
         }
-        redaction.apply(result.err()).lines().forEach(log::line);
+        outcomes.redaction().apply(result.err()).lines().forEach(log::line);
     }
 
     /** Reads the cluster, and returns those of the manifests that it does not have. */

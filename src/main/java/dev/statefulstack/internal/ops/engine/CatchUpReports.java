@@ -4,7 +4,6 @@ import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.stack.CatchUp;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.live.LiveStack;
-import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.tree.Node;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -57,6 +56,6 @@ final class CatchUpReports {
             return Optional.empty();
         }
         least.put(member.uid(), left);
-        return Optional.of(member.name() + " " + Redactor.text(report.group()));
+        return Optional.of(member.name() + " " + report.group());
     }
 }

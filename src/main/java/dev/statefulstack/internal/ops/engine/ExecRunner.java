@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /** Runs the actions that execute a program in a pod. */
 final class ExecRunner {
@@ -24,12 +23,11 @@ final class ExecRunner {
     private final Duration timeout;
     private final Outcomes outcomes;
 
-    /** @param redaction hides secrets in what kubectl and the servers print */
-    ExecRunner(Kube kube, Waiter waiter, Duration timeout, UnaryOperator<String> redaction) {
+    ExecRunner(Kube kube, Waiter waiter, Duration timeout, Outcomes outcomes) {
         this.kube = kube;
         this.waiter = waiter;
         this.timeout = timeout;
-        outcomes = new Outcomes(redaction);
+        this.outcomes = outcomes;
     }
 
     /**
@@ -115,7 +113,8 @@ final class ExecRunner {
 
     void runWithSecret(Action action, Operation.ExecWithSecret exec) {
         String value = value(action, exec.value());
-        new ExecRunner(kube, waiter, timeout, text -> outcomes.redaction().apply(text.replace(value, "***")))
+        Outcomes withoutValue = new Outcomes(text -> outcomes.redaction().apply(text.replace(value, "***")));
+        new ExecRunner(kube, waiter, timeout, withoutValue)
                 .run(action, exec.exec().withInput(exec.format().replace("%s", value)));
     }
 

@@ -10,7 +10,6 @@ import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
-import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.internal.text.values.Quantities;
@@ -21,6 +20,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +70,7 @@ public record MemberVolumes(Session session, Workload set, String pod) {
         }
         return "\n  fix: the new PVC of " + pod
                 + " is Pending. Add a PV for it. If the old disk is the only one, erase it for reuse; the other members are healthy, and have its data: "
-                + new ShellLine(session.cluster.context(), Redactor::text)
+                + new ShellLine(session.cluster.context(), UnaryOperator.identity())
                         .kubectl(
                                 "",
                                 Lists.concat(

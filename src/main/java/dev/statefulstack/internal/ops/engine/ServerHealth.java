@@ -11,7 +11,7 @@ import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.Mismatch;
 import dev.statefulstack.internal.ops.cluster.ParallelCalls;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
-import dev.statefulstack.internal.text.redact.Redactor;
+import dev.statefulstack.internal.text.redact.Excerpt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +90,7 @@ public final class ServerHealth {
                 isForbidden |= result.isForbidden();
                 suspects.add(query.pod());
                 unanswered.add("pod/" + query.pod() + " does not answer its health check: "
-                        + shortened(answer.isBlank() ? result.problem() : answer));
+                        + Excerpt.of(answer.isBlank() ? result.problem() : answer, MAX_LENGTH));
                 continue;
             }
             unchecked += isAnswered ? 0 : 1;
@@ -190,11 +190,6 @@ public final class ServerHealth {
     private static String text(Query query, Fact fact) {
         String pod = pod(query, fact);
         return (pod.equals(Fact.CLUSTER) ? WorkloadStatus.resource(query.set().document()) : "pod/" + pod) + ": "
-                + shortened(fact.what());
-    }
-
-    private static String shortened(String text) {
-        String line = Redactor.text(text).strip().replaceAll("\\s+", " ");
-        return line.length() > MAX_LENGTH ? line.substring(0, MAX_LENGTH) + "..." : line;
+                + Excerpt.of(fact.what(), MAX_LENGTH);
     }
 }

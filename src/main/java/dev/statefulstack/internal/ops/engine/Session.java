@@ -11,12 +11,10 @@ import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.live.StackName;
 import dev.statefulstack.internal.ops.record.Lock;
 import dev.statefulstack.internal.ops.record.RecordStore;
-import dev.statefulstack.internal.text.redact.Redactor;
 import java.io.PrintStream;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.UnaryOperator;
 
 /** What a command needs while it changes a cluster: the lock, the progress log, waits, the health gate, and a diagnosis if it fails. */
 @Internal
@@ -75,7 +73,7 @@ public final class Session {
                 e.namespaces().forEach(this::diagnose);
                 reminder.run();
             }
-            throw e;
+            throw e.redactedBy(log);
         } finally {
             stopRenewals.run();
             removeHook(onInterrupt);
@@ -105,16 +103,15 @@ public final class Session {
         reminder = print;
     }
 
-    /** Returns a runner. The redaction hides secrets in what kubectl and the servers print. */
-    public ActionRunner runner(UnaryOperator<String> redaction) {
-        return new ActionRunner(cluster, waiter, log, options.timeout(), redaction);
+    public ActionRunner runner() {
+        return new ActionRunner(cluster, waiter, log, options.timeout(), log::redacted);
     }
 
     /** Prints and runs an action that is in no plan. */
     public void run(Action action) {
         hadWork();
         lock.check();
-        runner(Redactor::text).run(action, RunningStack.line(cluster.context(), action));
+        runner().run(action, RunningStack.line(cluster.context(), action));
     }
 
     private void diagnose(String namespace) {

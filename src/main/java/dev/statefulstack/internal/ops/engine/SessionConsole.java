@@ -13,7 +13,6 @@ import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.StackName;
 import dev.statefulstack.internal.ops.record.Notes;
-import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -70,7 +69,7 @@ public record SessionConsole(Session session, Notes notes) implements Console {
         }
         if (!result.isSuccess() || !Outcomes.matches(complete, result.out())) {
             throw new UnusableInputException("a command in " + program.pod() + " gave no complete answer:"
-                    + new Outcomes(Redactor::text).quoted(result.problem() + "\n" + result.out())
+                    + new Outcomes(session.log::redacted).quoted(result.problem() + "\n" + result.out())
                     + (result.isUnfinished() ? "\n  fix: if it needs more time, add a flag such as --timeout 6h" : ""));
         }
         return result.out();
@@ -117,7 +116,7 @@ public record SessionConsole(Session session, Notes notes) implements Console {
 
     @Override
     public RuntimeException failure(String reason, String fix) {
-        return StoppedException.failed(reason + "\n  fix: " + fix);
+        return StoppedException.failed(session.log.redacted(reason) + "\n  fix: " + fix);
     }
 
     @Override

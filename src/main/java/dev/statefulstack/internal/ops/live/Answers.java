@@ -5,7 +5,7 @@ import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.model.manifest.Groups;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.ParallelCalls;
-import dev.statefulstack.internal.text.redact.Redactor;
+import dev.statefulstack.internal.text.redact.Excerpt;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -56,11 +56,8 @@ public final class Answers {
         public String failure() {
             // A client may log its retries as JSON before it prints the error.
             String error = text().replaceAll("(?m)^(\\{\"level\".*|command terminated with exit code \\d+)$", "");
-            String line = Redactor.text(error.isBlank() ? result.problem() : error)
-                    .strip()
-                    .replaceAll("\\s+", " ");
             return query.member().name() + " does not answer: "
-                    + (line.length() > MAX_LENGTH ? line.substring(0, MAX_LENGTH) + "..." : line);
+                    + Excerpt.of(error.isBlank() ? result.problem() : error, MAX_LENGTH);
         }
     }
 

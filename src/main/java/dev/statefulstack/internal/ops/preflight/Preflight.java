@@ -14,7 +14,6 @@ import dev.statefulstack.internal.ops.cluster.ReconcileRun;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.ops.live.LiveStack;
-import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -150,7 +149,7 @@ public final class Preflight {
 
     /** Reports an obstacle. During a downtime it only warns, because a refusal would also hold back the step that ends it. */
     void refuse(String what, String fix) {
-        String text = Redactor.text(what) + "\n  fix: " + fix;
+        String text = session.log.redacted(what) + "\n  fix: " + fix;
         if (!stacks().isEmpty() && stacks().stream().allMatch(this::isDown)) {
             warn(text);
         } else {
@@ -182,7 +181,7 @@ public final class Preflight {
     }
 
     void warn(String text) {
-        ("warning: " + Redactor.text(text)).lines().forEach(session.log::heading);
+        ("warning: " + session.log.redacted(text)).lines().forEach(session.log::heading);
     }
 
     /** Lists objects, once for all checks. If the user may not, it warns, and returns nothing. */

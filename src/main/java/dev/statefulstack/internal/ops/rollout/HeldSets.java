@@ -10,7 +10,6 @@ import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStack.Member;
-import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -87,7 +86,7 @@ public final class HeldSets implements Roller.OldPods {
                         "set-last-applied",
                         "-f",
                         "-"));
-        session.runner(Redactor::text)
+        session.runner()
                 .run(RolloutHold.release(live), "returning " + WorkloadStatus.resource(live) + " to RollingUpdate");
     }
 }

@@ -5,7 +5,6 @@ import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.engine.Session;
-import dev.statefulstack.internal.text.redact.Redactor;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -27,7 +26,7 @@ interface Delivery {
             Function<Workload, Set<String>> oldPods) {
         void run(Action action) {
             session.lock.check();
-            session.runner(Redactor::text).run(action, Actions.printed(List.of(action)));
+            session.runner().run(action, Actions.printed(List.of(action)));
         }
     }
 

@@ -25,7 +25,7 @@ public final class RedactedSource {
 
     /** A file by itself. */
     public RedactedSource(String text) {
-        this(text, Redactor.of(List.of()));
+        this(text, Redactor.ofText(text));
     }
 
     /** @param redactor of the manifests that were read from it: a YAML alias puts a secret far from its name */

@@ -58,6 +58,8 @@ final class TreeScanner {
                             && text(labels.get("app.kubernetes.io/managed-by")).equals("statefulstack"))
                     || (metadata.get("annotations") instanceof MapNode annotations
                             && annotations.get("statefulstack.dev/description") != null);
+            // This is etcd's cluster token, and a common name for a context or an Argo CD application.
+            known.addIdentifier(text(metadata.get("namespace")) + "-" + text(metadata.get("name")));
         }
         for (MapNode.Entry entry : map.entries()) {
             String key = entry.key().text();

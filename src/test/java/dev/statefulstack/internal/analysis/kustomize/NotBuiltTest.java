@@ -2,6 +2,10 @@ package dev.statefulstack.internal.analysis.kustomize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.Changes;
+import dev.statefulstack.change.Change;
+import dev.statefulstack.lint.Lint;
+import dev.statefulstack.lint.LintResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -191,6 +195,20 @@ class NotBuiltTest extends RepositoryBase {
         write("repository/eu/kustomization.yaml", "namespace: eu\nresources: [../base]\n");
         assertThat(run(0, "lint @/repository/eu")).containsOnlyOnce("was not built, because " + reason);
         assertThat(folder.resolve("bin/kustomize.calls")).doesNotExist();
+    }
+
+    @Test
+    void theTokenOfARemoteBaseIsRedacted() throws IOException {
+        for (String version : List.of("old", "new")) {
+            write(version + "/db.yaml", DB);
+            write(version + "/a/kustomization.yaml", "resources: ['https://q739155@example.com/" + version + "']\n");
+        }
+        LintResult result = Lint.of(folder.resolve("new").toString()).run();
+        Change change = Changes.between(folder.resolve("old"), folder.resolve("new"));
+
+        assertThat(List.of(result.infos(false), result.as("json", false), change.text(), change.json()))
+                .allSatisfy(report ->
+                        assertThat(report).contains("https://***@example.com").doesNotContain("739155"));
     }
 
     @Test

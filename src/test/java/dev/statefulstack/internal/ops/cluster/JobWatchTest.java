@@ -77,6 +77,17 @@ class JobWatchTest {
     }
 
     @Test
+    void itsProgressAndItsErrorAreRedacted() {
+        String url = "s3:https://key:q739155@store";
+        assertThatThrownBy(() -> await(
+                        minute -> failed(minute, BackupPaths.MISCONFIGURED).replace("bucket", url), minute -> ""))
+                .hasMessageContaining("there is no s3:https://key:***@store");
+        await(minute -> RUNNING, minute -> "progress: " + minute + " MiB copied to " + url + "\n");
+
+        assertThat(output.toString(StandardCharsets.UTF_8)).contains("59 MiB copied to s3:https://key:***@store");
+    }
+
+    @Test
     void oneThatStallsTimesOut() {
         assertThatThrownBy(
                         () -> await(minute -> RUNNING, minute -> "progress: " + Math.min(minute, 20) + " MiB copied\n"))
