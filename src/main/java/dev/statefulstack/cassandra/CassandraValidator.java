@@ -3,6 +3,7 @@ package dev.statefulstack.cassandra;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.analysis.rules.AmountRules;
 import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Quantities;
@@ -35,12 +36,6 @@ final class CassandraValidator extends ChecksBase {
             "cassandra-version-untested",
             "versions after 5.0 replace the snitch by other settings, for which the image has no variables yet",
             "apache/cassandra trunk; " + ENTRYPOINT);
-    /** Also reported for datacenter names. */
-    static final Rule UNSAFE = Rule.fatal(
-            "cassandra-sed-unsafe-value",
-            "the image writes the value into its configuration with sed and does not escape it: the value is"
-                    + " truncated, or the container exits",
-            ENTRYPOINT);
 
     static final Rule COMPUTED = Rule.fatal(
             "cassandra-config-computed",
@@ -153,8 +148,8 @@ final class CassandraValidator extends ChecksBase {
 
     private void clusterName() {
         Setting<String> setting = settings.options().setting(CassandraOptions.CLUSTER_NAME);
-        if (setting != null && setting.value() != null && !SedSafety.isText(setting.value())) {
-            add(UNSAFE, setting, "the cluster name is '" + setting.value() + "'", SedSafety.GRAMMAR);
+        if (setting != null && setting.value() != null) {
+            add(setting, SedSafety.checkClusterName(setting.get()));
         }
     }
 
@@ -330,23 +325,17 @@ final class CassandraValidator extends ChecksBase {
 
     private void heap(@Nullable Setting<?> setting, String text, @Nullable String memoryText, @Nullable Long memory) {
         Long bytes = Quantities.parseBytes(text);
-        if (bytes == null || bytes < Memory.MIB) {
-            add(
-                    AmountRules.ILLEGAL,
-                    setting,
-                    "'" + text + "' is not a size of at least 1Mi",
-                    AmountRules.sizeFix(text, "4Gi"));
+        Violation invalid = AmountRules.checkMebibytes(text, "4Gi");
+        if (bytes == null || invalid != null) {
+            add(setting, invalid);
             return;
         }
         if (memory != null) {
             Memory shares = Memory.of(memory, bytes);
-            if (Memory.isTooMuch((shares.heap() + shares.direct()) * Memory.MIB, memory)) {
-                add(
-                        NodeCheck.HEAP_OVER_LIMIT,
-                        setting,
-                        "a heap of " + text + " and " + shares.direct()
-                                + "Mi of direct memory are more than four fifths of " + memoryText,
-                        "use .heap(\"" + Memory.maxHeap(memory) + "Mi\") or less, or raise .memory(size)");
+            long both = (shares.heap() + shares.direct()) * Memory.MIB;
+            Violation over = NodeCheck.checkHeap(both, text, shares.direct() + "Mi", memory, String.valueOf(memoryText));
+            if (over != null) {
+                add(setting, over);
                 return;
             }
         }

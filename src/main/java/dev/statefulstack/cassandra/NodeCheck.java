@@ -1,6 +1,7 @@
 package dev.statefulstack.cassandra;
 
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
@@ -15,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks each Cassandra node's addresses, rack, memory and directories in manifests. */
 final class NodeCheck implements ManifestCheck {
-    /** Also reported for options, by {@link CassandraValidator}. */
     static final Rule HEAP_OVER_LIMIT = Rule.fatal(
                     "cassandra-heap-over-limit",
                     "threads, off-heap memory and the page cache need the rest; without it, the container is"
@@ -39,11 +39,6 @@ final class NodeCheck implements ManifestCheck {
             "this snitch finds the datacenter and rack itself, such as from the cloud's region and zone",
             "Apache Cassandra documentation: snitch");
 
-    private static final Rule UNSAFE = Rule.error(
-            "cassandra-sed-unsafe-value",
-            "the image writes the value into its configuration with sed and does not escape it: the value is"
-                    + " truncated, or the container exits",
-            CassandraValidator.ENTRYPOINT);
     private static final Rule LOCALHOST = Rule.error(
                     "cassandra-listen-localhost",
                     "an empty address leaves localhost in the configuration, and other nodes cannot connect to a"
@@ -83,6 +78,11 @@ final class NodeCheck implements ManifestCheck {
             "(Ec2|Ec2MultiRegion|GoogleCloud|Azure|AlibabaCloud|Cloudstack|PropertyFile|RackInferring)Snitch";
 
     @Override
+    public List<Rule> rules() {
+        return Rule.in(NodeCheck.class, SedSafety.class);
+    }
+
+    @Override
     public void check(Inventory all) {
         List<Document> documents = all.documents();
         for (Node node : Node.in(documents)) {
@@ -99,8 +99,8 @@ final class NodeCheck implements ManifestCheck {
         for (String variable : WRITTEN_BY_SED) {
             String value = node.env(variable);
             // References are replaced before sed sees the text.
-            if (!value.isEmpty() && EnvReferences.in(value).isEmpty() && !SedSafety.isText(value)) {
-                node.reportEnv(UNSAFE, variable, variable + " is '" + value + "'", SedSafety.fix(value));
+            if (!value.isEmpty() && EnvReferences.in(value).isEmpty()) {
+                node.reportEnv(variable, SedSafety.checkVariable(variable, value));
             }
         }
     }
@@ -165,15 +165,31 @@ final class NodeCheck implements ManifestCheck {
         Long direct = jvmSize(directText);
         String limitText = Nodes.text(node.container(), "resources", "limits", "memory");
         Long limit = Quantities.parseBytes(limitText);
-        if (limit != null && Memory.isTooMuch(heap + (direct == null ? 0 : direct), limit)) {
-            node.reportSet(
-                    HEAP_OVER_LIMIT,
-                    "container " + CassandraModeler.CONTAINER + " resources",
-                    "the heap is " + heapText + (directText.isEmpty() ? "" : ", direct memory " + directText)
-                            + ", and the memory limit " + limitText,
-                    "set the memory limit so that " + CassandraConfig.MAX_HEAP + " is half of it and "
-                            + CassandraConfig.MAX_DIRECT + " a quarter");
+        if (limit != null) {
+            node.document()
+                    .report(
+                            "container " + CassandraModeler.CONTAINER + " resources",
+                            checkHeap(heap + (direct == null ? 0 : direct), heapText, directText, limit, limitText));
         }
+    }
+
+    /**
+     * Checks heap and direct memory against the memory limit. The strings are what the message shows.
+     *
+     * @param bytes of heap and direct memory together
+     * @param direct empty if it is not set
+     */
+    static @Nullable Violation checkHeap(long bytes, String heap, String direct, long limit, String limitText) {
+        if (!Memory.isTooMuch(bytes, limit)) {
+            return null;
+        }
+        return new Violation(
+                HEAP_OVER_LIMIT,
+                "a heap of " + heap + (direct.isEmpty() ? " is" : " and " + direct + " of direct memory are")
+                        + " more than four fifths of " + limitText,
+                "set the memory limit so that " + CassandraConfig.MAX_HEAP + " is half of it and "
+                        + CassandraConfig.MAX_DIRECT + " a quarter",
+                "use .heap(\"" + Memory.maxHeap(limit) + "Mi\") or less, or raise .memory(size)");
     }
 
     /** Parses a {@code -Xmx} size into bytes; null if it is malformed. */

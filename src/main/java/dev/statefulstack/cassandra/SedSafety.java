@@ -1,15 +1,40 @@
 package dev.statefulstack.cassandra;
 
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.text.values.Names;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which values are safe for the image's entrypoint, which inserts them into YAML with {@code sed} and no escaping. Source:
  * docker-library/cassandra docker-entrypoint.sh, tested.
  */
 final class SedSafety {
-    static final String GRAMMAR = "use letters, digits, spaces and any of _ . , : - , beginning with a letter or digit";
+    private static final Rule UNSAFE = Rule.error(
+            "cassandra-sed-unsafe-value",
+            "the image writes the value into its configuration with sed and does not escape it: the value is"
+                    + " truncated, or the container exits",
+            CassandraValidator.ENTRYPOINT);
+
+    private static final String GRAMMAR =
+            "use letters, digits, spaces and any of _ . , : - , beginning with a letter or digit";
 
     private SedSafety() {}
+
+    /** Checks a variable of a manifest. YAML reads a trailing colon as the start of a mapping. */
+    static @Nullable Violation checkVariable(String name, String value) {
+        String fix = value.endsWith(":") ? "write IPv6 addresses in full, such as 0:0:0:0:0:0:0:0" : GRAMMAR;
+        return isText(value) ? null : new Violation(UNSAFE, name + " is '" + value + "'", fix);
+    }
+
+    static @Nullable Violation checkClusterName(String name) {
+        return isText(name) ? null : new Violation(UNSAFE.asFatal(), "the cluster name is '" + name + "'", GRAMMAR);
+    }
+
+    static @Nullable Violation checkDataCenter(String name) {
+        String fix = "use letters, digits and any of _ . - , beginning with a letter or digit";
+        return isWord(name) ? null : new Violation(UNSAFE.asFatal(), "the datacenter is '" + name + "'", fix);
+    }
 
     /** Whether the value has no characters that are special to {@code sed} or YAML. */
     static boolean isText(String text) {
@@ -17,11 +42,6 @@ final class SedSafety {
             return false;
         }
         return Names.containsOnly(text, " _.,:-") && !text.endsWith(" ") && !text.endsWith(":");
-    }
-
-    /** The fix for an unsafe value. YAML reads a trailing colon as the start of a mapping. */
-    static String fix(String text) {
-        return text.endsWith(":") ? "write IPv6 addresses in full, such as 0:0:0:0:0:0:0:0" : GRAMMAR;
     }
 
     /** Like {@link #isText}, but without spaces and separators: for names in lists and replication settings. */

@@ -142,12 +142,8 @@ final class TopologyValidator extends ChecksBase {
     private void names(Layout.Center center, @Nullable Setting<?> about) {
         if (center.declared()) {
             objectName("datacenter", center.name(), about);
-        } else if (!SedSafety.isWord(center.name())) {
-            add(
-                    CassandraValidator.UNSAFE,
-                    about,
-                    "the datacenter is '" + center.name() + "'",
-                    "use letters, digits and any of _ . - , beginning with a letter or digit");
+        } else {
+            add(about, SedSafety.checkDataCenter(center.name()));
         }
         Set<String> seen = new HashSet<>();
         for (Layout.RackPods part : center.parts()) {
@@ -169,12 +165,9 @@ final class TopologyValidator extends ChecksBase {
                         "'" + zone + "' is not a valid zone",
                         "use a value of your Kubernetes nodes' label topology.kubernetes.io/zone");
             }
-            if (center.declared() && set.length() > Names.STATEFUL_SET) {
-                add(
-                        NameRules.SET_TOO_LONG,
-                        about,
-                        "'" + set + "' has " + set.length() + " characters",
-                        "use at most " + Names.STATEFUL_SET + " for name, datacenter and rack together");
+            if (center.declared()) {
+                String fix = "use at most " + Names.STATEFUL_SET + " for name, datacenter and rack together";
+                add(about, NameRules.checkSetName(set, fix));
             }
         }
     }

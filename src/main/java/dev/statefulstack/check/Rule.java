@@ -52,6 +52,11 @@ public record Rule(
         return other == severity ? this : new Rule(id, other, why, source, canBeSilenced, fixInJava, replaced);
     }
 
+    /** Returns a copy that is {@link #fatal}. */
+    public Rule asFatal() {
+        return new Rule(id, Severity.ERROR, why, source, false, fixInJava, replaced);
+    }
+
     /** Returns a copy that supersedes the general rules with these ids. */
     public Rule replacing(String... ids) {
         return new Rule(id, severity, why, source, canBeSilenced, fixInJava, List.of(ids));

@@ -1,8 +1,8 @@
 package dev.statefulstack.connect;
 
 import dev.statefulstack.check.Severity;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.analysis.rules.ServerSettings;
-import dev.statefulstack.internal.analysis.rules.ServerSettings.Remark;
 import dev.statefulstack.internal.analysis.rules.SettingRules;
 import dev.statefulstack.internal.text.values.Version;
 import java.util.regex.Matcher;
@@ -38,14 +38,14 @@ final class ConnectSettings {
     }
 
     @Nullable
-    Remark ofWorker(String key, String value) {
+    Violation ofWorker(String key, String value) {
         Matcher client = OF_WORKER.matcher(key);
         return client.matches() ? ofClient(client, value) : check(key, key, value, WORKER);
     }
 
     /** A plugin has settings of its own, so only those of Connect are checked. */
     @Nullable
-    Remark ofConnector(String kind, String key, String value) {
+    Violation ofConnector(String kind, String key, String value) {
         Matcher client = OF_CONNECTOR.matcher(key);
         if (client.matches()) {
             return ofClient(client, value);
@@ -62,7 +62,7 @@ final class ConnectSettings {
             return check(key.substring(SOURCE.length()), key, value, ADMIN, CONSUMER);
         }
         ServerSettings own = isMirror ? MIRROR : DEBEZIUM;
-        Remark remark = check(key, key, value, own, CONNECTOR);
+        Violation remark = check(key, key, value, own, CONNECTOR);
         if (remark != null && !has(own, key) && !has(CONNECTOR, key) && has(PRODUCER, key)) {
             return remark.meaning("producer.override." + key).as(Severity.WARNING);
         }
@@ -71,18 +71,17 @@ final class ConnectSettings {
 
     /** Checks a setting of the clients for a cluster outside the environment. */
     @Nullable
-    Remark ofSource(String name, String key, String value) {
-        Remark remark = check(key, key, value, ADMIN, CONSUMER);
+    Violation ofSource(String name, String key, String value) {
+        Violation remark = check(key, key, value, ADMIN, CONSUMER);
         return remark != null && !has(ADMIN, key) && (has(MIRROR, key) || has(CONNECTOR, key))
-                ? new Remark(
+                ? new Violation(
                         SettingRules.MISSPELT,
                         key + " is a setting of the mirror, and the map has those of a client",
-                        "move it to .connectorConfig(\"" + Mirror.KIND + "-" + name + "\", \"" + key + "\", value)",
-                        "")
+                        "move it to .connectorConfig(\"" + Mirror.KIND + "-" + name + "\", \"" + key + "\", value)")
                 : remark;
     }
 
-    private @Nullable Remark ofClient(Matcher key, String value) {
+    private @Nullable Violation ofClient(Matcher key, String value) {
         ServerSettings client = switch (key.group(1)) {
             case "producer" -> PRODUCER;
             case "consumer" -> CONSUMER;
@@ -92,12 +91,12 @@ final class ConnectSettings {
     }
 
     /** @param written the key with its prefix */
-    private @Nullable Remark check(String key, String written, String value, ServerSettings... lists) {
-        Remark best = null;
+    private @Nullable Violation check(String key, String written, String value, ServerSettings... lists) {
+        Violation best = null;
         for (ServerSettings list : lists) {
             // The list has the version of the default plugin.
             Version version = list == DEBEZIUM ? null : kafka;
-            Remark remark = list.remark(key, written, version);
+            Violation remark = list.remark(key, written, version);
             if (remark == null) {
                 return value.isBlank() ? null : list.value(key, written, value.strip(), version);
             }

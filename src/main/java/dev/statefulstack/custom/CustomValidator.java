@@ -2,6 +2,7 @@ package dev.statefulstack.custom;
 
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.analysis.rules.QuorumRules;
 import dev.statefulstack.internal.model.stack.Group;
 import dev.statefulstack.stack.Options;
@@ -77,21 +78,9 @@ final class CustomValidator {
     static void majority(Settings settings, Report report) {
         Setting<Integer> setting = settings.replicasSetting();
         Integer members = setting == null ? null : setting.value();
-        if (members == null) {
-            return;
-        }
-        if (members == 2) {
-            report.add(settings.finding(
-                    QuorumRules.TOO_SMALL,
-                    setting,
-                    "the quorum has 2 voting members",
-                    "use .replicas(3), or .replicas(1) for development"));
-        } else if (members > 0 && members % 2 == 0) {
-            report.add(settings.finding(
-                    QuorumRules.EVEN,
-                    setting,
-                    "the quorum has " + members + " voting members",
-                    "use .replicas(" + (members - 1) + ") or .replicas(" + (members + 1) + ")"));
+        Violation even = members == null ? null : QuorumRules.checkCount(members);
+        if (even != null) {
+            report.add(settings.finding(setting, even));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.statefulstack.elasticsearch;
 
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.plan.Env;
@@ -108,14 +109,10 @@ final class ConfigValidator extends ChecksBase {
                 && !"true".equals(value)) {
             refuseInSecureStack(setting, "disables its administrator or its logins");
         }
-        if (ElasticsearchConfig.isZen(key)) {
-            add(ElasticsearchRules.ZEN, setting, name + " belongs to version 7 and older", "remove the call");
-        } else if (ElasticsearchConfig.isIndexSetting(key)) {
-            add(
-                    ElasticsearchRules.INDEX_SETTING,
-                    setting,
-                    name + " is an index setting",
-                    "put it in an index template once the cluster is running");
+        Violation zen = ElasticsearchRules.checkNotZen(key, name);
+        Violation misplaced = zen == null ? ElasticsearchRules.checkNotOfIndex(key, name) : zen;
+        if (misplaced != null) {
+            add(setting, misplaced);
         } else if (instead == null) {
             add(setting, ElasticsearchConfig.known().remark(key, name, version));
             add(setting, ElasticsearchConfig.type(key, name, value, version));
@@ -123,23 +120,15 @@ final class ConfigValidator extends ChecksBase {
         }
         if (value != null) {
             String misreading = ElasticsearchConfig.misreading(value);
-            if (ElasticsearchConfig.locksMemory(key, value) && Topology.isSingleNode(settings)) {
+            Violation lock = ElasticsearchRules.checkNoMemoryLock(key, name, value);
+            Violation invalid = lock == null ? ElasticsearchRules.checkNotNull(name, value) : lock;
+            if (lock != null && Topology.isSingleNode(settings)) {
                 reportNoEffect(
                         setting,
                         "the container cannot lock memory; a single node only logs the failure",
                         "remove the call");
-            } else if (ElasticsearchConfig.locksMemory(key, value)) {
-                add(
-                        ElasticsearchRules.MEMORY_LOCK,
-                        setting,
-                        name + " is " + value,
-                        "remove the call; Kubernetes nodes have no swap, so the lock is not needed");
-            } else if (ElasticsearchConfig.isYamlNull(value)) {
-                add(
-                        ElasticsearchRules.EMPTY,
-                        setting,
-                        "the value of " + name + " is '" + value + "', which means null in YAML",
-                        "remove the call to keep the server's default, or write \"[]\" for an empty list");
+            } else if (invalid != null) {
+                add(setting, invalid);
             } else if (misreading != null) {
                 add(
                         CONFIG_VALUE,

@@ -1,6 +1,7 @@
 package dev.statefulstack.elasticsearch;
 
 import dev.statefulstack.check.Severity;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.analysis.diff.EmbeddedJson;
 import dev.statefulstack.internal.analysis.rules.ServerSettings;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -161,7 +162,7 @@ final class ElasticsearchConfig {
      *
      * @param value null if it comes from {@code valueFrom}
      */
-    static ServerSettings.@Nullable Remark type(
+    static @Nullable Violation type(
             String key, String written, @Nullable String value, @Nullable Version version) {
         if (value == null
                 || isYamlNull(value)

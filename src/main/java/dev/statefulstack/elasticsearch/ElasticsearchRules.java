@@ -1,6 +1,8 @@
 package dev.statefulstack.elasticsearch;
 
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Violation;
+import org.jspecify.annotations.Nullable;
 
 /** The rules that apply both to a stack's options and to manifests. */
 final class ElasticsearchRules {
@@ -46,4 +48,48 @@ final class ElasticsearchRules {
                     + " elastic/cloud-on-k8s issue 1821");
 
     private ElasticsearchRules() {}
+
+    /** Detects a setting of Zen discovery. Here and below, the name is what the user typed for the key. */
+    static @Nullable Violation checkNotZen(String key, String name) {
+        return ElasticsearchConfig.isZen(key)
+                ? new Violation(ZEN, name + " belongs to version 7 and older", "remove it", "remove the call")
+                : null;
+    }
+
+    static @Nullable Violation checkNotOfIndex(String key, String name) {
+        String fix = "put it in an index template once the cluster is running";
+        return ElasticsearchConfig.isIndexSetting(key)
+                ? new Violation(INDEX_SETTING, name + " is an index setting", "remove it, and " + fix, fix)
+                : null;
+    }
+
+    static @Nullable Violation checkNoMemoryLock(String key, String name, String value) {
+        String fixOfCall = "remove the call; Kubernetes nodes have no swap, so the lock is not needed";
+        return ElasticsearchConfig.locksMemory(key, value)
+                ? new Violation(MEMORY_LOCK, name + " is " + value, "remove it", fixOfCall)
+                : null;
+    }
+
+    static @Nullable Violation checkNotNull(String name, String value) {
+        if (!ElasticsearchConfig.isYamlNull(value)) {
+            return null;
+        }
+        return new Violation(
+                EMPTY,
+                "the value of " + name + " is '" + value + "', which means null in YAML",
+                "remove the variable to keep the server's default",
+                "remove the call to keep the server's default, or write \"[]\" for an empty list");
+    }
+
+    /** Checks a heap against the memory limit in bytes. The strings are what the message shows. */
+    static @Nullable Violation checkHeap(Heap heap, String heapText, long memory, String memoryText) {
+        if (!heap.isOver(memory)) {
+            return null;
+        }
+        return new Violation(
+                HEAP_OVER_HALF,
+                "the heap is " + heapText + " and the memory " + memoryText,
+                "use half of the memory, at most 31 GiB",
+                "use half of the memory, at most 31Gi, or raise .memory(size)");
+    }
 }

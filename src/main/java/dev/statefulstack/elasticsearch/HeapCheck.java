@@ -1,6 +1,7 @@
 package dev.statefulstack.elasticsearch;
 
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.JvmSizes;
@@ -63,17 +64,14 @@ final class HeapCheck implements ManifestCheck {
                     "set both to the same size");
         }
         Long limit = Quantities.parseBytes(memory);
-        if (most >= 0
-                && limit != null
-                && Heap.of(most).isOver(limit)
-                && !server.set().document().isReported(ElasticsearchRules.HEAP_OVER_HALF)) {
-            server.report(
-                    most >= limit
-                            ? server.fatalVariantOf(ElasticsearchRules.HEAP_OVER_HALF)
-                            : server.variantOf(ElasticsearchRules.HEAP_OVER_HALF),
-                    "env " + name,
-                    "the heap is " + Heap.of(most).mebibytes() + " MiB and the memory " + memory,
-                    "use half of the memory, at most 31 GiB");
+        if (most < 0 || limit == null) {
+            return;
+        }
+        Heap heap = Heap.of(most);
+        Violation over = ElasticsearchRules.checkHeap(heap, heap.mebibytes() + " MiB", limit, memory);
+        if (over != null && !server.set().document().isReported(over.rule())) {
+            server.reportEnv(
+                    name, over.as(most >= limit ? server.fatalVariantOf(over.rule()) : server.variantOf(over.rule())));
         }
     }
 }

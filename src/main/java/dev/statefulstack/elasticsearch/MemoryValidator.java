@@ -82,12 +82,8 @@ final class MemoryValidator extends ChecksBase {
         Heap heap = Heap.of(bytes);
         if (heap.mebibytes() < Heap.MIN_MIB) {
             add(HEAP_SMALL, setting, setting.value() + " is less than " + Heap.MIN_MIB + " MiB", "use 512Mi or more");
-        } else if (limit != null && memory != null && heap.isOver(limit)) {
-            add(
-                    ElasticsearchRules.HEAP_OVER_HALF,
-                    setting,
-                    "the heap is " + setting.value() + " and the memory " + memory.value(),
-                    "use half of the memory, at most 31Gi, or raise .memory(size)");
+        } else if (limit != null && memory != null) {
+            add(setting, ElasticsearchRules.checkHeap(heap, setting.get(), limit, memory.get()));
         }
     }
 
@@ -108,12 +104,8 @@ final class MemoryValidator extends ChecksBase {
     }
 
     private void bytes(Setting<?> setting, @Nullable String text) {
-        if (text != null && Quantities.parseBytes(text) == null) {
-            add(
-                    AmountRules.ILLEGAL,
-                    setting,
-                    "'" + text + "' is not a positive, whole number of bytes",
-                    AmountRules.sizeFix(text, "4Gi"));
+        if (text != null) {
+            add(setting, AmountRules.checkBytes(text, "4Gi"));
         }
     }
 }

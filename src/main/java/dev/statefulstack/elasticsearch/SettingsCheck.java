@@ -2,6 +2,7 @@ package dev.statefulstack.elasticsearch;
 
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.analysis.rules.ServerSettings;
 import dev.statefulstack.internal.analysis.rules.SettingRules;
 import dev.statefulstack.internal.model.manifest.Document;
@@ -122,6 +123,8 @@ final class SettingsCheck implements ManifestCheck {
         }
         String place = "env " + name;
         Version version = server.version();
+        Violation ofIndex = ElasticsearchRules.checkNotOfIndex(name, name);
+        Violation lock = ElasticsearchRules.checkNoMemoryLock(name, name, value);
         if (value.isEmpty()) {
             if (name.equals("node.roles")) {
                 server.report(
@@ -138,14 +141,10 @@ final class SettingsCheck implements ManifestCheck {
                     place,
                     "OpenSearch has no setting " + name,
                     "remove it");
-        } else if (ElasticsearchConfig.isIndexSetting(name)) {
-            server.report(
-                    server.fatalVariantOf(ElasticsearchRules.INDEX_SETTING),
-                    place,
-                    name + " is an index setting",
-                    "remove it, and put it in an index template once the cluster is running");
-        } else if (ElasticsearchConfig.locksMemory(name, value) && server.enforcesBootstrapChecks()) {
-            server.report(server.variantOf(ElasticsearchRules.MEMORY_LOCK), place, name + " is " + value, "remove it");
+        } else if (ofIndex != null) {
+            server.reportEnv(name, ofIndex.as(server.fatalVariantOf(ofIndex.rule())));
+        } else if (lock != null && server.enforcesBootstrapChecks()) {
+            server.reportEnv(name, lock.as(server.variantOf(lock.rule())));
         }
     }
 
@@ -155,43 +154,37 @@ final class SettingsCheck implements ManifestCheck {
         if (key == null) {
             return;
         }
-        if (ElasticsearchConfig.isZen(key)) {
-            server.report(ElasticsearchRules.ZEN, "env " + name, name + " belongs to version 7 and older", "remove it");
+        Violation zen = ElasticsearchRules.checkNotZen(key, name);
+        if (zen != null) {
+            server.reportEnv(name, zen);
         } else if (server.set().document().isFromFile()) {
             known(server, name, key, value);
         }
         if (value == null) {
             return;
         }
-        if (ElasticsearchConfig.isYamlNull(value)) {
-            boolean roles = key.equals("node.roles");
-            server.report(
-                    roles ? ROLES : ElasticsearchRules.EMPTY,
-                    "env " + name,
-                    name + " is '" + value + "'",
-                    roles
-                            ? "write [] for a coordinating-only node"
-                            : "remove the variable to keep the server's default");
-        } else if (ElasticsearchConfig.locksMemory(key, value) && server.enforcesBootstrapChecks()) {
-            server.report(ElasticsearchRules.MEMORY_LOCK, "env " + name, name + " is " + value, "remove it");
+        Violation empty = ElasticsearchRules.checkNotNull(name, value);
+        if (empty != null && key.equals("node.roles")) {
+            server.reportEnv(ROLES, name, name + " is '" + value + "'", "write [] for a coordinating-only node");
+        } else if (empty != null) {
+            server.reportEnv(name, empty);
+        } else if (server.enforcesBootstrapChecks()) {
+            server.reportEnv(name, ElasticsearchRules.checkNoMemoryLock(key, name, value));
         }
     }
 
     /** Checks a setting in third-party manifests. For stacks, {@link ConfigValidator} checks the options instead. */
     private static void known(Server server, String name, String key, @Nullable String value) {
-        if (ElasticsearchConfig.isIndexSetting(key)) {
-            server.reportEnv(
-                    ElasticsearchRules.INDEX_SETTING,
-                    name,
-                    name + " is an index setting",
-                    "remove it, and put it in an index template once the cluster is running");
+        Violation ofIndex = ElasticsearchRules.checkNotOfIndex(key, name);
+        if (ofIndex != null) {
+            server.reportEnv(name, ofIndex);
         } else if (ElasticsearchConfig.insteadOf(key) == null) {
             ServerSettings known = ElasticsearchConfig.known();
-            ServerSettings.report(server, name, known.remark(key, name, server.version()));
+            server.reportEnv(name, known.remark(key, name, server.version()));
             // A start script may replace the value.
-            ServerSettings.Remark type = ElasticsearchConfig.type(key, name, value, server.version());
-            ServerSettings.report(server, name, type == null ? null : type.as(Severity.WARNING));
-            ServerSettings.report(server, name, known.secret(key, name, value, "put it in the Elasticsearch keystore"));
+            Violation type = ElasticsearchConfig.type(key, name, value, server.version());
+            server.reportEnv(name, type == null ? null : type.as(Severity.WARNING));
+            server.reportEnv(name, known.secret(key, name, value, "put it in the Elasticsearch keystore"));
         }
     }
 }

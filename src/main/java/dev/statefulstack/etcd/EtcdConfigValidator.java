@@ -3,6 +3,7 @@ package dev.statefulstack.etcd;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.analysis.rules.ServerSettings;
 import dev.statefulstack.internal.analysis.rules.SettingRules;
 import dev.statefulstack.internal.text.values.ImageReference;
@@ -68,7 +69,7 @@ final class EtcdConfigValidator extends ChecksBase {
         } else {
             ImageReference image = settings.imageReference();
             Version version = image == null ? null : image.version();
-            ServerSettings.Remark name = Known.FLAGS.remark("flag", key, key, version);
+            Violation name = Known.FLAGS.remark("flag", key, key, version);
             if (name != null && name.rule().equals(SettingRules.UNKNOWN)) {
                 // etcd has no plugins that could read it.
                 add(name.rule().as(Severity.WARNING), call, name.what(), "use a flag that etcd --help lists");

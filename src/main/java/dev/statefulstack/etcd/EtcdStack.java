@@ -3,6 +3,7 @@ package dev.statefulstack.etcd;
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.custom.SystemStackBase;
 import dev.statefulstack.internal.analysis.rules.AmountRules;
@@ -234,13 +235,10 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
         }
         Long quota = Quantities.parseBytes(text);
         Long volume = Quantities.parseBytes(settings.storageSize());
-        if (quota == null) {
-            report.add(settings.finding(
-                    AmountRules.ILLEGAL,
-                    setting,
-                    "'" + text + "' is not a positive, whole number of bytes",
-                    AmountRules.sizeFix(text, "4Gi")));
-        } else if (volume != null && quota > volume / 2) {
+        Violation invalid = AmountRules.checkBytes(text, "4Gi");
+        if (invalid != null) {
+            report.add(settings.finding(setting, invalid));
+        } else if (quota != null && volume != null && quota > volume / 2) {
             report.add(settings.finding(
                     QUOTA,
                     setting,

@@ -1,15 +1,16 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.JvmSizes;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.text.values.Quantities;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Checks that the heap fits into the memory limit in manifests. */
 final class HeapCheck implements ManifestCheck {
-    /** Also reported for options, by {@link KafkaValidator}. */
     static final Rule HEAP_OVER_MEMORY = Rule.error(
             "kafka-heap-over-memory",
             "the container is OOMKilled if heap, threads and buffers exceed the memory limit",
@@ -24,13 +25,21 @@ final class HeapCheck implements ManifestCheck {
             long heap = JvmSizes.maxHeap(server.env(OPTIONS));
             String memory = server.text("resources", "limits", "memory");
             Long limit = Quantities.parseBytes(memory);
-            if (limit != null && heap >= limit && !server.set().document().isReported(HEAP_OVER_MEMORY)) {
-                server.reportEnv(
-                        HEAP_OVER_MEMORY,
-                        OPTIONS,
-                        "the heap is " + (heap >> 20) + " MiB and the memory " + memory,
-                        "use a heap of about half of the memory, or raise the limit");
+            if (limit != null && !server.set().document().isReported(HEAP_OVER_MEMORY)) {
+                server.reportEnv(OPTIONS, checkFit(heap, (heap >> 20) + " MiB", limit, memory));
             }
         }
+    }
+
+    /** Checks a heap against the memory limit. Each is given in bytes, and as the message shows it. */
+    static @Nullable Violation checkFit(long heap, String heapText, long memory, String memoryText) {
+        if (heap < memory) {
+            return null;
+        }
+        return new Violation(
+                HEAP_OVER_MEMORY,
+                "the heap is " + heapText + " and the memory " + memoryText,
+                "use a heap of about half of the memory, or raise the limit",
+                "use a heap of about half of the memory, or raise .memory(size)");
     }
 }

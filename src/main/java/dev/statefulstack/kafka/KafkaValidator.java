@@ -3,8 +3,8 @@ package dev.statefulstack.kafka;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.analysis.rules.AmountRules;
-import dev.statefulstack.internal.analysis.rules.EnvRules;
 import dev.statefulstack.internal.analysis.rules.PortRules;
 import dev.statefulstack.internal.model.stack.Login;
 import dev.statefulstack.internal.text.values.ImageReference;
@@ -13,8 +13,6 @@ import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.monitoring.JmxAgent;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.plan.KubernetesVersion;
-import dev.statefulstack.plan.Port;
 import dev.statefulstack.stack.Advisories;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.ImageVersions;
@@ -23,7 +21,6 @@ import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.ReleaseValidator;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -112,24 +109,12 @@ final class KafkaValidator extends ChecksBase {
         clusterId();
         heap();
         ports();
-        racks();
+        zoneLabel(
+                settings.options().setting(KafkaOptions.RACKS),
+                ", or remove the call: older versions expose the zone only to pods with RBAC access to nodes");
         moreBrokers();
         optionalFeatures();
         unread();
-    }
-
-    private void racks() {
-        KubernetesVersion version = settings.kubernetesVersion();
-        Setting<Boolean> setting = settings.options().setting(KafkaOptions.RACKS);
-        if (setting != null && version != null && !version.isAtLeast(KubernetesVersion.ZONE_LABEL)) {
-            add(
-                    EnvRules.ZONE_LABEL,
-                    setting,
-                    "Kubernetes " + version + " does not label pods with the zone of their node",
-                    "call .kubernetesVersion(\"" + KubernetesVersion.ZONE_LABEL
-                            + "\") if the cluster runs that version or later, or remove the call: older versions expose"
-                            + " the zone only to pods with RBAC access to nodes");
-        }
     }
 
     /** Checks optional features only if they are used, so that other stacks do not load those classes. */
@@ -289,12 +274,6 @@ final class KafkaValidator extends ChecksBase {
             add(CONTROLLERS, setting, Counts.of(voters, "controller"), "use .dedicatedControllers(3)");
         } else if (voters == 1) {
             add(SINGLE, setting, "the KRaft quorum has one voter", "use " + call + "3) for anything but development");
-        } else if (voters == 2) {
-            add(
-                    QuorumCheck.TWO_VOTERS,
-                    setting,
-                    "the KRaft quorum has two voters",
-                    "use " + call + "3), or " + call + "1) for development");
         } else if (voters > MAX_VOTERS) {
             add(
                     TOO_MANY,
@@ -303,12 +282,8 @@ final class KafkaValidator extends ChecksBase {
                     controllers == null
                             ? "separate the controllers from the brokers: .dedicatedControllers(3)"
                             : "use .dedicatedControllers(3) or .dedicatedControllers(5)");
-        } else if (voters % 2 == 0) {
-            add(
-                    QuorumCheck.EVEN_VOTERS,
-                    setting,
-                    "the KRaft quorum has " + Counts.of(voters, "voter"),
-                    "use " + call + "3) or " + call + "5)");
+        } else {
+            add(setting, QuorumCheck.checkCount(voters, call));
         }
         if (controllers != null) {
             brokers();
@@ -341,36 +316,17 @@ final class KafkaValidator extends ChecksBase {
         Setting<KafkaOptions.Size> setting = settings.options().setting(KafkaOptions.CONTROLLER_SIZE);
         KafkaOptions.Size size = setting == null ? null : setting.value();
         if (size != null) {
-            bytes(setting, size.memory());
-            bytes(setting, size.storage());
-            BigDecimal cpu = Quantities.parse(size.cpu());
-            if (cpu != null && cpu.signum() > 0) {
-                cores(setting, size.cpu(), true);
-            } else {
-                amount(setting, size.cpu(), false);
-            }
+            controllerSize(setting, AmountRules.checkSize(size.memory(), "2Gi"));
+            controllerSize(setting, AmountRules.checkSize(size.storage(), "10Gi"));
+            controllerSize(setting, AmountRules.checkCpu(size.cpu(), true));
         }
     }
 
-    private void bytes(@Nullable Setting<?> setting, String text) {
-        Long bytes = Quantities.parseBytes(text);
-        amount(setting, text, bytes != null);
-        if (bytes != null && Quantities.lacksUnit(bytes)) {
-            add(
-                    AmountRules.UNIT,
-                    setting,
-                    "'" + text + "' is " + Counts.of(bytes, "byte"),
-                    "write .controllerSize(\"500m\", \"2Gi\", \"10Gi\")");
-        }
-    }
-
-    private void amount(@Nullable Setting<?> setting, String text, boolean legal) {
-        if (!legal) {
-            add(
-                    AmountRules.ILLEGAL,
-                    setting,
-                    "'" + text + "' is not a positive quantity",
-                    "write .controllerSize(\"500m\", \"2Gi\", \"10Gi\")");
+    /** Adds an example to the fix, because the arguments are easily swapped. */
+    private void controllerSize(@Nullable Setting<?> setting, @Nullable Violation violation) {
+        if (violation != null) {
+            String fix = violation.fixOfCall() + ", as in .controllerSize(\"500m\", \"2Gi\", \"10Gi\")";
+            add(violation.rule(), setting, violation.what(), fix);
         }
     }
 
@@ -380,6 +336,7 @@ final class KafkaValidator extends ChecksBase {
             return;
         }
         String id = text.text();
+        Violation shared = QuorumCheck.checkNotPublic(id);
         if (!ClusterId.isLegal(id)) {
             add(
                     CLUSTER_ID,
@@ -387,12 +344,8 @@ final class KafkaValidator extends ChecksBase {
                     "'" + id + "' is not a valid cluster id",
                     "use the output of kafka-storage.sh random-uuid, or remove the call to derive the id from namespace and"
                             + " name");
-        } else if (id.equals(ClusterId.IMAGE_DEFAULT)) {
-            add(
-                    QuorumCheck.CLUSTER_ID_PUBLIC,
-                    setting,
-                    id + " is the image's default cluster id",
-                    "remove the call, or use a unique id");
+        } else if (shared != null) {
+            add(setting, shared);
         } else if (!ClusterId.isCanonical(id) && settings.release() == null) {
             add(
                     CLUSTER_ID_CANONICAL,
@@ -420,23 +373,18 @@ final class KafkaValidator extends ChecksBase {
         }
         Long heap = Quantities.parseBytes(text);
         if (heap == null) {
-            add(
-                    AmountRules.ILLEGAL,
-                    setting,
-                    "'" + text + "' is not a positive, whole number of bytes",
-                    AmountRules.sizeFix(text, "4Gi"));
-        } else if (heap < MIN_HEAP) {
+            add(setting, AmountRules.checkBytes(text, "4Gi"));
+            return;
+        }
+        Violation over = memory == null ? null : HeapCheck.checkFit(heap, text, memory, String.valueOf(memoryText));
+        if (heap < MIN_HEAP) {
             add(
                     HEAP_SMALL,
                     setting,
                     "the heap is " + text + (Quantities.lacksUnit(heap) ? ", which is " + Counts.of(heap, "byte") : ""),
                     "use .heap(\"256Mi\") or more, and 1Gi or more in production");
-        } else if (memory != null && heap >= memory) {
-            add(
-                    HeapCheck.HEAP_OVER_MEMORY,
-                    setting,
-                    "the heap is " + text + " and the memory " + memoryText,
-                    "use a heap of about half of the memory, or raise .memory(size)");
+        } else if (over != null) {
+            add(setting, over);
         } else if (memory != null && heap > memory / 4 * 3) {
             add(
                     HEAP_LARGE,
@@ -478,8 +426,9 @@ final class KafkaValidator extends ChecksBase {
 
     private void port(Setting<?> setting, int port, Map<Integer, Setting<?>> seen) {
         Setting<?> other = seen.putIfAbsent(port, setting);
-        if (!Port.isLegal(port)) {
-            add(PortRules.RANGE, setting, "the port is " + port, "use a number from 1 to " + Port.HIGHEST);
+        Violation invalid = PortRules.checkNumber(port);
+        if (invalid != null) {
+            add(setting, invalid);
         } else if (other != null) {
             add(PortRules.DUPLICATE, setting, other + " is the same port", "use a different port for each listener");
         }

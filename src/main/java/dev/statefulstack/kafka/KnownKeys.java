@@ -1,8 +1,8 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.check.Severity;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.analysis.rules.ServerSettings;
-import dev.statefulstack.internal.analysis.rules.ServerSettings.Remark;
 import org.jspecify.annotations.Nullable;
 
 /** Validates {@code server.properties} keys and values against Kafka's known settings. Loaded on first use. */
@@ -22,10 +22,10 @@ final class KnownKeys {
      *
      * @param written the key or variable name as the user wrote it
      */
-    static @Nullable Remark name(String key, String written, @Nullable KafkaImage image) {
+    static @Nullable Violation name(String key, String written, @Nullable KafkaImage image) {
         String own = withoutListenerPrefix(key);
         String listener = key.substring(0, key.length() - own.length());
-        Remark remark = ALL.remark(own, written, image == null ? null : image.kafka());
+        Violation remark = ALL.remark(own, written, image == null ? null : image.kafka());
         if (remark == null || remark.meant().isEmpty()) {
             return remark;
         }
@@ -38,7 +38,7 @@ final class KnownKeys {
      *
      * @param value null if it comes from a Secret or another reference
      */
-    static @Nullable Remark value(String key, String written, @Nullable String value, String instead) {
+    static @Nullable Violation value(String key, String written, @Nullable String value, String instead) {
         String own = withoutListenerPrefix(key);
         boolean isHarmless = own.equals("sasl.jaas.config") && value != null && !holdsPassword(value);
         return isHarmless ? null : ALL.secret(own, written, value, instead);
@@ -49,12 +49,12 @@ final class KnownKeys {
      *
      * @param value null if it comes from a Secret or another reference
      */
-    static @Nullable Remark type(String key, String written, @Nullable String value, @Nullable KafkaImage image) {
+    static @Nullable Violation type(String key, String written, @Nullable String value, @Nullable KafkaImage image) {
         if (value == null || value.isBlank() || value.strip().lines().count() > 1) {
             return null;
         }
         String own = withoutListenerPrefix(key);
-        Remark remark = ALL.value(own, written, value.strip(), image == null ? null : image.kafka());
+        Violation remark = ALL.value(own, written, value.strip(), image == null ? null : image.kafka());
         // Only a server that has the listener parses its settings.
         return remark == null || own.equals(key) ? remark : remark.as(Severity.WARNING);
     }

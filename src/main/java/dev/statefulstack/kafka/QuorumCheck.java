@@ -2,6 +2,7 @@ package dev.statefulstack.kafka;
 
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.text.values.Names;
@@ -54,19 +55,18 @@ final class QuorumCheck implements ManifestCheck {
             "Kafka rejects a second node with the same id, and a broker with a voter's id exits",
             "Kafka's own checks in kafka.server.KafkaConfig");
 
-    /** This rule and the next two are also reported for options, by {@link KafkaValidator}. */
-    static final Rule TWO_VOTERS = Rule.error(
+    private static final Rule TWO_VOTERS = Rule.error(
                     "kafka-two-voters",
                     "a majority needs both controllers, so restarting either one loses the quorum",
                     "Apache Kafka documentation, KRaft: three or five controllers")
             .replacing("quorum-too-small");
 
-    static final Rule EVEN_VOTERS = Rule.warning(
+    private static final Rule EVEN_VOTERS = Rule.warning(
                     "kafka-even-voters",
                     "a majority of four is three, so four controllers tolerate no more failures than three",
                     "Apache Kafka documentation, KRaft: three or five controllers")
             .replacing("quorum-even");
-    static final Rule CLUSTER_ID_PUBLIC = Rule.error(
+    private static final Rule CLUSTER_ID_PUBLIC = Rule.error(
                     "kafka-cluster-id-public",
                     "the image uses this id for every cluster that sets none, so it does not stop a node from"
                             + " joining the wrong cluster",
@@ -113,14 +113,15 @@ final class QuorumCheck implements ManifestCheck {
         if (server.mayBeSetElsewhere(CLUSTER_ID)) {
             return;
         }
+        Violation shared = checkNotPublic(id);
         if (!ClusterId.isLegal(id)) {
             server.reportEnv(
                     ID_LOST,
                     CLUSTER_ID,
                     id.isEmpty() ? CLUSTER_ID + " is not set" : CLUSTER_ID + " is '" + id + "'",
                     NEW_ID);
-        } else if (id.equals(ClusterId.IMAGE_DEFAULT)) {
-            server.reportEnv(CLUSTER_ID_PUBLIC, CLUSTER_ID, id + " is the image's default cluster id", NEW_ID);
+        } else if (shared != null) {
+            server.reportEnv(CLUSTER_ID, shared);
         } else if (!first.mayBeSetElsewhere(CLUSTER_ID) && !id.equals(first.env(CLUSTER_ID))) {
             server.reportEnv(
                     ID_DIFFERS,
@@ -130,16 +131,31 @@ final class QuorumCheck implements ManifestCheck {
         }
     }
 
+    /** Checks that a cluster id is not the image's default. */
+    static @Nullable Violation checkNotPublic(String id) {
+        String what = id + " is the image's default cluster id";
+        return id.equals(ClusterId.IMAGE_DEFAULT)
+                ? new Violation(CLUSTER_ID_PUBLIC, what, NEW_ID, "remove the call, or use a unique id")
+                : null;
+    }
+
     private static void number(Server server) {
-        int voters = server.items(ConfigKey.VOTERS).size();
-        Rule rule = voters == 2 ? TWO_VOTERS : EVEN_VOTERS;
-        if (voters > 0 && voters % 2 == 0 && !server.set().document().isReported(rule)) {
-            server.reportSetting(
-                    rule,
-                    ConfigKey.VOTERS,
-                    "the KRaft quorum has " + voters + " voters",
-                    "use " + (voters + 1) + " or " + (voters - 1));
+        Violation even = checkCount(server.items(ConfigKey.VOTERS).size(), ".replicas(");
+        if (even != null && !server.set().document().isReported(even.rule())) {
+            server.reportSetting(even.rule(), ConfigKey.VOTERS, even.what(), even.fix());
         }
+    }
+
+    /** Checks the number of voters, which a stack sets with the call that begins with this string. */
+    static @Nullable Violation checkCount(int voters, String call) {
+        if (voters <= 0 || voters % 2 != 0) {
+            return null;
+        }
+        return new Violation(
+                voters == 2 ? TWO_VOTERS : EVEN_VOTERS,
+                "the KRaft quorum has " + (voters == 2 ? "two" : Integer.toString(voters)) + " voters",
+                "use " + (voters + 1) + " or " + (voters - 1),
+                "use " + call + (voters == 2 ? "3), or " + call + "1) for development" : "3) or " + call + "5)"));
     }
 
     private static void voters(Server server, List<Server> servers) {

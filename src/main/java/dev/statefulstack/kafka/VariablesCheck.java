@@ -2,7 +2,7 @@ package dev.statefulstack.kafka;
 
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.internal.analysis.rules.ServerSettings;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.analysis.rules.SettingRules;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
@@ -75,17 +75,15 @@ final class VariablesCheck implements ManifestCheck {
             String name = Nodes.text(variable, "name");
             String key = Kafka.setting(name);
             if (key != null) {
-                ServerSettings.Remark remark = KnownKeys.name(key, name, server.image());
+                Violation remark = KnownKeys.name(key, name, server.image());
                 if (remark != null) {
                     boolean isOfOthers = remark.rule().id().equals(SettingRules.OTHER_VERSION.id());
-                    Rule rule = isOfOthers ? remark.rule().as(Severity.INFO) : remark.rule();
-                    server.reportEnv(rule, name, remark.what(), remark.fix());
+                    server.reportEnv(name, isOfOthers ? remark.as(Severity.INFO) : remark);
                 }
                 // A start script may replace the value.
-                ServerSettings.Remark type = KnownKeys.type(key, name, Nodes.text(variable, "value"), server.image());
-                ServerSettings.report(server, name, type == null ? null : type.as(Severity.WARNING));
-                ServerSettings.report(
-                        server,
+                Violation type = KnownKeys.type(key, name, Nodes.text(variable, "value"), server.image());
+                server.reportEnv(name, type == null ? null : type.as(Severity.WARNING));
+                server.reportEnv(
                         name,
                         KnownKeys.value(
                                 key,

@@ -1,7 +1,8 @@
 package dev.statefulstack.lint;
 
-import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Violation;
+import dev.statefulstack.internal.analysis.rules.AllowRules;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.tree.MapNode;
@@ -11,15 +12,6 @@ import java.util.function.Supplier;
 
 /** Validates the annotations that silence rules. */
 final class AllowAnnotations {
-    private static final Rule UNKNOWN = Rule.warning(
-            "allow-unknown-rule", "the id does not match any rule, so nothing is silenced", "statefulstack");
-    private static final Rule IMPOSSIBLE = Rule.warning(
-            "allow-impossible",
-            "this rule cannot be silenced, because a manifest that violates it is unusable",
-            "statefulstack");
-    private static final Rule WITHOUT_REASON = Rule.warning(
-            "allow-without-reason", "reviewers need to know why the rule does not apply here", "statefulstack");
-
     private AllowAnnotations() {}
 
     /** Loads the rules only if an annotation names one. */
@@ -37,27 +29,12 @@ final class AllowAnnotations {
 
     private static void check(Document document, MapNode.Entry entry, Map<String, Rule> known) {
         String id = entry.key().text().substring(Document.ALLOW.length());
-        Rule rule = known.get(id);
-        String path = "metadata.annotations " + entry.key().text();
-        if (rule == null && document.isGenerated()) {
+        if (!known.containsKey(id) && document.isGenerated()) {
             // The stack has validated the id, also against the rules for options and environments.
             return;
         }
-        if (rule == null) {
-            String near = Nearest.to(id, known.keySet());
-            document.report(
-                    UNKNOWN,
-                    entry.key(),
-                    path,
-                    "there is no rule '" + id + "'",
-                    near.isEmpty() ? "use an id that 'statefulstack explain' lists" : "did you mean " + near + "?");
-        } else if (!rule.canBeSilenced()) {
-            document.report(
-                    IMPOSSIBLE, entry.key(), path, "'" + id + "' cannot be silenced", "fix what the rule reports");
-        }
-        if (Nodes.text(entry.value()).isBlank()) {
-            document.report(
-                    WITHOUT_REASON, entry.key(), path, "the reason is empty", "write why the rule does not apply here");
+        for (Violation violation : AllowRules.check(id, Nodes.text(entry.value()), known)) {
+            document.report(entry.key(), "metadata.annotations " + entry.key().text(), violation);
         }
     }
 }

@@ -7,6 +7,7 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.kustomize.DiskTree;
 import dev.statefulstack.internal.analysis.kustomize.Kustomize;
 import dev.statefulstack.internal.analysis.kustomize.Rendering;
+import dev.statefulstack.internal.analysis.rules.AllowRules;
 import dev.statefulstack.internal.analysis.rules.GeneralChecks;
 import dev.statefulstack.internal.model.manifest.Clusters;
 import dev.statefulstack.internal.model.manifest.Document;
@@ -179,7 +180,7 @@ public final class Lint {
     private Map<String, Rule> byId() {
         Map<String, Rule> rules = new TreeMap<>();
         List<Rule> all = new ArrayList<>(GeneralChecks.rules());
-        all.addAll(Rule.in(YamlRules.class, AllowAnnotations.class));
+        all.addAll(Rule.in(YamlRules.class, AllowRules.class));
         all.addAll(FieldTypes.rules());
         for (ManifestCheck product : products) {
             all.addAll(product.rules());

@@ -4,6 +4,7 @@ import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.analysis.rules.AmountRules;
 import dev.statefulstack.internal.model.stack.Framework;
 import dev.statefulstack.internal.model.stack.Login;
@@ -156,16 +157,10 @@ final class PoolerValidator extends ChecksBase {
 
     /** Returns 0 for an invalid size. */
     private long bytes(Setting<?> call, String size) {
+        Violation invalid = AmountRules.checkMebibytes(size, "256Mi");
+        add(call, invalid);
         Long bytes = Quantities.parseBytes(size);
-        if (bytes == null || Quantities.lacksUnit(bytes)) {
-            add(
-                    AmountRules.ILLEGAL,
-                    call,
-                    "'" + size + "' is not a size of at least 1Mi",
-                    AmountRules.sizeFix(size, "256Mi"));
-            return 0;
-        }
-        return bytes;
+        return bytes == null || invalid != null ? 0 : bytes;
     }
 
     private void checkLimit(Setting<?> call, BigDecimal request, BigDecimal limit) {

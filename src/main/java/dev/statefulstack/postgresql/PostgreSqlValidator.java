@@ -3,6 +3,7 @@ package dev.statefulstack.postgresql;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.analysis.rules.ServerSettings;
 import dev.statefulstack.internal.systems.catalog.Systems.Known;
 import dev.statefulstack.internal.text.values.ImageReference;
@@ -186,7 +187,7 @@ final class PostgreSqlValidator extends ChecksBase {
             add(line, Known.ALL.remark(key, key, major));
             // The server runs without a value that Patroni drops. Patroni ignores spaces around a number.
             String number = value.strip().matches("[+-]?[\\d.].*") ? value.strip() : value;
-            ServerSettings.Remark invalid = Known.ALL.value(key, key, number, major);
+            Violation invalid = Known.ALL.value(key, key, number, major);
             add(line, invalid == null ? null : invalid.as(Severity.WARNING));
         }
     }

@@ -3,6 +3,7 @@ package dev.statefulstack.rabbitmq;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.analysis.rules.ServerSettings;
 import dev.statefulstack.internal.analysis.rules.SettingRules;
 import dev.statefulstack.internal.text.values.ImageReference;
@@ -103,7 +104,7 @@ final class RabbitMqValidator extends ChecksBase {
     private void known(Setting<?> about, String key, String written) {
         ImageReference image = settings.imageReference();
         Version version = image == null ? null : image.version();
-        ServerSettings.Remark remark =
+        Violation remark =
                 Known.ALL.remark(key.startsWith(PLUGIN) ? "plugin" : "setting", key, written, version);
         if (remark == null) {
             return;

@@ -1,26 +1,17 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Violation;
+import dev.statefulstack.internal.analysis.rules.AllowRules;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 
 /** Validates and applies the user's {@code .allow} calls. */
 final class Allow {
-    private static final Rule UNKNOWN =
-            Rule.fatal("allow-unknown-rule", "the id does not match any rule, so nothing is silenced", "statefulstack");
-    private static final Rule IMPOSSIBLE = Rule.fatal(
-            "allow-impossible",
-            "this rule cannot be silenced, because no usable manifest can be generated while it is violated",
-            "statefulstack");
-    private static final Rule WITHOUT_REASON = Rule.fatal(
-            "allow-without-reason", "reviewers need to know why the rule does not apply here", "statefulstack");
-
     private Allow() {}
 
     static boolean isUsed(Settings settings) {
@@ -34,28 +25,8 @@ final class Allow {
             byId.put(rule.id(), rule);
         }
         for (Setting<KeyValue> allow : settings.options().given(CommonOptions.ALLOW)) {
-            KeyValue entry = allow.get();
-            Rule rule = byId.get(entry.key());
-            if (rule == null) {
-                report.add(settings.finding(
-                        UNKNOWN,
-                        allow,
-                        "there is no rule '" + entry.key() + "'",
-                        "use the id that the finding shows, such as .allow(\"" + nearest(entry.key(), byId)
-                                + "\", \"...\")"));
-            } else if (!rule.canBeSilenced()) {
-                report.add(settings.finding(
-                        IMPOSSIBLE,
-                        allow,
-                        "'" + rule.id() + "' reports a value that prevents generating manifests",
-                        "remove the call and fix the finding"));
-            }
-            if (entry.value().isBlank()) {
-                report.add(settings.finding(
-                        WITHOUT_REASON,
-                        allow,
-                        "the reason is empty",
-                        ".allow(\"" + entry.key() + "\", \"why this is acceptable\")"));
+            for (Violation violation : AllowRules.check(allow.get().key(), allow.get().value(), byId)) {
+                report.add(settings.finding(allow, violation.as(violation.rule().asFatal())));
             }
         }
     }
@@ -82,26 +53,5 @@ final class Allow {
             }
         }
         return false;
-    }
-
-    /** The id that differs by a typo; otherwise the one with the longest common prefix. */
-    private static String nearest(String wanted, Map<String, Rule> known) {
-        String misspelt = Nearest.to(wanted, new TreeSet<>(known.keySet()));
-        if (!misspelt.isEmpty()) {
-            return misspelt;
-        }
-        String best = "";
-        int most = -1;
-        for (String id : new TreeSet<>(known.keySet())) {
-            int shared = 0;
-            while (shared < Math.min(id.length(), wanted.length()) && id.charAt(shared) == wanted.charAt(shared)) {
-                shared++;
-            }
-            if (shared > most) {
-                most = shared;
-                best = id;
-            }
-        }
-        return best;
     }
 }

@@ -3,9 +3,10 @@ package dev.statefulstack.stack;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.analysis.rules.AmountRules;
+import dev.statefulstack.internal.analysis.rules.EnvRules;
 import dev.statefulstack.internal.analysis.rules.NameRules;
-import dev.statefulstack.internal.analysis.rules.ServerSettings;
 import dev.statefulstack.internal.model.stack.SecureState;
 import dev.statefulstack.internal.model.stack.Security;
 import dev.statefulstack.internal.text.values.ImageReference;
@@ -59,10 +60,10 @@ public abstract class ChecksBase {
         return false;
     }
 
-    /** Adds the remark about a configuration setting, if there is one. */
-    protected final void add(Setting<?> about, ServerSettings.@Nullable Remark remark) {
-        if (remark != null) {
-            add(remark.rule(), about, remark.what(), remark.fix());
+    /** Adds the violation at the user's call, if there is one. */
+    protected final void add(@Nullable Setting<?> about, @Nullable Violation violation) {
+        if (violation != null) {
+            add(violation.rule(), about, violation.what(), violation.fixOfCall());
         }
     }
 
@@ -160,20 +161,9 @@ public abstract class ChecksBase {
 
     /** Validates and returns a CPU quantity; zero if it is invalid. */
     protected final BigDecimal cores(@Nullable Setting<?> setting, String text, boolean isRequest) {
+        add(setting, AmountRules.checkCpu(text, isRequest));
         BigDecimal amount = Quantities.parse(text);
-        if (amount == null || amount.signum() <= 0) {
-            add(
-                    AmountRules.ILLEGAL,
-                    setting,
-                    "'" + text + "' is not a positive number of cores",
-                    "use a quantity such as \"500m\" or \"2\"");
-            return BigDecimal.ZERO;
-        }
-        Rule rule = AmountRules.ofCores(amount, isRequest);
-        if (rule != null) {
-            add(rule, setting, AmountRules.tooManyCores(text, amount), AmountRules.fewerCores(text));
-        }
-        return amount;
+        return amount == null ? BigDecimal.ZERO : amount.max(BigDecimal.ZERO);
     }
 
     /** Validates an image name. */
@@ -197,6 +187,19 @@ public abstract class ChecksBase {
                     "Kubernetes " + version + " does not label pods with their ordinal",
                     "call .kubernetesVersion(\"" + KubernetesVersion.POD_INDEX_LABEL
                             + "\") if the cluster runs that version or later, or " + instead);
+        }
+    }
+
+    /** Reports a Kubernetes version that lacks the zone label of pods. The suffix ends the fix. */
+    protected final void zoneLabel(@Nullable Setting<?> setting, String suffix) {
+        KubernetesVersion version = settings.kubernetesVersion();
+        if (setting != null && version != null && !version.isAtLeast(KubernetesVersion.ZONE_LABEL)) {
+            add(
+                    EnvRules.ZONE_LABEL,
+                    setting,
+                    "Kubernetes " + version + " does not label pods with the zone of their node",
+                    "call .kubernetesVersion(\"" + KubernetesVersion.ZONE_LABEL
+                            + "\") if the cluster runs that version or later" + suffix);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Report;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.analysis.rules.EnvRules;
 import dev.statefulstack.internal.analysis.rules.PeerRules;
 import dev.statefulstack.internal.model.stack.Dns;
@@ -113,17 +114,13 @@ final class ExtraEnv {
     }
 
     private boolean hasValidReferences(Setting<Env> setting, Env variable, Set<String> defined, Set<String> all) {
-        boolean well = true;
-        if (variable.source() instanceof Env.Text text) {
-            for (String reference : EnvReferences.in(text.text())) {
-                if (!defined.contains(reference)) {
-                    EnvRules.Unresolved unresolved = EnvRules.explain(variable.name(), reference, defined, all);
-                    report.add(settings.finding(unresolved.rule(), setting, unresolved.what(), unresolved.fix()));
-                    well = false;
-                }
-            }
+        List<Violation> unresolved = variable.source() instanceof Env.Text text
+                ? EnvRules.checkReferences(variable.name(), text.text(), defined, all)
+                : List.of();
+        for (Violation violation : unresolved) {
+            report.add(settings.finding(setting, violation));
         }
-        return well;
+        return unresolved.isEmpty();
     }
 
     private Finding duplicate(Setting<Env> setting, String name, boolean computed) {

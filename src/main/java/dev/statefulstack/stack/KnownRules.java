@@ -3,6 +3,7 @@ package dev.statefulstack.stack;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.analysis.rules.AllowRules;
 import dev.statefulstack.internal.analysis.rules.AmountRules;
 import dev.statefulstack.internal.analysis.rules.EnvRules;
 import dev.statefulstack.internal.analysis.rules.GeneralChecks;
@@ -49,7 +50,6 @@ public final class KnownRules {
                 ContentNames.class,
                 ConfigReaders.class,
                 FluxSubstitution.class,
-                Allow.class,
                 References.class,
                 SharedObjects.class,
                 SecretCollisions.class,
@@ -61,6 +61,9 @@ public final class KnownRules {
                 ChecksBase.class,
                 PeerRules.class,
                 PortRules.class));
+        for (Rule rule : Rule.in(AllowRules.class)) {
+            rules.add(rule.asFatal());
+        }
         if (stack instanceof BuiltInBase) {
             rules.addAll(Rule.in(ProbeValidator.class, VersionOption.class, HelperResources.class));
         }

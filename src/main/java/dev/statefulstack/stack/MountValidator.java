@@ -7,7 +7,6 @@ import dev.statefulstack.internal.analysis.rules.PeerRules;
 import dev.statefulstack.internal.analysis.rules.SizeRules;
 import dev.statefulstack.internal.model.stack.Storage;
 import dev.statefulstack.internal.text.values.Names;
-import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.plan.Peers;
 import java.util.HashMap;
 import java.util.Map;
@@ -54,13 +53,7 @@ final class MountValidator extends ChecksBase {
             if (path(setting, scratch.path())) {
                 volume(setting, scratch.name(), names);
             }
-            if (Quantities.parseBytes(scratch.size()) == null) {
-                add(
-                        AmountRules.ILLEGAL,
-                        setting,
-                        "'" + scratch.size() + "' is not a positive, whole number of bytes",
-                        AmountRules.sizeFix(scratch.size(), "256Mi"));
-            }
+            add(setting, AmountRules.checkBytes(scratch.size(), "256Mi"));
         }
     }
 

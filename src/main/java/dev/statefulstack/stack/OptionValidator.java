@@ -1,8 +1,8 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.analysis.rules.AmountRules;
 import dev.statefulstack.internal.analysis.rules.EnvRules;
 import dev.statefulstack.internal.analysis.rules.NameRules;
@@ -15,14 +15,12 @@ import dev.statefulstack.internal.model.stack.NodeLabel;
 import dev.statefulstack.internal.model.stack.PrometheusSettings;
 import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Names;
-import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.internal.text.values.Registries;
 import dev.statefulstack.plan.ClientView;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.plan.SecretKeys;
 import dev.statefulstack.plan.Toleration;
-import java.math.BigDecimal;
 import java.util.List;
 
 /** Validates each of the options that all stacks share. */
@@ -191,12 +189,9 @@ final class OptionValidator extends ChecksBase {
     private void name(Setting<String> name, String value, StackBase<?> stack) {
         String headless = Identity.headless(value);
         boolean isApplication = stack instanceof ApplicationBase;
-        if (stack.hasStatefulSets() && value.length() > Names.STATEFUL_SET) {
-            add(
-                    NameRules.SET_TOO_LONG,
-                    name,
-                    "'" + value + "' has " + value.length() + " characters",
-                    "use at most " + Names.STATEFUL_SET);
+        Violation tooLong = NameRules.checkSetName(value, "use at most " + Names.STATEFUL_SET);
+        if (stack.hasStatefulSets() && tooLong != null) {
+            add(name, tooLong);
         } else if (isApplication && value.length() > Names.LABEL) {
             add(
                     NameRules.ILLEGAL,
@@ -258,17 +253,17 @@ final class OptionValidator extends ChecksBase {
     private void amounts() {
         for (Setting<CommonOptions.Disk> disk : options.given(CommonOptions.STORAGE)) {
             CommonOptions.Disk value = disk.get();
-            bytes(disk, value.size(), "100Gi");
+            add(disk, AmountRules.checkSize(value.size(), "100Gi"));
             if (value.storageClass() != null && !Names.isStorageClass(value.storageClass())) {
                 illegalName(disk, value.storageClass());
             }
         }
         for (Setting<HelperResources.Size> helper : options.given(HelperResources.OPTION)) {
             cores(helper, helper.get().cpu(), true);
-            bytes(helper, helper.get().memory(), "512Mi");
+            add(helper, AmountRules.checkSize(helper.get().memory(), "512Mi"));
         }
         for (Setting<String> memory : options.given(CommonOptions.MEMORY)) {
-            bytes(memory, memory.get(), "4Gi");
+            add(memory, AmountRules.checkSize(memory.get(), "4Gi"));
         }
         for (Setting<CommonOptions.Cpu> cpu : options.given(CommonOptions.CPU)) {
             cpu(cpu, cpu.get());
@@ -277,55 +272,25 @@ final class OptionValidator extends ChecksBase {
             cores(limit, limit.get(), false);
         }
         for (Setting<String> request : options.given(CommonOptions.MEMORY_REQUEST)) {
-            bytes(request, request.get(), "4Gi");
-            String limit = options.get(CommonOptions.MEMORY);
-            if (!Quantities.larger(request.get(), limit).equals(limit)) {
-                add(
-                        AmountRules.OVER_LIMIT,
-                        request,
-                        "the request " + request.get() + " is above the limit " + limit,
-                        "raise the limit, or lower the request");
-            }
-        }
-    }
-
-    private void bytes(Setting<?> setting, String text, String example) {
-        String fix = AmountRules.sizeFix(text, example);
-        Long bytes = Quantities.parseBytes(text);
-        if (bytes == null) {
-            add(AmountRules.ILLEGAL, setting, "'" + text + "' is not a positive, whole number of bytes", fix);
-        } else if (Quantities.lacksUnit(bytes)) {
-            add(AmountRules.UNIT, setting, "'" + text + "' is " + Counts.of(bytes, "byte"), fix);
+            add(request, AmountRules.checkSize(request.get(), "4Gi"));
+            add(request, AmountRules.checkLimit("", request.get(), options.get(CommonOptions.MEMORY)));
         }
     }
 
     private void cpu(Setting<CommonOptions.Cpu> setting, CommonOptions.Cpu cpu) {
-        BigDecimal request = cores(setting, cpu.request(), true);
+        cores(setting, cpu.request(), true);
         if (cpu.limit() != null) {
-            BigDecimal limit = cores(setting, cpu.limit(), false);
-            if (request.signum() > 0 && limit.signum() > 0 && request.compareTo(limit) > 0) {
-                add(
-                        AmountRules.OVER_LIMIT,
-                        setting,
-                        "the request " + cpu.request() + " is above the limit " + cpu.limit(),
-                        "raise the limit, or remove it");
-            }
+            cores(setting, cpu.limit(), false);
+            add(setting, AmountRules.checkLimit("", cpu.request(), cpu.limit()));
         }
     }
 
     private void env() {
         for (Setting<Env> env : options.given(CommonOptions.ENV)) {
             Env value = env.get();
-            String fix = EnvRules.nameFix(value.name(), settings.kubernetesVersion());
-            if (fix != null) {
-                add(EnvRules.NAME, env, "'" + value.name() + "' is not a valid name for an environment variable", fix);
-            }
-            if (value.source() instanceof Env.Text text && EnvRules.isPassword(value.name(), text.text())) {
-                add(
-                        EnvRules.PASSWORD,
-                        env,
-                        "the value of " + value.name() + " is a password",
-                        "call .envFromSecret(\"" + value.name() + "\", \"my-secret\", \"password\")");
+            add(env, EnvRules.checkName(value.name(), settings.kubernetesVersion()));
+            if (value.source() instanceof Env.Text text) {
+                add(env, EnvRules.checkPassword(value.name(), text.text()));
             }
             if (value.source() instanceof Env.SecretKey secret) {
                 keyOfObject(env, secret.secret(), secret.key());
@@ -334,7 +299,7 @@ final class OptionValidator extends ChecksBase {
             } else if (value.source() == Env.Self.ORDINAL) {
                 ordinal(env, "extract the ordinal from the end of $POD_NAME in a shell");
             } else if (value.source() == Env.Self.ZONE) {
-                zoneLabel(env);
+                zoneLabel(env, "");
             } else if (value.source() instanceof ClientView view) {
                 new ClientValidator(settings, report).address(env, view);
             }
@@ -379,18 +344,6 @@ final class OptionValidator extends ChecksBase {
                     name,
                     "no earlier call added '" + name.value() + "'",
                     "check the name; generated values and those of the environment cannot be removed");
-        }
-    }
-
-    private void zoneLabel(Setting<Env> env) {
-        KubernetesVersion version = settings.kubernetesVersion();
-        if (version != null && !version.isAtLeast(KubernetesVersion.ZONE_LABEL)) {
-            add(
-                    EnvRules.ZONE_LABEL,
-                    env,
-                    "Kubernetes " + version + " does not label pods with the zone of their node",
-                    "call .kubernetesVersion(\"" + KubernetesVersion.ZONE_LABEL
-                            + "\") if the cluster runs that version or later");
         }
     }
 

@@ -3,6 +3,7 @@ package dev.statefulstack.stack;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.analysis.rules.EnvRules;
 import dev.statefulstack.internal.analysis.rules.NameRules;
 import dev.statefulstack.internal.analysis.rules.PeerRules;
@@ -134,16 +135,15 @@ public final class ProcessValidator extends ChecksBase {
             Port port = setting.get();
             Setting<Port> other = seen.putIfAbsent(port.number() + "/" + port.protocol(), setting);
             Setting<Port> namesake = seen.putIfAbsent(port.name(), setting);
-            if (!Port.isLegal(port.number())) {
-                add(PortRules.RANGE, setting, "the port is " + port.number(), "use a number from 1 to " + Port.HIGHEST);
+            Violation invalid = PortRules.checkNumber(port.number());
+            if (invalid != null) {
+                add(setting, invalid);
             } else if (other != null) {
                 add(PortRules.DUPLICATE, setting, other + " is the same port", "use another number for one of them");
             } else if (namesake != null) {
                 add(PortRules.DUPLICATE, setting, namesake + " has the same name", "use another name for one of them");
             }
-            if (!Names.isPortName(port.name())) {
-                add(PortRules.NAME, setting, "'" + port.name() + "' is not a valid name for a port", PortRules.GRAMMAR);
-            }
+            add(setting, PortRules.checkName(port.name()));
         }
     }
 
@@ -202,9 +202,9 @@ public final class ProcessValidator extends ChecksBase {
                         "use the literal value: Jobs get only variables from Secrets and ConfigMaps, so that other changes do not"
                                 + " rerun them");
             } else if (!defined.contains(reference)) {
-                EnvRules.Unresolved unresolved = EnvRules.explain("the argument", reference, defined, defined);
+                Violation unresolved = EnvRules.explain("the argument", reference, defined, defined);
                 if (unresolved.rule().equals(EnvRules.SHELL_SYNTAX) || EnvReferences.isVariable(reference)) {
-                    add(unresolved.rule(), setting, unresolved.what(), unresolved.fix());
+                    add(setting, unresolved);
                 }
             }
         }

@@ -3,6 +3,7 @@ package dev.statefulstack.stack;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.stack.BackupSettings;
 import dev.statefulstack.internal.model.stack.Certificate;
@@ -365,6 +366,11 @@ public final class Settings {
         return about == null
                 ? new Finding(rule, name(), what, fix, options.creationSite().toString())
                 : about.finding(rule, name(), what, fix);
+    }
+
+    /** Returns the violation as a finding about the user's call. */
+    public Finding finding(@Nullable Setting<?> about, Violation violation) {
+        return finding(violation.rule(), about, violation.what(), violation.fixOfCall());
     }
 
     /** Returns the call that enables monitoring, or null if it is disabled. */

@@ -1,8 +1,8 @@
 package dev.statefulstack.valkey;
 
 import dev.statefulstack.check.Severity;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.analysis.rules.ServerSettings;
-import dev.statefulstack.internal.analysis.rules.ServerSettings.Remark;
 import dev.statefulstack.internal.analysis.rules.SettingRules;
 import dev.statefulstack.internal.text.values.Version;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ final class Directive {
     private Directive() {}
 
     /** Why the server would not parse the line as intended; null if it would. */
-    static @Nullable Remark check(ServerSettings known, String key, String value, @Nullable Version version) {
+    static @Nullable Violation check(ServerSettings known, String key, String value, @Nullable Version version) {
         if (value.contains("${")) {
             return null;
         }
@@ -40,7 +40,7 @@ final class Directive {
                             "put double quotes around the argument, and a backslash before each double quote and backslash in it")
                     .as(Severity.WARNING);
         }
-        Remark special = special(key, arguments);
+        Violation special = special(key, arguments);
         if (special != null || (arguments.size() == 1 && value.contains("\\"))) {
             return special;
         }
@@ -51,7 +51,7 @@ final class Directive {
         if (comment >= 0) {
             return invalid(key + " takes one argument, and # does not start a comment here", "remove the comment");
         }
-        Remark ofType = known.value(key, key, value.strip(), version);
+        Violation ofType = known.value(key, key, value.strip(), version);
         if (ofType != null) {
             return ofType;
         }
@@ -63,7 +63,7 @@ final class Directive {
     }
 
     /** Directives that have a custom parser. */
-    private static @Nullable Remark special(String key, List<String> arguments) {
+    private static @Nullable Violation special(String key, List<String> arguments) {
         // A list may also be one argument in quotes.
         String joined = String.join(" ", arguments).strip();
         return switch (key) {
@@ -84,7 +84,7 @@ final class Directive {
         };
     }
 
-    private static @Nullable Remark bufferLimits(String[] words) {
+    private static @Nullable Violation bufferLimits(String[] words) {
         String fix = "write a limit such as \"replica 256mb 64mb 60\"";
         for (int i = 0; i < words.length; i += 4) {
             if (words.length % 4 != 0
@@ -114,7 +114,7 @@ final class Directive {
         return value.substring(end).isBlank() ? arguments : null;
     }
 
-    private static Remark invalid(String what, String fix) {
-        return new Remark(SettingRules.INVALID, what, fix, "");
+    private static Violation invalid(String what, String fix) {
+        return new Violation(SettingRules.INVALID, what, fix);
     }
 }

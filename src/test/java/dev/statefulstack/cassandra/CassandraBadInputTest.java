@@ -441,15 +441,17 @@ class CassandraBadInputTest {
                 // memory and disk
                 error(withoutEnv("MAX_HEAP_SIZE"), "cassandra-heap-unset", "MAX_HEAP_SIZE is not set"),
                 error(withEnv("MAX_HEAP_SIZE", "half"), "cassandra-heap-unset", "'half'"),
-                error(withEnv("MAX_HEAP_SIZE", "6G"), "cassandra-heap-over-limit", "heap is 6G", "memory limit 8Gi"),
+                error(
+                        withEnv("MAX_HEAP_SIZE", "6G"),
+                        "cassandra-heap-over-limit",
+                        "a heap of 6G and 2048M of direct memory are more than four fifths of 8Gi"),
                 error(
                         edited(set -> {
                             container(set).getResources().getRequests().put("memory", new Quantity("4Gi"));
                             container(set).getResources().getLimits().put("memory", new Quantity("4Gi"));
                         }),
                         "cassandra-heap-over-limit",
-                        "heap is 4096M",
-                        "memory limit 4Gi"),
+                        "a heap of 4096M and 2048M of direct memory are more than four fifths of 4Gi"),
                 error(
                         mounted("/etc/cassandra/cassandra.yaml"),
                         "cassandra-config-mount",

@@ -285,7 +285,7 @@ class CustomBadInputTest {
                 error(GOOD.beforeStop((String[]) null), "null-argument", ".beforeStop(null)"),
                 // majority
                 error(GOOD.majority().replicas(2), "quorum-too-small", ".replicas(2)", ".replicas(3)"),
-                warning(GOOD.majority().replicas(4), "quorum-even", "4 voting members", ".replicas(5)"),
+                warning(GOOD.majority().replicas(4), "quorum-even", "there are 4 voters", ".replicas(5)"),
                 warning(GOOD.majority().startInOrder(), "quorum-started-in-order", ".startInOrder()"),
                 warning(
                         GOOD.majority().liveness(Probe.tcp("app")),

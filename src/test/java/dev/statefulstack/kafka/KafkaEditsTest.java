@@ -142,7 +142,7 @@ class KafkaEditsTest {
                         "kafka-heap-over-memory",
                         "the heap is 3072 MiB and the memory 2Gi",
                         "half of the memory"),
-                error(voters(voter(0, 0), voter(1, 1)), "kafka-two-voters", "has 2 voters", "use 3 or 1"),
+                error(voters(voter(0, 0), voter(1, 1)), "kafka-two-voters", "has two voters", "use 3 or 1"),
                 warning(
                         voters(voter(0, 0), voter(1, 1), voter(2, 2), voter(3, 3)),
                         "kafka-even-voters",

@@ -2,10 +2,13 @@ package dev.statefulstack.internal.analysis.rules;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.model.stack.EnvReferences;
 import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.plan.KubernetesVersion;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -60,29 +63,46 @@ public final class EnvRules {
     private EnvRules() {}
 
     /**
-     * Returns the fix for a name that the API server rejects, or null if the name is valid.
+     * Checks that the API server accepts the name of a variable.
      *
      * @param version the oldest target version of Kubernetes; null for the newest
      */
-    public static @Nullable String nameFix(String name, @Nullable KubernetesVersion version) {
+    public static @Nullable Violation checkName(String name, @Nullable KubernetesVersion version) {
         if (Names.isEnvName(name)) {
             return null;
         }
+        String what = "'" + name + "' is not a valid name for an environment variable";
         if (!Names.isRelaxedEnvName(name)) {
-            return GRAMMAR;
+            return new Violation(NAME, what, GRAMMAR);
         }
+        String fix = GRAMMAR + "; Kubernetes accepts this name from " + KubernetesVersion.ANY_ENV_NAME + " on";
         return version == null || version.isAtLeast(KubernetesVersion.ANY_ENV_NAME)
                 ? null
-                : GRAMMAR + "; Kubernetes accepts this name from " + KubernetesVersion.ANY_ENV_NAME + " on";
+                : new Violation(NAME, what, fix);
     }
 
-    /** Whether a value is a password, judging by its name. {@code ALLOW_EMPTY_PASSWORD} is not one. */
-    public static boolean isPassword(String name, String value) {
-        return Redactor.isCredential(name, value);
+    /** Detects a password as a literal value, judging by its name. {@code ALLOW_EMPTY_PASSWORD} is not one. */
+    public static @Nullable Violation checkPassword(String name, String value) {
+        if (!Redactor.isCredential(name, value)) {
+            return null;
+        }
+        return new Violation(
+                PASSWORD,
+                "the value of " + name + " is a password",
+                "read it from a Secret: valueFrom.secretKeyRef",
+                "call .envFromSecret(\"" + name + "\", \"my-secret\", \"password\")");
     }
 
-    /** Why a reference is not expanded, and the fix. */
-    public record Unresolved(Rule rule, String what, String fix) {}
+    /** Checks that Kubernetes expands each reference in a variable's value. The sets are those of {@link #explain}. */
+    public static List<Violation> checkReferences(String name, String value, Set<String> defined, Set<String> all) {
+        List<Violation> unresolved = new ArrayList<>();
+        for (String reference : EnvReferences.in(value)) {
+            if (!defined.contains(reference)) {
+                unresolved.add(explain(name, reference, defined, all));
+            }
+        }
+        return unresolved;
+    }
 
     /**
      * Explains a reference whose name is not defined.
@@ -91,23 +111,23 @@ public final class EnvRules {
      * @param defined the names that are defined earlier
      * @param all all names in the list
      */
-    public static Unresolved explain(String variable, String reference, Set<String> defined, Set<String> all) {
+    public static Violation explain(String variable, String reference, Set<String> defined, Set<String> all) {
         String leading = EnvReferences.leadingName(reference);
         boolean operator = leading.length() < reference.length()
                 && SHELL_OPERATORS.indexOf(reference.charAt(leading.length())) >= 0;
         if (operator && defined.contains(leading)) {
-            return new Unresolved(
+            return new Violation(
                     SHELL_SYNTAX,
                     variable + " contains $(" + reference + "), which is shell syntax",
                     "write $(" + leading + "), or compute the value in a shell: command [sh, -c, ...]");
         }
         if (all.contains(reference)) {
-            return new Unresolved(
+            return new Violation(
                     BEFORE_DEFINITION,
                     variable + " refers to $(" + reference + "), which is defined later",
                     "define " + reference + " before " + variable);
         }
-        return new Unresolved(
+        return new Violation(
                 UNDEFINED,
                 variable + " refers to $(" + reference + "), which is not defined",
                 "define " + reference + " first, or write $$(" + reference + ") for the literal text");

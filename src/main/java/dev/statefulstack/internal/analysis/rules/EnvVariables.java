@@ -2,6 +2,7 @@ package dev.statefulstack.internal.analysis.rules;
 
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
@@ -11,7 +12,6 @@ import dev.statefulstack.internal.model.stack.EnvReferences;
 import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.tree.MapNode;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -52,34 +52,19 @@ final class EnvVariables implements ManifestCheck {
         Set<String> defined = new HashSet<>();
         for (MapNode variable : variables) {
             String name = Nodes.text(variable, "name");
-            String fix = EnvRules.nameFix(name, version);
-            if (fix != null) {
-                document.report(
-                        EnvRules.NAME,
-                        path(container, name),
-                        "'" + name + "' is not a valid name for an environment variable",
-                        fix);
-            }
+            document.report(path(container, name), EnvRules.checkName(name, version));
             String value = Nodes.text(variable, "value");
             // Stacks report this themselves, at the user's call.
-            if (document.isFromFile() && EnvRules.isPassword(name, value)) {
-                document.report(
-                        EnvRules.PASSWORD,
-                        path(container, name),
-                        "the value of " + name + " is a password",
-                        "read it from a Secret: valueFrom.secretKeyRef");
+            if (document.isFromFile()) {
+                document.report(path(container, name), EnvRules.checkPassword(name, value));
             }
             if (!open && value.indexOf('$') >= 0) {
-                for (EnvRules.Unresolved unresolved : unresolved(name, value, defined, all)) {
+                for (Violation unresolved : EnvRules.checkReferences(name, value, defined, all)) {
                     if (!document.isFromFile() || !isMaybeFromElsewhere(unresolved.rule(), value, workload)) {
                         document.report(
-                                severity(unresolved.rule(), document),
-                                variable.get("value") == null
-                                        ? variable
-                                        : Objects.requireNonNull(variable.get("value")),
+                                Objects.requireNonNullElse(variable.get("value"), variable),
                                 path(container, name),
-                                unresolved.what(),
-                                unresolved.fix());
+                                unresolved.as(severity(unresolved.rule(), document)));
                     }
                 }
             }
@@ -119,17 +104,6 @@ final class EnvVariables implements ManifestCheck {
             }
         }
         return false;
-    }
-
-    private static List<EnvRules.Unresolved> unresolved(
-            String name, String value, Set<String> defined, Set<String> all) {
-        List<EnvRules.Unresolved> unresolved = new ArrayList<>();
-        for (String reference : EnvReferences.in(value)) {
-            if (!defined.contains(reference)) {
-                unresolved.add(EnvRules.explain(name, reference, defined, all));
-            }
-        }
-        return unresolved;
     }
 
     private static String path(MapNode container, String variable) {

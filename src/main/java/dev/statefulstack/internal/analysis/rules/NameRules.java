@@ -2,6 +2,9 @@ package dev.statefulstack.internal.analysis.rules;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Violation;
+import dev.statefulstack.internal.text.values.Names;
+import org.jspecify.annotations.Nullable;
 
 /** Rules for object names. */
 @Internal
@@ -23,4 +26,11 @@ public final class NameRules {
             "kubernetes/kubernetes pkg/controller/statefulset/stateful_set_utils.go getPodName; RFC 1123");
 
     private NameRules() {}
+
+    /** Checks the length of a StatefulSet's name. The fix depends on the parts that the name is made of. */
+    public static @Nullable Violation checkSetName(String name, String fix) {
+        return name.length() > Names.STATEFUL_SET
+                ? new Violation(SET_TOO_LONG, "'" + name + "' has " + name.length() + " characters", fix)
+                : null;
+    }
 }

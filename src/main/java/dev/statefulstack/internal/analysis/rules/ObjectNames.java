@@ -53,10 +53,7 @@ final class ObjectNames implements ManifestCheck {
                     shorten(document, Names.STATEFUL_SET));
         } else {
             document.report(
-                    NameRules.SET_TOO_LONG,
-                    "metadata.name",
-                    "'" + document.name() + "' has " + document.name().length() + " characters",
-                    shorten(document, Names.STATEFUL_SET));
+                    "metadata.name", NameRules.checkSetName(document.name(), shorten(document, Names.STATEFUL_SET)));
         }
     }
 

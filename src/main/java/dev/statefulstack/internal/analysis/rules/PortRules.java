@@ -2,7 +2,10 @@ package dev.statefulstack.internal.analysis.rules;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.text.values.Names;
+import dev.statefulstack.plan.Port;
+import org.jspecify.annotations.Nullable;
 
 /** Rules for port numbers and names. */
 @Internal
@@ -18,7 +21,7 @@ public final class PortRules {
             "apimachinery pkg/util/validation/validation.go IsValidPortName");
 
     /** The fix for {@link #NAME}. */
-    public static final String GRAMMAR =
+    static final String GRAMMAR =
             "use up to " + Names.PORT + " lower-case letters, digits and single dashes, with a letter";
 
     public static final Rule DUPLICATE = Rule.fatal(
@@ -38,4 +41,27 @@ public final class PortRules {
             "RFC 6335, 5.1; Kubernetes DNS specification");
 
     private PortRules() {}
+
+    /** Checks an option's port number. */
+    public static @Nullable Violation checkNumber(int number) {
+        return checkNumber(number, Integer.toString(number), "port");
+    }
+
+    /** Checks a port number, which a manifest's field has in this form. */
+    static @Nullable Violation checkNumber(int number, String written, String field) {
+        if (Port.isLegal(number)) {
+            return null;
+        }
+        String range = "a number from 1 to " + Port.HIGHEST;
+        return written.isBlank()
+                ? new Violation(RANGE, "the port has no number", "set " + field + " to " + range)
+                : new Violation(RANGE, "the port is " + written, "use " + range);
+    }
+
+    /** Checks the name of a container's port. */
+    public static @Nullable Violation checkName(String name) {
+        return Names.isPortName(name)
+                ? null
+                : new Violation(NAME, "'" + name + "' is not a valid name for a port", GRAMMAR);
+    }
 }

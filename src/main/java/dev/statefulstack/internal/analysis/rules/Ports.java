@@ -9,7 +9,6 @@ import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.ServiceDocument;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.text.values.Names;
-import dev.statefulstack.plan.Port;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import dev.statefulstack.tree.ScalarNode;
@@ -119,23 +118,12 @@ final class Ports implements ManifestCheck {
             int number = Nodes.integer(port, -1, numberField);
             // Another rule reports a quoted number.
             boolean quoted = Names.isDecimal(Nodes.text(port, numberField), 5) && number < 0;
-            if (!Port.isLegal(number) && !quoted) {
-                String written = Nodes.text(port, numberField);
-                document.report(
-                        PortRules.RANGE,
-                        port,
-                        path,
-                        written.isBlank() ? "the port has no number" : "the port is " + written,
-                        (written.isBlank() ? "set " + numberField + " to" : "use") + " a number from 1 to "
-                                + Port.HIGHEST);
+            if (!quoted) {
+                document.report(port, path, PortRules.checkNumber(number, Nodes.text(port, numberField), numberField));
             }
             String name = Nodes.text(port, "name");
-            if (!name.isEmpty() && numberField.equals("containerPort") && !Names.isPortName(name)) {
-                document.report(
-                        PortRules.NAME,
-                        path + " " + name,
-                        "'" + name + "' is not a valid name for a port",
-                        PortRules.GRAMMAR);
+            if (!name.isEmpty() && numberField.equals("containerPort")) {
+                document.report(path + " " + name, PortRules.checkName(name));
             }
             String protocol = Nodes.text(port, "protocol");
             if (number >= 0 && !seen.add(number + "/" + (protocol.isEmpty() ? "TCP" : protocol))) {

@@ -2,6 +2,7 @@ package dev.statefulstack.internal.analysis.rules;
 
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -96,12 +97,12 @@ final class Quorum implements ManifestCheck {
     }
 
     private static void check(Workload set, Voters voters) {
-        int number = voters.of(set);
-        if (number == 2) {
-            count(set, voters, QuorumRules.TOO_SMALL, "there are two voters", "use three, or one for development");
-        } else if (number > 2 && number % 2 == 0) {
-            String fix = "use " + (number - 1) + " or " + (number + 1);
-            count(set, voters, QuorumRules.EVEN, "there are " + number + " voters", fix);
+        Violation even = QuorumRules.checkCount(voters.of(set));
+        if (set.document().isFromFile()) {
+            set.document().report(voters.value(), voters.path(), even);
+        } else if (even != null && !set.document().isReported(even.rule())) {
+            // A stack derives the list from its replicas, so the finding points there.
+            set.document().report("spec.replicas", even);
         }
         if (voters.listed() > 0
                 && !voters.system().voters().haveRules()
@@ -114,15 +115,6 @@ final class Quorum implements ManifestCheck {
                     "the voter list has " + Counts.of(voters.listed(), "entry", "entries")
                             + ", but the StatefulSet has " + Counts.of(set.replicas(), "pod"),
                     "list every pod once");
-        }
-    }
-
-    /** A stack derives the list from its replicas, so the finding points there. */
-    private static void count(Workload set, Voters voters, Rule rule, String what, String fix) {
-        if (set.document().isFromFile()) {
-            set.report(rule, voters.value(), voters.path(), what, fix);
-        } else if (!set.document().isReported(rule)) {
-            set.report(rule, "spec.replicas", what, fix);
         }
     }
 

@@ -2,8 +2,10 @@ package dev.statefulstack.internal.analysis.rules;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Violation;
+import org.jspecify.annotations.Nullable;
 
-/** Rules for the size of a quorum. Stacks also report them, at the user's line. */
+/** Rules for the size of a quorum. */
 @Internal
 public final class QuorumRules {
     public static final Rule TOO_SMALL = Rule.error(
@@ -17,4 +19,22 @@ public final class QuorumRules {
             "Raft and Zab: decisions by majority");
 
     private QuorumRules() {}
+
+    /** Checks the number of voters. */
+    public static @Nullable Violation checkCount(int voters) {
+        if (voters <= 0 || voters % 2 != 0) {
+            return null;
+        }
+        return voters == 2
+                ? new Violation(
+                        TOO_SMALL,
+                        "there are two voters",
+                        "use three, or one for development",
+                        "use .replicas(3), or .replicas(1) for development")
+                : new Violation(
+                        EVEN,
+                        "there are " + voters + " voters",
+                        "use " + (voters - 1) + " or " + (voters + 1),
+                        "use .replicas(" + (voters - 1) + ") or .replicas(" + (voters + 1) + ")");
+    }
 }

@@ -4,7 +4,7 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.internal.model.manifest.ServerContainer;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.text.values.Texts;
 import dev.statefulstack.internal.text.values.Version;
 import java.util.ArrayList;
@@ -21,27 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class ServerSettings {
-    /**
-     * A problem with one setting.
-     *
-     * @param meant the probably intended setting; empty if none is similar
-     */
-    public record Remark(Rule rule, String what, String fix, String meant) {
-        /** Returns a copy that suggests the setting in the form that the user would type. */
-        public Remark meaning(String typed) {
-            return new Remark(rule, what, question(typed), typed);
-        }
-
-        /** Returns a copy with another severity. */
-        public Remark as(Severity severity) {
-            return new Remark(rule.as(severity), what, fix, meant);
-        }
-
-        private static String question(String name) {
-            return "did you mean " + name + "?";
-        }
-    }
-
     /**
      * A setting of the list.
      *
@@ -148,12 +127,12 @@ public final class ServerSettings {
      * @param value null if it comes from a Secret or ConfigMap
      * @param instead the fix, which reads it from a Secret
      */
-    public @Nullable Remark secret(String key, String written, @Nullable String value, String instead) {
+    public @Nullable Violation secret(String key, String written, @Nullable String value, String instead) {
         Known known = value == null || isReference(value) ? null : find(key);
         return known == null || !known.secret()
                 ? null
                 // A server that starts with an unknown setting also starts with a secret as text.
-                : new Remark(SettingRules.SECRET.as(unknown), "the value of " + written + " is a secret", instead, "");
+                : new Violation(SettingRules.SECRET.as(unknown), "the value of " + written + " is a secret", instead);
     }
 
     /** Whether Kubernetes or the server substitutes the value: {@code $(NAME)}, <code>${file:...}</code>. */
@@ -167,12 +146,12 @@ public final class ServerSettings {
      * @param written what the user typed, which may be the name of a variable
      * @param version of the server; null where it is not known
      */
-    public @Nullable Remark remark(String key, String written, @Nullable Version version) {
+    public @Nullable Violation remark(String key, String written, @Nullable Version version) {
         return remark("setting", key, written, version);
     }
 
     /** Like {@link #remark(String, String, Version)}, for a list entry of another kind, such as a plugin. */
-    public @Nullable Remark remark(String kind, String key, String written, @Nullable Version version) {
+    public @Nullable Violation remark(String kind, String key, String written, @Nullable Version version) {
         if (version != null && version.major() < versions.getFirst().major()) {
             return null;
         }
@@ -183,12 +162,12 @@ public final class ServerSettings {
         String what = system + " has no " + kind + " " + written;
         String meant = known == null ? nearest(key, version) : known.instead();
         if (meant == null || meant.isEmpty()) {
-            return new Remark(SettingRules.UNKNOWN, what, "check the name, unless it belongs to a plugin", "");
+            return new Violation(SettingRules.UNKNOWN, what, "check the name, unless it belongs to a plugin");
         }
         // A newer server's own new settings may look like misspelt ones.
         boolean isNewer = version != null && version.isBeyond(versions.getLast());
         Rule rule = SettingRules.MISSPELT.as(isNewer ? Severity.WARNING : unknown);
-        return new Remark(rule, what, Remark.question(meant), meant);
+        return new Violation(rule, what, "").meaning(meant);
     }
 
     /**
@@ -198,7 +177,7 @@ public final class ServerSettings {
      * @param written what the user typed for the key
      * @param value as the server's parser gets it
      */
-    public @Nullable Remark value(String key, String written, String value, @Nullable Version version) {
+    public @Nullable Violation value(String key, String written, String value, @Nullable Version version) {
         List<ValueType> possible = typesOf(key, version);
         if (possible.isEmpty() || value.length() > LONGEST_VALUE || value.contains("$") || value.contains("{{")) {
             return null;
@@ -213,11 +192,10 @@ public final class ServerSettings {
         ValueType type = possible.getLast();
         String respelled = type.respell(key, value);
         boolean isListed = isCovered && version != null && atMost(version) == atLeast(version);
-        return new Remark(
+        return new Violation(
                 SettingRules.INVALID.as(isListed ? Severity.ERROR : Severity.WARNING),
                 written + " takes " + type.describe(value) + ", not '" + value + "'",
-                "write " + (respelled.isEmpty() ? type.describe(value) : "\"" + respelled + "\""),
-                "");
+                "write " + (respelled.isEmpty() ? type.describe(value) : "\"" + respelled + "\""));
     }
 
     /** Whether the setting is known to take exactly one value. */
@@ -234,26 +212,18 @@ public final class ServerSettings {
         return known == null || !known.isIn(from, to) ? List.of() : types.of(known.name(), from, to);
     }
 
-    /** Reports a problem, if there is one, at the variable that holds the setting. */
-    public static void report(ServerContainer server, String variable, @Nullable Remark remark) {
-        if (remark != null) {
-            server.reportEnv(remark.rule(), variable, remark.what(), remark.fix());
-        }
-    }
-
-    private @Nullable Remark otherVersion(Known known, String subject, Version version) {
+    private @Nullable Violation otherVersion(Known known, String subject, Version version) {
         int from = atMost(version);
         int to = atLeast(version);
         if (known.isIn(from, to)) {
             return null;
         }
         boolean isGone = known.last() < from;
-        return new Remark(
+        return new Violation(
                 SettingRules.OTHER_VERSION.as(unknown),
                 system + " " + version + " has no " + subject + ": it exists "
                         + (isGone ? "until " + versions.get(known.last()) : "since " + versions.get(known.first())),
-                isGone ? "remove it" : "remove it, or use a newer image",
-                "");
+                isGone ? "remove it" : "remove it, or use a newer image");
     }
 
     /** Returns the index of the newest listed version that is not newer, or 0 if all are newer. */

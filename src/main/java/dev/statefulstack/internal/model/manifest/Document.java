@@ -5,6 +5,7 @@ import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.internal.model.stack.SecureState;
 import dev.statefulstack.internal.text.redact.Redactor;
@@ -267,6 +268,20 @@ public final class Document {
     public void report(Rule rule, Node value, String path, String what, String fix) {
         if (!isAllowed(rule)) {
             add(rule, value.position(), path, what, fix);
+        }
+    }
+
+    /** Adds the violation at this path, if there is one. */
+    public void report(String path, @Nullable Violation violation) {
+        if (violation != null) {
+            report(violation.rule(), path, violation.what(), violation.fix());
+        }
+    }
+
+    /** Adds the violation at this value, if there is one. */
+    public void report(Node value, String path, @Nullable Violation violation) {
+        if (violation != null) {
+            report(violation.rule(), value, path, violation.what(), violation.fix());
         }
     }
 

@@ -2,6 +2,7 @@ package dev.statefulstack.internal.model.manifest;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.tree.MapNode;
@@ -199,6 +200,11 @@ public abstract class ServerContainer {
     /** Adds a finding about a variable. */
     public final void reportEnv(Rule rule, String variable, String what, String fix) {
         report(rule, "env " + variable, what, fix);
+    }
+
+    /** Adds the violation at a variable, if there is one. */
+    public final void reportEnv(String variable, @Nullable Violation violation) {
+        set.document().report(Workload.containerName(container) + " env " + variable, violation);
     }
 
     /** Adds a finding about a part of the container. */

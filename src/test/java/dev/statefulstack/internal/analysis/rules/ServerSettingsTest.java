@@ -2,6 +2,7 @@ package dev.statefulstack.internal.analysis.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.internal.text.values.Version;
 import java.io.IOException;
@@ -103,7 +104,7 @@ class ServerSettingsTest {
             })
     void namesAreComparedWithThoseOfTheVersion(@Nullable String version, String key, @Nullable String said) {
         ServerSettings kafka = new ServerSettings("Kafka", Severity.WARNING, "kafka", "more-kafka");
-        ServerSettings.Remark remark = kafka.remark(key, key, version == null ? null : Version.parse(version));
+        Violation remark = kafka.remark(key, key, version == null ? null : Version.parse(version));
         if (said == null) {
             assertThat(remark).isNull();
         } else {
@@ -126,7 +127,7 @@ class ServerSettingsTest {
     void elasticsearchDoesNotStartWithAnUnknownSetting(String version, String key, boolean isKnown) {
         ServerSettings elasticsearch =
                 new ServerSettings("Elasticsearch", Severity.ERROR, "elasticsearch", "more-elasticsearch");
-        ServerSettings.Remark remark = elasticsearch.remark(key, key, Version.parse(version));
+        Violation remark = elasticsearch.remark(key, key, Version.parse(version));
         if (isKnown) {
             assertThat(remark).isNull();
         } else {

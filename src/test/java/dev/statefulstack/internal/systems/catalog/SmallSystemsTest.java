@@ -32,8 +32,8 @@ class SmallSystemsTest {
 
     static Stream<BadInput> mistakes() {
         return Stream.of(
-                error(ZOOKEEPER.replicas(2), "quorum-too-small", "zookeeper: .replicas(2)", "2 voting members"),
-                warning(ZOOKEEPER.replicas(4), "quorum-even", "4 voting members", ".replicas(5)"),
+                error(ZOOKEEPER.replicas(2), "quorum-too-small", "zookeeper: .replicas(2)", "there are two voters"),
+                warning(ZOOKEEPER.replicas(4), "quorum-even", "there are 4 voters", ".replicas(5)"),
                 error(
                         ZOOKEEPER.image("registry.example.com/keeper:1.0"),
                         "image-not-of-system",
@@ -49,7 +49,7 @@ class SmallSystemsTest {
                         "etcd-flag-and-variable",
                         "etcd: .env(\"ETCD_QUOTA_BACKEND_BYTES\", \"1\")",
                         "keep one of the two"),
-                error(RABBITMQ.replicas(2), "quorum-too-small", "rabbitmq: .replicas(2)", "2 voting members"),
+                error(RABBITMQ.replicas(2), "quorum-too-small", "rabbitmq: .replicas(2)", "there are two voters"),
                 error(RABBITMQ.config("heart beat", "30"), "rabbitmq-config-illegal", "heartbeat"),
                 error(RABBITMQ.config("heartbeat", "30\nlisteners.tcp = none"), "rabbitmq-config-illegal", "one line"),
                 error(RABBITMQ.plugin("rabbitmq_shovel]"), "rabbitmq-config-illegal", "rabbitmq_shovel"),
