@@ -5,14 +5,14 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.analysis.rules.QuorumRules;
 import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.ProcessValidator;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
-import org.jspecify.annotations.Nullable;
 
 /** Validates the options of a custom stack. */
-final class CustomValidator {
+final class CustomValidator extends ChecksBase {
     private static final Rule STORAGE_WITHOUT_PATH =
             Rule.fatal("storage-without-path", "an unmounted volume stores no data", "statefulstack");
     private static final Rule PATH_WITHOUT_STORAGE = Rule.fatal(
@@ -28,14 +28,11 @@ final class CustomValidator {
             "if the probe needs a quorum, losing the quorum also restarts the surviving members",
             "statefulstack");
 
-    private final Settings settings;
     private final Options options;
-    private final Report report;
 
     CustomValidator(Settings settings, Report report) {
-        this.settings = settings;
+        super(settings, report);
         this.options = settings.options();
-        this.report = report;
     }
 
     void run() {
@@ -47,10 +44,6 @@ final class CustomValidator {
         if (options.find(CustomOptions.MAJORITY) != null) {
             majority(process);
         }
-    }
-
-    private void add(Rule rule, @Nullable Setting<?> about, String what, String fix) {
-        report.add(settings.finding(rule, about, what, fix));
     }
 
     private void storage(ProcessValidator process) {

@@ -3,9 +3,9 @@ package dev.statefulstack.elasticsearch;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.rules.AmountRules;
-import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.stack.ChecksBase;
+import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
 import org.jspecify.annotations.Nullable;
@@ -28,27 +28,25 @@ final class MemoryValidator extends ChecksBase {
     }
 
     void run() {
+        Options options = settings.options();
         Setting<String> memory = settings.memorySetting();
-        Setting<String> heap = settings.options().setting(ElasticsearchOptions.HEAP);
         if (memory != null) {
-            memory(memory, heap == null);
+            memory(memory, options.setting(ElasticsearchOptions.HEAP) == null);
         }
-        if (heap != null) {
-            bytes(heap, heap.value());
+        for (Setting<String> heap : options.given(ElasticsearchOptions.HEAP)) {
+            add(heap, AmountRules.checkBytes(heap.get(), "4Gi"));
             heap(heap, memory);
         }
-        Setting<String> masterMemory = settings.options().setting(ElasticsearchOptions.MASTER_MEMORY);
-        if (masterMemory != null) {
-            bytes(masterMemory, masterMemory.value());
-            memory(masterMemory, true);
+        for (Setting<String> size : options.given(ElasticsearchOptions.MASTER_MEMORY)) {
+            add(size, AmountRules.checkBytes(size.get(), "4Gi"));
+            memory(size, true);
         }
-        Setting<String> masterCpu = settings.options().setting(ElasticsearchOptions.MASTER_CPU);
-        if (masterCpu != null) {
-            cores(masterCpu);
+        for (Setting<String> cpu : options.given(ElasticsearchOptions.MASTER_CPU)) {
+            cores(cpu, cpu.get(), true);
         }
-        Setting<ElasticsearchOptions.Disk> masterDisk = settings.options().setting(ElasticsearchOptions.MASTER_STORAGE);
-        if (masterDisk != null) {
-            disk(masterDisk);
+        for (Setting<ElasticsearchOptions.Disk> disk : options.given(ElasticsearchOptions.MASTER_STORAGE)) {
+            add(disk, AmountRules.checkBytes(disk.get().size(), "4Gi"));
+            storageClass(disk, disk.get().storageClass());
         }
     }
 
@@ -74,7 +72,7 @@ final class MemoryValidator extends ChecksBase {
     }
 
     private void heap(Setting<String> setting, @Nullable Setting<String> memory) {
-        Long bytes = setting.value() == null ? null : Quantities.parseBytes(setting.value());
+        Long bytes = Quantities.parseBytes(setting.get());
         Long limit = memory == null || memory.value() == null ? null : Quantities.parseBytes(memory.value());
         if (bytes == null) {
             return;
@@ -84,28 +82,6 @@ final class MemoryValidator extends ChecksBase {
             add(HEAP_SMALL, setting, setting.value() + " is less than " + Heap.MIN_MIB + " MiB", "use 512Mi or more");
         } else if (limit != null && memory != null) {
             add(setting, ElasticsearchRules.checkHeap(heap, setting.get(), limit, memory.get()));
-        }
-    }
-
-    private void disk(Setting<ElasticsearchOptions.Disk> setting) {
-        ElasticsearchOptions.Disk disk = setting.value();
-        if (disk != null) {
-            bytes(setting, disk.size());
-            if (disk.storageClass() != null && !Names.isStorageClass(disk.storageClass())) {
-                illegalName(setting, disk.storageClass());
-            }
-        }
-    }
-
-    private void cores(Setting<String> setting) {
-        if (setting.value() != null) {
-            cores(setting, setting.get(), true);
-        }
-    }
-
-    private void bytes(Setting<?> setting, @Nullable String text) {
-        if (text != null) {
-            add(setting, AmountRules.checkBytes(text, "4Gi"));
         }
     }
 }

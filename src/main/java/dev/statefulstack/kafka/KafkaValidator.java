@@ -8,7 +8,6 @@ import dev.statefulstack.internal.analysis.rules.AmountRules;
 import dev.statefulstack.internal.analysis.rules.PortRules;
 import dev.statefulstack.internal.model.stack.Login;
 import dev.statefulstack.internal.text.values.ImageReference;
-import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.monitoring.JmxAgent;
@@ -309,9 +308,7 @@ final class KafkaValidator extends ChecksBase {
                     "use .replicas(3) or more");
         }
         for (Setting<String> name : settings.options().given(KafkaOptions.CONTROLLER_STORAGE_CLASS)) {
-            if (!Names.isStorageClass(name.get())) {
-                illegalName(name, name.get());
-            }
+            storageClass(name, name.get());
         }
         Setting<KafkaOptions.Size> setting = settings.options().setting(KafkaOptions.CONTROLLER_SIZE);
         KafkaOptions.Size size = setting == null ? null : setting.value();

@@ -134,6 +134,13 @@ public abstract class ChecksBase {
         }
     }
 
+    /** Validates the name of a StorageClass, if there is one. */
+    protected final void storageClass(Setting<?> setting, @Nullable String name) {
+        if (name != null && !Names.isStorageClass(name)) {
+            illegalName(setting, name);
+        }
+    }
+
     /** Validates a Secret name without printing it, because users sometimes pass the password instead. */
     protected final void secretName(Setting<?> setting, String name) {
         if (!Names.isSubdomain(name)) {

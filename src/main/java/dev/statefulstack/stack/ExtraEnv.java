@@ -2,9 +2,9 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Report;
+import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.analysis.rules.EnvRules;
-import dev.statefulstack.internal.analysis.rules.PeerRules;
 import dev.statefulstack.internal.model.stack.Dns;
 import dev.statefulstack.internal.model.stack.EnvReferences;
 import dev.statefulstack.internal.model.stack.Group;
@@ -25,6 +25,12 @@ import java.util.Set;
  * do not report them again.
  */
 final class ExtraEnv {
+    /** Also reported for arguments and files. */
+    static final Rule MALFORMED_PEERS = Rule.fatal(
+            "peer-expression-malformed",
+            "the members would get a placeholder instead of a name or a number",
+            "statefulstack");
+
     private final Settings settings;
     private final Report report;
     private final List<Setting<Env>> extra;
@@ -107,7 +113,7 @@ final class ExtraEnv {
             if (problem == null) {
                 return Env.of(variable.name(), peers.text(group.identity(), group.ports(), new Dns(site)));
             }
-            report.add(settings.finding(PeerRules.MALFORMED, setting, problem.what(), problem.fix()));
+            report.add(settings.finding(MALFORMED_PEERS, setting, problem.what(), problem.fix()));
             return Env.of(variable.name(), "");
         }
         return variable;

@@ -9,7 +9,6 @@ import dev.statefulstack.internal.analysis.rules.EnvRules;
 import dev.statefulstack.internal.analysis.rules.GeneralChecks;
 import dev.statefulstack.internal.analysis.rules.KeyRules;
 import dev.statefulstack.internal.analysis.rules.NameRules;
-import dev.statefulstack.internal.analysis.rules.PeerRules;
 import dev.statefulstack.internal.analysis.rules.PortRules;
 import dev.statefulstack.internal.model.manifest.FieldTypes;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
@@ -54,13 +53,7 @@ public final class KnownRules {
                 SharedObjects.class,
                 SecretCollisions.class,
                 MissingNamespaces.class));
-        rules.addAll(Rule.in(
-                AmountRules.class,
-                EnvRules.class,
-                NameRules.class,
-                ChecksBase.class,
-                PeerRules.class,
-                PortRules.class));
+        rules.addAll(Rule.in(AmountRules.class, EnvRules.class, NameRules.class, ChecksBase.class, PortRules.class));
         for (Rule rule : Rule.in(AllowRules.class)) {
             rules.add(rule.asFatal());
         }

@@ -3,7 +3,6 @@ package dev.statefulstack.stack;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.rules.AmountRules;
-import dev.statefulstack.internal.analysis.rules.PeerRules;
 import dev.statefulstack.internal.analysis.rules.SizeRules;
 import dev.statefulstack.internal.model.stack.Storage;
 import dev.statefulstack.internal.text.values.Names;
@@ -163,7 +162,7 @@ final class MountValidator extends ChecksBase {
             }
             if (entry.getValue().isAboutReader()) {
                 add(
-                        PeerRules.MALFORMED,
+                        ExtraEnv.MALFORMED_PEERS,
                         setting,
                         entry.getValue()
                                 + ": all pods read the same file, and Kubernetes does not expand variables in it",

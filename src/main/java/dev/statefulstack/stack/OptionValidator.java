@@ -157,10 +157,8 @@ final class OptionValidator extends ChecksBase {
             name(name, name.value(), stack);
         }
         for (Setting<String> namespace : options.given(CommonOptions.NAMESPACE)) {
-            String value = namespace.get();
-            if (!Names.isLabel(value)) {
-                add(NameRules.ILLEGAL, namespace, "'" + value + "' is not a valid namespace", LABEL_GRAMMAR);
-            } else if (value.equals("default")) {
+            namespace(namespace, namespace.get());
+            if (namespace.get().equals("default")) {
                 add(
                         NAMESPACE_DEFAULT,
                         namespace,
@@ -183,6 +181,12 @@ final class OptionValidator extends ChecksBase {
         }
         for (Setting<String> image : options.given(CommonOptions.IMAGE)) {
             image(image, image.get());
+        }
+    }
+
+    private void namespace(Setting<?> setting, String name) {
+        if (!Names.isLabel(name)) {
+            add(NameRules.ILLEGAL, setting, "'" + name + "' is not a valid namespace", LABEL_GRAMMAR);
         }
     }
 
@@ -252,11 +256,8 @@ final class OptionValidator extends ChecksBase {
 
     private void amounts() {
         for (Setting<CommonOptions.Disk> disk : options.given(CommonOptions.STORAGE)) {
-            CommonOptions.Disk value = disk.get();
-            add(disk, AmountRules.checkSize(value.size(), "100Gi"));
-            if (value.storageClass() != null && !Names.isStorageClass(value.storageClass())) {
-                illegalName(disk, value.storageClass());
-            }
+            add(disk, AmountRules.checkSize(disk.get().size(), "100Gi"));
+            storageClass(disk, disk.get().storageClass());
         }
         for (Setting<HelperResources.Size> helper : options.given(HelperResources.OPTION)) {
             cores(helper, helper.get().cpu(), true);
@@ -383,9 +384,7 @@ final class OptionValidator extends ChecksBase {
         }
         watcher.labels().forEach((key, value) -> ownLabel(call, new KeyValue(key, value)));
         for (String namespace : watcher.namespaces()) {
-            if (!Names.isLabel(namespace)) {
-                add(NameRules.ILLEGAL, call, "'" + namespace + "' is not a valid namespace", LABEL_GRAMMAR);
-            }
+            namespace(call, namespace);
         }
         watcher.alertLabels().forEach((name, value) -> {
             if (!name.matches("[a-zA-Z][a-zA-Z0-9_]*")) {
@@ -427,9 +426,7 @@ final class OptionValidator extends ChecksBase {
             }
         }
         for (Setting<String> storageClass : options.given(CommonOptions.STORAGE_CLASS)) {
-            if (!Names.isStorageClass(storageClass.get())) {
-                illegalName(storageClass, storageClass.get());
-            }
+            storageClass(storageClass, storageClass.get());
         }
         for (Setting<String> registry : options.given(CommonOptions.REGISTRY)) {
             registry(registry, registry.get());
@@ -488,13 +485,7 @@ final class OptionValidator extends ChecksBase {
                 // The label of another stack is checked with that stack's name.
                 client.get().labels().forEach((key, value) -> label(client, new KeyValue(key, value)));
             }
-            if (!Names.isLabel(client.get().namespace())) {
-                add(
-                        NameRules.ILLEGAL,
-                        client,
-                        "'" + client.get().namespace() + "' is not a valid namespace",
-                        LABEL_GRAMMAR);
-            }
+            namespace(client, client.get().namespace());
         }
         if (!settings.hasNetworkPolicies() || settings.anywhereSetting() != null) {
             reportNoEffect(

@@ -6,7 +6,6 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.analysis.rules.EnvRules;
 import dev.statefulstack.internal.analysis.rules.NameRules;
-import dev.statefulstack.internal.analysis.rules.PeerRules;
 import dev.statefulstack.internal.analysis.rules.PortRules;
 import dev.statefulstack.internal.analysis.rules.SizeRules;
 import dev.statefulstack.internal.model.stack.Container;
@@ -248,7 +247,7 @@ public final class ProcessValidator extends ChecksBase {
     private void peers(Setting<?> setting, Peers peers) {
         Peers.Problem problem = peers.problem(kind, identity, ports);
         if (problem != null) {
-            add(PeerRules.MALFORMED, setting, peers + ": " + problem.what(), problem.fix());
+            add(ExtraEnv.MALFORMED_PEERS, setting, peers + ": " + problem.what(), problem.fix());
         }
     }
 

@@ -29,14 +29,14 @@ final class Amounts implements ManifestCheck {
             }
             for (MapNode claim : workload.claimTemplates()) {
                 String path = "claim " + Nodes.text(claim, "metadata", "name");
-                for (MapNode.Entry size : entries(claim, "spec", "resources", "requests")) {
+                for (MapNode.Entry size : Nodes.entries(claim, "spec", "resources", "requests")) {
                     amount(workload.document(), path, size, true);
                 }
             }
         }
         for (Document document : all.documents()) {
             if (document.kind().equals("PersistentVolumeClaim")) {
-                for (MapNode.Entry size : entries(document.root(), "spec", "resources", "requests")) {
+                for (MapNode.Entry size : Nodes.entries(document.root(), "spec", "resources", "requests")) {
                     BigDecimal amount = Quantities.parse(Nodes.text(size.value()));
                     if (amount != null && amount.signum() > 0) {
                         amount(document, "spec.resources", size, true);
@@ -46,15 +46,11 @@ final class Amounts implements ManifestCheck {
         }
     }
 
-    private static List<MapNode.Entry> entries(MapNode from, String... path) {
-        return Nodes.find(from, path) instanceof MapNode map ? map.entries() : List.of();
-    }
-
     private static void check(Document document, String path, MapNode container) {
-        for (MapNode.Entry limit : entries(container, "resources", "limits")) {
+        for (MapNode.Entry limit : Nodes.entries(container, "resources", "limits")) {
             amount(document, path, limit, false);
         }
-        for (MapNode.Entry request : entries(container, "resources", "requests")) {
+        for (MapNode.Entry request : Nodes.entries(container, "resources", "requests")) {
             amount(document, path, request, true);
             String resource = request.key().text();
             String limit = Nodes.text(container, "resources", "limits", resource);

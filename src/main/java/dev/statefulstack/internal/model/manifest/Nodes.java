@@ -269,8 +269,8 @@ public final class Nodes {
         return null;
     }
 
-    /** Returns the entries of the map below a key; none if there is no map. */
-    public static List<MapNode.Entry> entries(@Nullable Node from, String key) {
-        return find(from, key) instanceof MapNode map ? map.entries() : List.of();
+    /** Returns the entries of the map at a path; none if there is no map. */
+    public static List<MapNode.Entry> entries(@Nullable Node from, String... path) {
+        return find(from, path) instanceof MapNode map ? map.entries() : List.of();
     }
 }
