@@ -88,9 +88,7 @@ public abstract class SystemStackBase<S extends SystemStackBase<S>> extends Serv
     }
 
     /** Adds the system's other objects to the model of its members. */
-    protected StackModel complete(StackModel members, Settings settings) {
-        return members;
-    }
+    protected abstract StackModel complete(StackModel members, Settings settings);
 
     /** Returns a stack named {@code <stack>-<component>} for additional pods. It inherits this stack's image and resources. */
     protected final CustomStack componentStack(Settings settings, String component) {

@@ -21,9 +21,6 @@ public final class ScriptRunner {
     /** The script or its stacks have errors, or it emits no stack. */
     public static final int WRONG = 1;
 
-    /** The script cannot be read. */
-    public static final int UNREADABLE = 2;
-
     private final PrintStream out;
     private final PrintStream err;
     private final ScriptCache cache;

@@ -25,9 +25,7 @@ public abstract class BuiltInBase<S extends BuiltInBase<S>> extends StackBase<S>
     }
 
     /** Returns the release series of each of the system's images. */
-    protected List<Releases> releases() {
-        return List.of();
-    }
+    protected abstract List<Releases> releases();
 
     /**
      * Sets the image's tag from a server version. A series, such as {@code "17"} for PostgreSQL or {@code "4.3"} for Kafka, selects the

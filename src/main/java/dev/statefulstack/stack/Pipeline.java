@@ -100,7 +100,7 @@ record Pipeline(
         Inventory all = new Inventory(documents, settings.kubernetesVersion());
         GeneralChecks.run(all);
         ImageListValidator.checkAllPinned(settings, documents, report);
-        SecurityValidator.checkEdited(stack, settings, model, documents, report);
+        SecurityValidator.checkEdited(stack, settings, model, documents);
         PodValidator.check(stack, settings, all.workloads(), report);
         if (allFindings
                 || stack.runsCustomImage()

@@ -126,8 +126,7 @@ final class SecurityValidator extends ChecksBase {
     }
 
     /** Reports the Services that an edit has published, if the server has no authentication. */
-    static void checkEdited(
-            StackBase<?> stack, Settings settings, StackModel model, List<Document> documents, Report report) {
+    static void checkEdited(StackBase<?> stack, Settings settings, StackModel model, List<Document> documents) {
         if (!lacksAuthentication(stack, settings)) {
             return;
         }

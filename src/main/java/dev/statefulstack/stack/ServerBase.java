@@ -89,9 +89,7 @@ public abstract class ServerBase<S extends ServerBase<S>> extends BuiltInBase<S>
     }
 
     /** Adds to the common part what an application needs for this system: further variables, and the frameworks' properties. */
-    protected Connection connection(Settings settings, Connection common) {
-        return common;
-    }
+    protected abstract Connection connection(Settings settings, Connection common);
 
     /** Returns what a grant can name, given the names of the logins. Default: also what a login may write, which creates it. */
     protected GrantTargets grantTargets(Settings settings, Set<String> logins) {

@@ -22,12 +22,12 @@ public final class AmountRules {
             "the API server rejects a request that exceeds its limit",
             "kubernetes/kubernetes pkg/apis/core/validation/validation.go");
 
-    public static final Rule UNIT = Rule.error(
+    static final Rule UNIT = Rule.error(
             "quantity-without-unit",
             "a number without a unit means bytes",
             "apimachinery kubernetes/kubernetes pkg/api/resource/quantity.go");
 
-    public static final Rule CORES = Rule.warning(
+    static final Rule CORES = Rule.warning(
             "cpu-unit-wrong",
             "a pod that requests more cores than any node has stays Pending; only a lower-case m means millicores",
             "apimachinery kubernetes/kubernetes pkg/api/resource/quantity.go");

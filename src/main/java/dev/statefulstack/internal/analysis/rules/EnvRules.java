@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Rules for environment variables. The sources are files of kubernetes/kubernetes. */
 @Internal
 public final class EnvRules {
-    public static final Rule NAME = Rule.fatal(
+    static final Rule NAME = Rule.fatal(
             "env-name-illegal",
             "the API server rejects the variable name",
             "apimachinery pkg/util/validation/validation.go IsEnvVarName");
@@ -28,7 +28,7 @@ public final class EnvRules {
             "the later variable replaces the earlier one; variables that are computed from the earlier one may differ",
             "kubernetes/kubernetes pkg/kubelet/kubelet_pods.go makeEnvironmentVariables");
 
-    public static final Rule BEFORE_DEFINITION = Rule.error(
+    static final Rule BEFORE_DEFINITION = Rule.error(
             "env-ref-before-definition",
             "Kubernetes expands only variables that are defined earlier in the list; other references stay literal",
             "kubernetes/kubernetes pkg/kubelet/kubelet_pods.go makeEnvironmentVariables");
@@ -47,7 +47,7 @@ public final class EnvRules {
             "env-dollar-collapsed",
             "in variables, command and args, Kubernetes reduces $$ to $, so the process receives a different string",
             "kubernetes/kubernetes third_party/forked/golang/expansion/expand.go Expand");
-    public static final Rule PASSWORD = Rule.warning(
+    static final Rule PASSWORD = Rule.warning(
             "env-password-as-text",
             "anyone who can read the manifests or their repository can read the password",
             "statefulstack");

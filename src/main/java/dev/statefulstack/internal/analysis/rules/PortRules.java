@@ -15,7 +15,7 @@ public final class PortRules {
             "the API server rejects the port number",
             "kubernetes/kubernetes pkg/apis/core/validation/validation.go");
 
-    public static final Rule NAME = Rule.fatal(
+    static final Rule NAME = Rule.fatal(
             "port-name-illegal",
             "the API server rejects the port name",
             "apimachinery pkg/util/validation/validation.go IsValidPortName");

@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 /** Rules for the size of a quorum. */
 @Internal
 public final class QuorumRules {
-    public static final Rule TOO_SMALL = Rule.error(
+    static final Rule TOO_SMALL = Rule.error(
             "quorum-too-small",
             "a majority needs both voters, so restarting either makes the cluster unavailable",
             "Raft and Zab: decisions by majority");
 
-    public static final Rule EVEN = Rule.warning(
+    static final Rule EVEN = Rule.warning(
             "quorum-even",
             "an even number of voters tolerates no more failures than one voter fewer",
             "Raft and Zab: decisions by majority");

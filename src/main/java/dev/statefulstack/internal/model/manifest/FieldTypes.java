@@ -43,18 +43,10 @@ public final class FieldTypes {
      *
      * @param path of the value, in the syntax of {@link FindingPaths}
      * @param name of the enclosing item or key, such as a variable; empty if there is none
-     * @param wanted the expected type, such as {@code an integer}
      * @param meant the evidently intended value of the right type; null if there is none
      */
     public record Mismatch(
-            Rule rule,
-            Node value,
-            String path,
-            String name,
-            String what,
-            String fix,
-            String wanted,
-            @Nullable Node meant) {
+            Rule rule, Node value, String path, String name, String what, String fix, @Nullable Node meant) {
         /** Whether the API server rejects the whole object because of it. */
         public boolean isRejected() {
             return rule.severity() == Severity.ERROR;
@@ -293,9 +285,9 @@ public final class FieldTypes {
                 && !document.redactor().secretsOf(scalar).isEmpty()) {
             String advice =
                     scalar.kind() == Kind.STRING || meant == null ? "write " + wanted : "put the value in quotes";
-            found.add(new Mismatch(rule, value, path, around, "the value is not " + wanted, advice, wanted, meant));
+            found.add(new Mismatch(rule, value, path, around, "the value is not " + wanted, advice, meant));
         } else {
-            found.add(new Mismatch(rule, value, path, around, what, fix, wanted, meant));
+            found.add(new Mismatch(rule, value, path, around, what, fix, meant));
         }
     }
 

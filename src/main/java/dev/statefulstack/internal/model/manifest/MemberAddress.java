@@ -16,11 +16,9 @@ import java.util.regex.Pattern;
  * @param labels its DNS labels
  * @param domain the cluster domain; empty if the address has none
  * @param ports the colon-separated parts after the host
- * @param address whether it is certainly an address: it has a port, or is part of a URL
  */
 @Internal
-public record MemberAddress(
-        Use use, int index, Workload owner, List<String> labels, String domain, List<String> ports, boolean address) {
+public record MemberAddress(Use use, int index, Workload owner, List<String> labels, String domain, List<String> ports) {
     /**
      * A string in a workload, or in a ConfigMap that its pods read.
      *

@@ -286,7 +286,7 @@ public final class MemberAddresses {
                 colon < 0 ? List.of() : Arrays.asList(token.substring(colon + 1).split(":"));
         boolean address = inUrl || (!ports.isEmpty() && Names.isDecimal(ports.getFirst(), 5));
         if (!isFile(labels, address, owner) && !isService(labels, use.workload())) {
-            add(new MemberAddress(use, index, owner, labels, domain(host), ports, address));
+            add(new MemberAddress(use, index, owner, labels, domain(host), ports));
         }
     }
 

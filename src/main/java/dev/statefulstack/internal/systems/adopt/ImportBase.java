@@ -35,7 +35,7 @@ public abstract class ImportBase<S extends StackBase<S>> {
 
     private final SystemSpec servers;
     private final Function<String, S> stack;
-    private final @Nullable BiFunction<S, BitnamiRelease, S> takesOver;
+    private final BiFunction<S, BitnamiRelease, S> takesOver;
     private final Pattern ofChart;
     private final List<OptionMapping> mappings;
 
@@ -44,14 +44,14 @@ public abstract class ImportBase<S extends StackBase<S>> {
      *
      * @param servers the system
      * @param stack creates a stack from a name
-     * @param takesOver makes the stack take over a Bitnami release; null if it cannot
+     * @param takesOver makes the stack take over a Bitnami release
      * @param ofChart a pattern of the variables that this Bitnami chart sets, besides those common to all Bitnami charts
      * @param words the variables and flags that map to options
      */
     protected ImportBase(
             SystemSpec servers,
             Function<String, S> stack,
-            @Nullable BiFunction<S, BitnamiRelease, S> takesOver,
+            BiFunction<S, BitnamiRelease, S> takesOver,
             String ofChart,
             OptionMapping... words) {
         this.servers = servers;
@@ -59,15 +59,6 @@ public abstract class ImportBase<S extends StackBase<S>> {
         this.takesOver = takesOver;
         this.ofChart = Pattern.compile("(BITNAMI|MY|POD|ALLOW|JMX)_.*|" + ofChart);
         this.mappings = List.of(words);
-    }
-
-    /** Describes a stack that cannot take over a Bitnami release. */
-    protected ImportBase(SystemSpec servers, Function<String, S> stack, OptionMapping... words) {
-        this(servers, stack, null, "", words);
-    }
-
-    boolean canTakeOver() {
-        return takesOver != null;
     }
 
     /**
@@ -242,7 +233,7 @@ public abstract class ImportBase<S extends StackBase<S>> {
     /** Returns the stack with default options. The release name affects no setting, so a placeholder is enough. */
     S empty(String name, boolean ofRelease) {
         S empty = stack.apply(name);
-        return ofRelease && takesOver != null
+        return ofRelease
                 ? takesOver.apply(empty.image(generated(empty).text("image")), BitnamiRelease.named(name))
                 : empty;
     }

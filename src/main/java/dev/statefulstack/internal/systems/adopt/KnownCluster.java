@@ -48,7 +48,7 @@ public final class KnownCluster<S extends StackBase<S>> {
 
     /** Whether the system's stack supports the cluster. Generated StatefulSets must come from that stack. */
     boolean fits() {
-        if (main.isBitnami() ? !system.canTakeOver() : system.refuses(main.text("image"))) {
+        if (!main.isBitnami() && system.refuses(main.text("image"))) {
             // A stack rejects, for example, a version that is too old.
             return false;
         }
