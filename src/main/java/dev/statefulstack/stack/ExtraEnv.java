@@ -2,8 +2,9 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Report;
+import dev.statefulstack.check.Rule;
+import dev.statefulstack.check.Violation;
 import dev.statefulstack.internal.analysis.rules.EnvRules;
-import dev.statefulstack.internal.analysis.rules.PeerRules;
 import dev.statefulstack.internal.model.stack.Dns;
 import dev.statefulstack.internal.model.stack.EnvReferences;
 import dev.statefulstack.internal.model.stack.Group;
@@ -24,6 +25,12 @@ import java.util.Set;
  * do not report them again.
  */
 final class ExtraEnv {
+    /** Also reported for arguments and files. */
+    static final Rule MALFORMED_PEERS = Rule.fatal(
+            "peer-expression-malformed",
+            "the members would get a placeholder instead of a name or a number",
+            "statefulstack");
+
     private final Settings settings;
     private final Report report;
     private final List<Setting<Env>> extra;
@@ -106,24 +113,20 @@ final class ExtraEnv {
             if (problem == null) {
                 return Env.of(variable.name(), peers.text(group.identity(), group.ports(), new Dns(site)));
             }
-            report.add(settings.finding(PeerRules.MALFORMED, setting, problem.what(), problem.fix()));
+            report.add(settings.finding(MALFORMED_PEERS, setting, problem.what(), problem.fix()));
             return Env.of(variable.name(), "");
         }
         return variable;
     }
 
     private boolean hasValidReferences(Setting<Env> setting, Env variable, Set<String> defined, Set<String> all) {
-        boolean well = true;
-        if (variable.source() instanceof Env.Text text) {
-            for (String reference : EnvReferences.in(text.text())) {
-                if (!defined.contains(reference)) {
-                    EnvRules.Unresolved unresolved = EnvRules.explain(variable.name(), reference, defined, all);
-                    report.add(settings.finding(unresolved.rule(), setting, unresolved.what(), unresolved.fix()));
-                    well = false;
-                }
-            }
+        List<Violation> unresolved = variable.source() instanceof Env.Text text
+                ? EnvRules.checkReferences(variable.name(), text.text(), defined, all)
+                : List.of();
+        for (Violation violation : unresolved) {
+            report.add(settings.finding(setting, violation));
         }
-        return well;
+        return unresolved.isEmpty();
     }
 
     private Finding duplicate(Setting<Env> setting, String name, boolean computed) {

@@ -3,12 +3,12 @@ package dev.statefulstack.stack;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.analysis.rules.AllowRules;
 import dev.statefulstack.internal.analysis.rules.AmountRules;
 import dev.statefulstack.internal.analysis.rules.EnvRules;
 import dev.statefulstack.internal.analysis.rules.GeneralChecks;
 import dev.statefulstack.internal.analysis.rules.KeyRules;
 import dev.statefulstack.internal.analysis.rules.NameRules;
-import dev.statefulstack.internal.analysis.rules.PeerRules;
 import dev.statefulstack.internal.analysis.rules.PortRules;
 import dev.statefulstack.internal.model.manifest.FieldTypes;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
@@ -49,18 +49,14 @@ public final class KnownRules {
                 ContentNames.class,
                 ConfigReaders.class,
                 FluxSubstitution.class,
-                Allow.class,
                 References.class,
                 SharedObjects.class,
                 SecretCollisions.class,
                 MissingNamespaces.class));
-        rules.addAll(Rule.in(
-                AmountRules.class,
-                EnvRules.class,
-                NameRules.class,
-                ChecksBase.class,
-                PeerRules.class,
-                PortRules.class));
+        rules.addAll(Rule.in(AmountRules.class, EnvRules.class, NameRules.class, ChecksBase.class, PortRules.class));
+        for (Rule rule : Rule.in(AllowRules.class)) {
+            rules.add(rule.asFatal());
+        }
         if (stack instanceof BuiltInBase) {
             rules.addAll(Rule.in(ProbeValidator.class, VersionOption.class, HelperResources.class));
         }
