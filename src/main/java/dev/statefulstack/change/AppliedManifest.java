@@ -13,6 +13,7 @@ import dev.statefulstack.tree.Node;
 import dev.statefulstack.tree.ScalarNode;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Tells whether {@code kubectl apply} of a manifest has reached a live object. */
 @Internal
@@ -31,6 +32,11 @@ public final class AppliedManifest {
                 && (live.namespace().equals(manifest.namespace())
                         || live.namespace().isEmpty()
                         || manifest.namespace().isEmpty());
+    }
+
+    /** Returns the first of the documents that {@linkplain #isSame is the same} object. */
+    public static Optional<Document> find(List<Document> documents, Document object) {
+        return documents.stream().filter(each -> isSame(each, object)).findFirst();
     }
 
     /** It compares what kubectl has recorded, because admission webhooks may change any field. Scaling records nothing. */

@@ -40,7 +40,7 @@ class CassandraUpgradeTest {
         Snapshot manifests =
                 Snapshot.ofFiles("", Map.of("shop.yaml", stack.yaml())).withWholeStacks();
         return new Procedure("", "", (cluster, user, out) -> {
-            new Apply(cluster, Systems.changes(), Servers.DIAGNOSTICS, options, user, out).run(manifests);
+            Procedure.runner(cluster, options, user, out).run(new Apply(manifests, Systems.changes(), false));
             return true;
         });
     }

@@ -9,7 +9,6 @@ import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.engine.User;
-import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.ops.members.Rebalance;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.postgresql.PostgreSqlStack;
@@ -50,12 +49,8 @@ class OutdatedPlanTest {
         String db = DB.yaml();
         Consumer<SimulatedCluster> grows = applies(DB.replicas(4).yaml());
         Procedure rebalance = new Procedure("rebalance", kafka, (cluster, user, out) -> {
-            new Rebalance(
-                            LiveStacks.read(cluster.kube(), "shop", Leaders.SYSTEMS)
-                                    .getFirst(),
-                            List.of(),
-                            Map.of())
-                    .run(cluster, Procedure.YES, user, out);
+            Procedure.runner(cluster, Procedure.YES, user, out)
+                    .run(new Rebalance(Procedure.stack(cluster), List.of(), Map.of()));
             return true;
         });
         return Stream.of(

@@ -16,16 +16,16 @@ import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Timer;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.internal.ops.engine.User;
-import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.ops.live.OperationRecords;
 import dev.statefulstack.internal.ops.live.Roles;
-import dev.statefulstack.internal.ops.live.StackName;
 import dev.statefulstack.internal.ops.members.Replace;
 import dev.statefulstack.internal.ops.members.Switchover;
 import dev.statefulstack.internal.ops.rollout.RollingRestart;
 import dev.statefulstack.internal.ops.rotate.Rotate;
+import dev.statefulstack.internal.ops.runner.ProcedureRunner;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.internal.text.values.Lists;
 import java.io.ByteArrayOutputStream;
@@ -64,7 +64,7 @@ record Procedure(String name, String before, Command command) {
 
     static Procedure apply(String name, String before, Snapshot manifests, String... risks) {
         return new Procedure(name, before, (cluster, user, out) -> {
-            new Apply(cluster, SYSTEMS, Servers.DIAGNOSTICS, accepting(risks), user, out).run(manifests);
+            runner(cluster, accepting(risks), user, out).run(new Apply(manifests, SYSTEMS, false));
             return true;
         });
     }
@@ -80,8 +80,7 @@ record Procedure(String name, String before, Command command) {
 
     static Procedure rotate(String name, String yaml, Snapshot manifests, String secret, String... risks) {
         return new Procedure(name, yaml, (cluster, user, out) -> {
-            new Rotate(manifests, SYSTEMS, secret)
-                    .run(cluster, Servers.DIAGNOSTICS, accepting(risks), false, user, out);
+            runner(cluster, accepting(risks), user, out).run(new Rotate(manifests, SYSTEMS, secret).procedure(false));
             return true;
         });
     }
@@ -95,21 +94,21 @@ record Procedure(String name, String before, Command command) {
                 cluster.timer().sleep(Waiter.POLL);
                 return true;
             }
-            Switchover.run(cluster, stack(cluster), to, Servers.DIAGNOSTICS, YES, user, out);
+            runner(cluster, YES, user, out).run(new Switchover(stack(cluster), to));
             return true;
         });
     }
 
     static Procedure promotion(String yaml, String risk) {
         return new Procedure("", yaml, (cluster, user, out) -> {
-            Switchover.run(cluster, stack(cluster), "", Servers.DIAGNOSTICS, accepting(risk), user, out);
+            runner(cluster, accepting(risk), user, out).run(new Switchover(stack(cluster), ""));
             return true;
         });
     }
 
     static Procedure restart(String name, String yaml) {
         return new Procedure(name, yaml, (cluster, user, out) -> {
-            RollingRestart.run(cluster, stack(cluster), Servers.DIAGNOSTICS, YES, user, out);
+            runner(cluster, YES, user, out).run(new RollingRestart(stack(cluster)));
             return true;
         });
     }
@@ -118,31 +117,37 @@ record Procedure(String name, String before, Command command) {
         Options options = new Options(
                 YES.timeout(), true, false, List.of(), List.of(risks), false, false, false, Console.DEFAULT_THROTTLE);
         return new Procedure(name, yaml, (cluster, user, out) -> {
-            LiveStack stack = stack(cluster);
+            RunningStack stack = stack(cluster);
             // Each run is another replacement, so the user first looks whether one is left to do.
             boolean hasBegun = !OperationRecords.read(cluster.kube(), List.of("shop"))
-                    .of(StackName.of(stack))
+                    .of(stack.name())
                     .replacedPod()
                     .isEmpty();
             if (hasBegun
                     || !cluster.kube()
                             .get("shop", "persistentvolume/pv-data-" + pod)
                             .isEmpty()) {
-                Replace.run(cluster, stack, pod, hasBegun, Servers.DIAGNOSTICS, options, user, out);
+                runner(cluster, options, user, out).run(new Replace(stack, pod, hasBegun));
             }
             return true;
         });
     }
 
     private static boolean hasMoved(Cluster cluster) {
-        return Roles.ask(cluster.kube(), stack(cluster), Kube.QUICK)
+        return Roles.ask(cluster.kube(), stack(cluster).found(), Kube.QUICK)
                 .leader()
                 .filter(pod -> !pod.endsWith("-1"))
                 .isPresent();
     }
 
-    private static LiveStack stack(Cluster cluster) {
-        return LiveStacks.read(cluster.kube(), "shop", Leaders.SYSTEMS).getFirst();
+    static RunningStack stack(Cluster cluster) {
+        return new RunningStack(
+                cluster.kube(),
+                LiveStacks.read(cluster.kube(), "shop", Leaders.SYSTEMS).getFirst());
+    }
+
+    static ProcedureRunner runner(Cluster cluster, Options options, User user, PrintStream out) {
+        return new ProcedureRunner(cluster, Servers.DIAGNOSTICS, options, user, out);
     }
 
     static Procedure backups(String name, String yaml, Function<Backups, Backups.Result> job) {

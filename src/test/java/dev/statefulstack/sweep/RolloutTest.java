@@ -359,8 +359,8 @@ class RolloutTest {
                 true,
                 Console.DEFAULT_THROTTLE);
         Procedure ignoring = new Procedure("", "", (live, user, out) -> {
-            new Apply(live, Procedure.SYSTEMS, Servers.DIAGNOSTICS, options, user, out)
-                    .run(Snapshot.ofText("shop.yaml", DB.cpu("3").yaml()));
+            Procedure.runner(live, options, user, out)
+                    .run(new Apply(Snapshot.ofText("shop.yaml", DB.cpu("3").yaml()), Procedure.SYSTEMS, false));
             return true;
         });
 

@@ -7,6 +7,7 @@ import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.daily.Status;
 import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.internal.ops.engine.User;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
@@ -15,6 +16,7 @@ import dev.statefulstack.internal.ops.members.Replace;
 import dev.statefulstack.internal.ops.members.Switchover;
 import dev.statefulstack.internal.ops.rollout.RollingRestart;
 import dev.statefulstack.internal.ops.rotate.Rotate;
+import dev.statefulstack.internal.ops.runner.ProcedureRunner;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.sequence.Command;
 import dev.statefulstack.sequence.Declaration;
@@ -38,28 +40,19 @@ record SimulatedCli(Cluster cluster, Instant now, PrintStream out) implements Us
                 false,
                 false,
                 Console.DEFAULT_THROTTLE);
+        ProcedureRunner runner = Procedure.runner(cluster, options, this, out);
         switch (command.verb()) {
-            case "apply" ->
-                new Apply(cluster, Procedure.SYSTEMS, Servers.DIAGNOSTICS, options, this, out)
-                        .run(ParsedManifests.of(script));
+            case "apply" -> runner.run(new Apply(ParsedManifests.of(script), Procedure.SYSTEMS, false));
             case "secrets" ->
-                new Rotate(ParsedManifests.of(script), Procedure.SYSTEMS, command.target())
-                        .run(cluster, Servers.DIAGNOSTICS, options, false, this, out);
-            case "restart" -> RollingRestart.run(cluster, stack(command), Servers.DIAGNOSTICS, options, this, out);
-            case "switchover" -> Switchover.run(cluster, stack(command), "", Servers.DIAGNOSTICS, options, this, out);
-            case "rebalance" ->
-                new Rebalance(stack(command), command.values("--without"), Map.of()).run(cluster, options, this, out);
+                runner.run(
+                        new Rotate(ParsedManifests.of(script), Procedure.SYSTEMS, command.target()).procedure(false));
+            case "restart" -> runner.run(new RollingRestart(running(command)));
+            case "switchover" -> runner.run(new Switchover(running(command), ""));
+            case "rebalance" -> runner.run(new Rebalance(running(command), command.values("--without"), Map.of()));
             case "replace" -> {
                 LiveStack stack = LiveStacks.ownerOf(List.of(stack(command)), command.target());
-                Replace.run(
-                        cluster,
-                        stack,
-                        command.target(),
-                        command.has("--finish"),
-                        Servers.DIAGNOSTICS,
-                        options,
-                        this,
-                        out);
+                runner.run(new Replace(
+                        new RunningStack(cluster.kube(), stack), command.target(), command.has("--finish")));
             }
             case "status" -> {
                 return status();
@@ -83,6 +76,10 @@ record SimulatedCli(Cluster cluster, Instant now, PrintStream out) implements Us
                 now);
         out.print(status.text(false, ""));
         return status.isWell() ? 0 : 1;
+    }
+
+    private RunningStack running(Command command) {
+        return new RunningStack(cluster.kube(), stack(command));
     }
 
     private LiveStack stack(Command command) {

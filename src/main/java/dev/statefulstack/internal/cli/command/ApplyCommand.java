@@ -2,7 +2,6 @@ package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.ops.apply.Apply;
-import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.engine.Options;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import java.util.ArrayList;
@@ -86,15 +85,8 @@ final class ApplyCommand implements Callable<Integer> {
         return Terminal.exitCode(commands, "apply", () -> {
             Options options = procedure.with(deleteData, endRollback, done, acceptedRisks, throttle.bytesPerSecond());
             Snapshot manifests = input.manifests(commands.err);
-            Cluster cluster = input.cluster(commands.err);
-            new Apply(
-                            cluster,
-                            Systems.changes(),
-                            Systems.diagnostics(),
-                            options,
-                            procedure.user(commands, cluster),
-                            commands.out)
-                    .run(prune ? manifests.withWholeStacks() : manifests, details);
+            Apply apply = new Apply(prune ? manifests.withWholeStacks() : manifests, Systems.changes(), details);
+            procedure.run(commands, input.cluster(commands.err), options, apply);
             return 0;
         });
     }

@@ -63,8 +63,7 @@ final class RebalanceCommand implements Callable<Integer> {
             }
             Options options = flags.with(false, false, List.of(), List.of(), throttle.bytesPerSecond());
             StackInput.Named named = input.one(commands.err);
-            new Rebalance(named.stack(), leaving, factors)
-                    .run(named.cluster(), options, flags.user(commands, named.cluster()), commands.out);
+            flags.run(commands, named.cluster(), options, new Rebalance(named.running(), leaving, factors));
             return 0;
         });
     }

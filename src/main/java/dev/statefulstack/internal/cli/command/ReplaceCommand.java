@@ -3,7 +3,6 @@ package dev.statefulstack.internal.cli.command;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.ops.engine.Options;
 import dev.statefulstack.internal.ops.members.Replace;
-import dev.statefulstack.internal.systems.catalog.Systems;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -61,15 +60,7 @@ final class ReplaceCommand implements Callable<Integer> {
         return Terminal.exitCode(commands, "replace", () -> {
             Options options = flags.with(deleteData, false, List.of(), acceptedRisks, Console.DEFAULT_THROTTLE);
             StackInput.Named named = input.ofPod(commands.err);
-            Replace.run(
-                    named.cluster(),
-                    named.stack(),
-                    input.name(),
-                    finish,
-                    Systems.diagnostics(),
-                    options,
-                    flags.user(commands, named.cluster()),
-                    commands.out);
+            flags.run(commands, named.cluster(), options, new Replace(named.running(), input.name(), finish));
             return 0;
         });
     }

@@ -2,7 +2,6 @@ package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.internal.ops.engine.Options;
 import dev.statefulstack.internal.ops.rollout.RollingRestart;
-import dev.statefulstack.internal.systems.catalog.Systems;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -42,13 +41,7 @@ final class RestartCommand implements Callable<Integer> {
         return Terminal.exitCode(commands, "restart", () -> {
             Options options = flags.options();
             StackInput.Named named = input.one(commands.err);
-            RollingRestart.run(
-                    named.cluster(),
-                    named.stack(),
-                    Systems.diagnostics(),
-                    options,
-                    flags.user(commands, named.cluster()),
-                    commands.out);
+            flags.run(commands, named.cluster(), options, new RollingRestart(named.running()));
             return 0;
         });
     }

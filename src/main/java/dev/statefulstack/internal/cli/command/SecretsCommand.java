@@ -126,9 +126,7 @@ final class SecretsCommand implements Callable<Integer> {
         } else if (check) {
             rotation.checkUserChange(input.clusterToChange(commands.err), options, commands.out);
         } else {
-            Cluster cluster = input.clusterToChange(commands.err);
-            rotation.run(
-                    cluster, Systems.diagnostics(), options, pause, procedure.user(commands, cluster), commands.out);
+            procedure.run(commands, input.clusterToChange(commands.err), options, rotation.procedure(pause));
         }
         return 0;
     }

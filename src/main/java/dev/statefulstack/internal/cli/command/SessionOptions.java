@@ -4,6 +4,9 @@ import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.runner.ClusterProcedure;
+import dev.statefulstack.internal.ops.runner.ProcedureRunner;
+import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.internal.text.values.GoDuration;
 import java.time.Duration;
 import java.util.List;
@@ -65,7 +68,9 @@ class SessionOptions {
         return time;
     }
 
-    Terminal user(Commands commands, Cluster cluster) {
-        return new Terminal(commands, cluster.context(), yes);
+    /** Runs a procedure for the person at the terminal. */
+    void run(Commands commands, Cluster cluster, Options options, ClusterProcedure procedure) {
+        Terminal user = new Terminal(commands, cluster.context(), yes);
+        new ProcedureRunner(cluster, Systems.diagnostics(), options, user, commands.out).run(procedure);
     }
 }

@@ -5,6 +5,7 @@ import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.daily.Status;
+import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.systems.catalog.Systems;
@@ -47,7 +48,11 @@ final class StackInput {
     record Found(Cluster cluster, List<LiveStack> stacks, List<LiveStack> absent, Map<String, LiveStack> declared) {}
 
     /** One running stack. */
-    record Named(Cluster cluster, LiveStack stack) {}
+    record Named(Cluster cluster, LiveStack stack) {
+        RunningStack running() {
+            return new RunningStack(cluster.kube(), stack);
+        }
+    }
 
     /** Whether the first argument is a stack's name. That is a DNS label, so anything else names manifests. */
     boolean hasName() {

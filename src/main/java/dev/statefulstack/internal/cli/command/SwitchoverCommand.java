@@ -4,7 +4,6 @@ import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.health.Promotion;
 import dev.statefulstack.internal.ops.engine.Options;
 import dev.statefulstack.internal.ops.members.Switchover;
-import dev.statefulstack.internal.systems.catalog.Systems;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -60,14 +59,7 @@ final class SwitchoverCommand implements Callable<Integer> {
         return Terminal.exitCode(commands, "switchover", () -> {
             Options options = flags.with(false, false, List.of(), acceptedRisks, Console.DEFAULT_THROTTLE);
             StackInput.Named named = input.one(commands.err);
-            Switchover.run(
-                    named.cluster(),
-                    named.stack(),
-                    to,
-                    Systems.diagnostics(),
-                    options,
-                    flags.user(commands, named.cluster()),
-                    commands.out);
+            flags.run(commands, named.cluster(), options, new Switchover(named.running(), to));
             return 0;
         });
     }

@@ -218,7 +218,7 @@ public final class Action {
     public List<Permission> permissions() {
         return isManual
                 ? List.of()
-                : operation.permissions(namespace()).stream().distinct().toList();
+                : Permission.neededBy(operation, namespace()).stream().distinct().toList();
     }
 
     /** Returns whether it has this cost. {@link #impact} is only the highest, and each flag of {@code apply} permits one. */

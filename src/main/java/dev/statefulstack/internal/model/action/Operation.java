@@ -12,9 +12,6 @@ import org.jspecify.annotations.Nullable;
 /** What an {@link Action} does. {@link ShellLine} prints each kind for {@code plan}, and {@code apply} runs it. */
 @Internal
 public sealed interface Operation {
-    /** Returns what {@code apply} must be allowed to do to run it in a namespace, and to confirm its effect. */
-    List<Permission> permissions(String namespace);
-
     /** Returns what it always costs. A step can declare more: see {@link Action#disrupting}. */
     default Action.Impact impact() {
         return Action.Impact.NONE;
@@ -25,15 +22,13 @@ public sealed interface Operation {
         Selection objects();
 
         List<String> arguments();
+
+        /** Returns what {@code apply} must be allowed to do to make the call, and to confirm its effect. */
+        List<Permission> permissions(String namespace);
     }
 
     /** Runs a program in a pod of the action's workload. */
-    sealed interface InPod extends Operation {
-        @Override
-        default List<Permission> permissions(String namespace) {
-            return toExec(namespace);
-        }
-    }
+    sealed interface InPod extends Operation {}
 
     /** Fails unless the Secrets exist. With keys, it lists those of the Secret for a person to compare. */
     record CheckSecrets(List<String> names, List<String> keys) implements Call {
@@ -65,11 +60,6 @@ public sealed interface Operation {
             return Lists.concat(
                     Lists.concat(List.of("get", "pvc"), claims),
                     List.of("--no-headers", "-o", "custom-columns=:.status.capacity.storage"));
-        }
-
-        @Override
-        public List<Permission> permissions(String namespace) {
-            return ResourceType.PVC.permissions(namespace, "get");
         }
     }
 
@@ -113,14 +103,6 @@ public sealed interface Operation {
 
         public Apply {
             documents = List.copyOf(documents);
-        }
-
-        @Override
-        public List<Permission> permissions(String namespace) {
-            // An object that exists needs only patch, and a new one only create. The manifests do not show which it is.
-            return documents.stream()
-                    .flatMap(each -> Selection.of(each).permissions(each.namespace(), "create", "patch").stream())
-                    .toList();
         }
     }
 
@@ -167,20 +149,10 @@ public sealed interface Operation {
      *
      * @param format the line for the standard input, with {@code %s} for the value
      */
-    record ExecWithSecret(Exec exec, String format, SecretKey value) implements InPod {
-        @Override
-        public List<Permission> permissions(String namespace) {
-            return Lists.concat(toExec(namespace), ResourceType.SECRET.permissions(namespace, "get"));
-        }
-    }
+    record ExecWithSecret(Exec exec, String format, SecretKey value) implements InPod {}
 
     /** Waits until a program prints a Secret's value, such as the file that the kubelet updates. */
-    record AwaitValue(Exec exec, SecretKey value) implements InPod {
-        @Override
-        public List<Permission> permissions(String namespace) {
-            return Lists.concat(toExec(namespace), ResourceType.SECRET.permissions(namespace, "get"));
-        }
-    }
+    record AwaitValue(Exec exec, SecretKey value) implements InPod {}
 
     /** Deletes a Job, and those that a CronJob is running. */
     record DeleteRuns(String job, String cronJob) implements Operation {
@@ -195,34 +167,17 @@ public sealed interface Operation {
         public List<String> arguments() {
             return List.of("delete", "--cascade=foreground", "--ignore-not-found", "job", job);
         }
-
-        @Override
-        public List<Permission> permissions(String namespace) {
-            return Lists.concat(
-                    ResourceType.CRON_JOB.permissions(namespace, "get"),
-                    ResourceType.JOB.permissions(namespace, "get", "delete"));
-        }
     }
 
     /** Waits until a CronJob has no running Job. */
-    record AwaitRuns(String cronJob) implements Operation {
-        @Override
-        public List<Permission> permissions(String namespace) {
-            return ResourceType.CRON_JOB.permissions(namespace, "get");
-        }
-    }
+    record AwaitRuns(String cronJob) implements Operation {}
 
     /**
      * Waits until no pod is terminating.
      *
      * @param selector the option that selects the pods
      */
-    record AwaitTerminated(String selector) implements Operation {
-        @Override
-        public List<Permission> permissions(String namespace) {
-            return ResourceType.POD.permissions(namespace, "list");
-        }
-    }
+    record AwaitTerminated(String selector) implements Operation {}
 
     /** Makes the next apply keep a Deployment's replica count, although the manifest no longer has it. */
     record KeepReplicas(Selection deployment) implements Operation {
@@ -238,20 +193,10 @@ public sealed interface Operation {
                     + "\"fieldsV1\":{\"f:spec\":{\"f:replicas\":{}}}}}]";
             return Lists.concat(List.of("patch"), deployment.words(), List.of("--type=json", "-p", patch));
         }
-
-        @Override
-        public List<Permission> permissions(String namespace) {
-            return deployment.permissions(namespace, "patch");
-        }
     }
 
     /** Creates a Job that is not among the manifests, waits until it has completed, and deletes it. */
-    record RunJob(Document job) implements Operation {
-        @Override
-        public List<Permission> permissions(String namespace) {
-            return Selection.of(job).permissions(job.namespace(), "create", "delete");
-        }
-    }
+    record RunJob(Document job) implements Operation {}
 
     /**
      * A system's own procedure. It checks the system's health itself, and continues after an interruption.
@@ -259,25 +204,10 @@ public sealed interface Operation {
      * @param command the arguments of {@code statefulstack} that run it, the verb first
      * @param ownsNotes false for a check that only reads, and leaves the notes of the procedure around it alone
      */
-    record Routine(List<String> command, boolean ownsNotes, Consumer<Console> body) implements Operation {
-        @Override
-        public List<Permission> permissions(String namespace) {
-            return toExec(namespace);
-        }
-    }
+    record Routine(List<String> command, boolean ownsNotes, Consumer<Console> body) implements Operation {}
 
     /** Checks that {@link MoveVolumes} will work, while the former StatefulSet still runs. */
-    record CheckVolumes(Workload set) implements Operation {
-        @Override
-        public List<Permission> permissions(String namespace) {
-            return Lists.concat(
-                    toExec(namespace),
-                    ResourceType.POD.permissions(namespace, "list"),
-                    ResourceType.STATEFUL_SET.permissions(namespace, "list"),
-                    ResourceType.PVC.permissions(namespace, "get"),
-                    ResourceType.STORAGE_CLASS.permissions("", "list"));
-        }
-    }
+    record CheckVolumes(Workload set) implements Operation {}
 
     /**
      * Rebuilds each member whose PVCs differ from the StatefulSet's templates. It checks the system's health itself.
@@ -295,15 +225,6 @@ public sealed interface Operation {
         }
 
         @Override
-        public List<Permission> permissions(String namespace) {
-            return Lists.concat(
-                    new CheckVolumes(set).permissions(namespace),
-                    ResourceType.POD.permissions(namespace, "delete"),
-                    ResourceType.PVC.permissions(namespace, "patch", "delete"),
-                    ResourceType.PV.permissions("", "get", "patch"));
-        }
-
-        @Override
         public Action.Impact impact() {
             return Action.Impact.DELETES_DATA;
         }
@@ -311,10 +232,6 @@ public sealed interface Operation {
 
     /** Rebuilds one member on new volumes, whatever its PVCs are. */
     record ReplaceMember(Workload set, String pod) implements Operation {
-        @Override
-        public List<Permission> permissions(String namespace) {
-            return new MoveVolumes(set, List.of(pod)).permissions(namespace);
-        }
 
         @Override
         public Action.Impact impact() {
@@ -322,12 +239,7 @@ public sealed interface Operation {
         }
     }
 
-    record Sleep(int seconds) implements Operation {
-        @Override
-        public List<Permission> permissions(String namespace) {
-            return List.of();
-        }
-    }
+    record Sleep(int seconds) implements Operation {}
 
     /**
      * An exec that needs a variable of a person's shell.
@@ -344,16 +256,5 @@ public sealed interface Operation {
     }
 
     /** A command that {@code apply} never runs; empty where the step's title says everything. */
-    record Text(String line) implements Operation {
-        @Override
-        public List<Permission> permissions(String namespace) {
-            return List.of();
-        }
-    }
-
-    private static List<Permission> toExec(String namespace) {
-        return Lists.concat(
-                ResourceType.POD.permissions(namespace, "get"),
-                ResourceType.POD.subresource("exec").permissions(namespace, "create"));
-    }
+    record Text(String line) implements Operation {}
 }

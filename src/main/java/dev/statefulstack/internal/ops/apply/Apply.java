@@ -3,68 +3,47 @@ package dev.statefulstack.internal.ops.apply;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.SystemComparison;
-import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.ops.backups.RestorePreview;
 import dev.statefulstack.internal.ops.cluster.Cluster;
-import dev.statefulstack.internal.ops.cluster.ProgressLog;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.drift.Drift;
+import dev.statefulstack.internal.ops.drift.StackDrift;
 import dev.statefulstack.internal.ops.engine.DriftCheck;
 import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.ServerHealth;
 import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.ops.engine.Survey;
 import dev.statefulstack.internal.ops.engine.Suspension;
 import dev.statefulstack.internal.ops.engine.Target;
-import dev.statefulstack.internal.ops.engine.User;
+import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.ops.live.StackName;
+import dev.statefulstack.internal.ops.runner.ClusterProcedure;
+import dev.statefulstack.internal.ops.runner.PlannedSteps;
+import dev.statefulstack.internal.ops.runner.ProcedureRunner;
 import dev.statefulstack.internal.ops.secrets.PassphraseCopies;
 import dev.statefulstack.internal.ops.secrets.SecretPlan;
 import dev.statefulstack.internal.ops.secrets.SecretStatus.State;
-import java.io.PrintStream;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
-/** Takes a cluster to the state of some manifests: plans, asks, locks, creates the prerequisites, and runs the steps. */
+/**
+ * {@code apply}: takes a cluster to the state of some manifests, and waits until their pods are ready.
+ *
+ * @param hasDetails whether the preview shows each object, Secret and command
+ */
 @Internal
-public final class Apply {
+public record Apply(Snapshot manifests, List<SystemComparison> systems, boolean hasDetails)
+        implements ClusterProcedure {
+    private static final String PURPOSE = "apply the plan";
 
-    private final Cluster cluster;
-
-    private final List<SystemComparison> systems;
-    private final List<Diagnostics> diagnostics;
-    private final Options options;
-    private final User user;
-    private final PrintStream out;
-
-    public Apply(
-            Cluster cluster,
-            List<SystemComparison> systems,
-            List<Diagnostics> diagnostics,
-            Options options,
-            User user,
-            PrintStream out) {
-        this.cluster = cluster;
-        this.systems = systems;
-        this.diagnostics = diagnostics;
-        this.options = options;
-        this.user = user;
-        this.out = out;
-    }
-
-    /**
-     * Returns when the cluster has the manifests and their pods are ready.
-     *
-     * @throws StoppedException otherwise
-     */
-    public void run(Snapshot manifests) {
-        run(manifests, false);
-    }
-
-    /** The same with a choice whether the plan shows each object, Secret and command. */
-    public void run(Snapshot manifests, boolean hasDetails) {
-        if (manifests.isTransformed()) {
-            throw StoppedException.failed("Kustomize transforms these manifests, so nothing was changed"
-                    + "\n  fix: kubectl kustomize DIRECTORY | statefulstack apply --yes -");
-        }
-        out.println(cluster.contextLine());
+    @Override
+    public Optional<PlannedSteps> plan(ProcedureRunner runner) {
+        Cluster cluster = runner.cluster();
+        Options options = runner.options();
         Target target = new Target(manifests);
         Survey survey = Survey.of(cluster, target);
         Planner planner = new Planner(cluster, target, systems, options);
@@ -72,55 +51,81 @@ public final class Apply {
         SecretPlan secrets = SecretPlan.of(target.documents(), systems, cluster);
         Certificates certificates =
                 new Certificates(secrets.certificates(target.documents()), proposal, systems, options);
-
-        out.print(new Preview(proposal, secrets, certificates, options, cluster.context()).text(hasDetails));
+        runner.out().print(new Preview(proposal, secrets, certificates, options, cluster.context()).text(hasDetails));
         Suspension suspension = new Suspension(cluster, target, "apply");
         if (!options.ignoresGitOps()) {
             suspension.continueEarlier();
         }
-        DriftCheck drift = new DriftCheck(cluster, target.documents(), out);
         if (proposal.isEmpty()
                 && certificates.isEmpty()
                 && suspension.isEmpty()
                 && secrets.in(State.MISSING, State.MANUAL, State.REFUSED).isEmpty()) {
-            Session session = new Session(cluster, diagnostics, options, user, out);
-            new MissingReplicas(session, target.documents(), systems, out).restoreIfApproved(user);
-            drift.runAlone(session, user);
+            runner.runPart(new MissingReplicas(target.documents(), systems));
+            runner.runPart(this::planDriftCheck);
             PassphraseCopies.require(cluster.kube(), target.documents());
-            return;
+            return Optional.empty();
         }
         proposal.check(options);
-        if (!options.ignoresGitOps() && hasSteps(proposal, secrets)) {
+        boolean lacksSecrets = !secrets.in(State.MISSING).isEmpty();
+        boolean hasSteps = !proposal.isEmpty() || lacksSecrets;
+        if (!options.ignoresGitOps() && hasSteps) {
             suspension.add(survey.managedObjects());
         }
         check(secrets);
         certificates.check();
-        RestorePreview.check(target.documents(), survey.objects().documents(), options.acceptedRisks(), cluster, out);
-        out.print(suspension.text(hasSteps(proposal, secrets)));
-        out.flush();
-        if (!user.approves()) {
-            throw StoppedException.paused("nothing was changed. To apply the plan, answer yes or add --yes");
-        }
-        Session session = new Session(cluster, diagnostics, options, user, out);
-        survey.missingNamespaces().forEach(namespace -> createNamespace(namespace, session.log));
-        planner.checkNewNamespaces(survey.missingNamespaces());
-        Rounds rounds = new Rounds(
-                session, planner, systems, proposal, certificates.renewedStacks(), next -> approve(next, hasDetails));
-        session.locked(rounds.firstLocks(), () -> {
-            rounds.preflightFirst();
-            suspension.around(
-                    session,
-                    hasSteps(proposal, secrets),
-                    () -> execute(session, rounds, proposal, secrets, certificates));
-            new MissingReplicas(session, target.documents(), systems, out).restore();
-            drift.run(session);
-            PassphraseCopies.require(cluster.kube(), target.documents());
-            session.log.heading("applied");
-        });
+        RestorePreview.check(
+                target.documents(), survey.objects().documents(), options.acceptedRisks(), cluster, runner.out());
+
+        Set<StackName> renewed = certificates.renewedStacks();
+        Set<StackName> locked = proposal.firstStacks();
+        locked.addAll(renewed);
+        Consumer<Session> steps = session -> {
+            Rounds rounds = new Rounds(session, planner, systems, proposal, renewed, next -> confirm(runner, next));
+            // A GitOps tool can change the objects until it is suspended, so the plan's premises are checked only now.
+            rounds.lock(locked);
+            secrets.create(message -> message.lines().forEach(session.log::heading));
+            certificates.around(session, () -> {
+                if (hasSteps) {
+                    rounds.run(lacksSecrets);
+                }
+            });
+        };
+        return Optional.of(new PlannedSteps(PURPOSE, locked, steps)
+                .beforeLocking(session -> createNamespaces(session, planner, survey.missingNamespaces()))
+                .preflight(proposal.firstActions(options), proposal.baseline(), proposal.manifests())
+                .suspending(suspension, hasSteps)
+                .finishing(session -> finish(runner, session)));
     }
 
-    private static boolean hasSteps(Proposal proposal, SecretPlan secrets) {
-        return !proposal.isEmpty() || !secrets.in(State.MISSING).isEmpty();
+    private void finish(ProcedureRunner runner, Session session) {
+        new MissingReplicas(manifests.documents(), systems).restore(runner, session);
+        new DriftCheck(runner.cluster(), manifests.documents(), runner.out()).run(session);
+        PassphraseCopies.require(session.kube, manifests.documents());
+        session.log.heading("applied");
+    }
+
+    /** Plans the drift check of an apply that changes no manifest. Without an approval, it shows the last reports. */
+    private Optional<PlannedSteps> planDriftCheck(ProcedureRunner runner) {
+        DriftCheck check = new DriftCheck(runner.cluster(), manifests.documents(), runner.out());
+        Drift drift = check.read(new ServerHealth(runner.cluster().kube(), runner.diagnostics()));
+        List<LiveStack> stacks = drift.outdated().stream().map(StackDrift::stack).toList();
+        if (stacks.isEmpty()) {
+            check.conclude(drift);
+            return Optional.empty();
+        }
+        runner.preview("With your approval, apply runs the Job that compares these stacks with their declarations: "
+                + stacks.stream().map(LiveStack::toString).collect(Collectors.joining(", ")));
+        return Optional.of(new PlannedSteps(PURPOSE, stacks.stream().map(StackName::of).toList(), check::run)
+                .ifDeclined(() -> check.conclude(drift))
+                .finishing(session -> session.log.heading("the servers have all that is declared")));
+    }
+
+    @Override
+    public void checkArguments(Options options) {
+        if (manifests.isTransformed()) {
+            throw StoppedException.failed("Kustomize transforms these manifests, so nothing was changed"
+                    + "\n  fix: kubectl kustomize DIRECTORY | statefulstack apply --yes -");
+        }
     }
 
     private static void check(SecretPlan secrets) {
@@ -134,32 +139,24 @@ public final class Apply {
         }
     }
 
-    /** Prints the plan of a later round, and throws unless it may run. */
-    private void approve(Proposal next, boolean hasDetails) {
-        SecretPlan secrets = SecretPlan.of(next.manifests(), systems, cluster);
+    /** Prints a later plan, and throws unless it may run. */
+    private void confirm(ProcedureRunner runner, Proposal next) {
+        Options options = runner.options();
+        SecretPlan secrets = SecretPlan.of(next.manifests(), systems, runner.cluster());
         Certificates certificates = new Certificates(secrets.certificates(next.manifests()), next, systems, options);
-        out.print("\n" + new Preview(next, secrets, certificates, options, cluster.context()).text(hasDetails));
-        out.flush();
+        Preview preview = new Preview(next, secrets, certificates, options, runner.cluster().context());
+        runner.out().print("\n" + preview.text(hasDetails));
+        runner.out().flush();
         next.check(options);
         certificates.check();
-        if (!user.approves()) {
-            throw StoppedException.paused("nothing was changed. To apply the plan, answer yes or add --yes");
+        runner.confirm(PURPOSE);
+    }
+
+    private static void createNamespaces(Session session, Planner planner, List<String> namespaces) {
+        for (String namespace : namespaces) {
+            session.cluster.createNamespace(namespace);
+            session.log.heading("created  namespace " + namespace);
         }
-    }
-
-    private void execute(
-            Session session, Rounds rounds, Proposal proposal, SecretPlan secrets, Certificates certificates) {
-        rounds.checkFirst();
-        secrets.create(message -> message.lines().forEach(session.log::heading));
-        certificates.around(session, () -> {
-            if (hasSteps(proposal, secrets)) {
-                rounds.run(!secrets.in(State.MISSING).isEmpty());
-            }
-        });
-    }
-
-    private void createNamespace(String namespace, ProgressLog log) {
-        cluster.createNamespace(namespace);
-        log.heading("created  namespace " + namespace);
+        planner.checkNewNamespaces(namespaces);
     }
 }

@@ -14,7 +14,6 @@ import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.OperationRecord.Section;
 import dev.statefulstack.internal.ops.live.StackName;
 import dev.statefulstack.internal.ops.members.Replacement;
-import dev.statefulstack.internal.ops.record.Notes;
 import dev.statefulstack.internal.ops.rollout.RollingRestart;
 import java.util.List;
 import java.util.Objects;
@@ -54,9 +53,9 @@ record Cleanup(Session session, StackName stack, List<SystemComparison> systems)
         }
         owing(Section.REBALANCE).map(RunningStack::found).ifPresent(found -> {
             session.log.heading("cleaning up the reassignment of " + stack);
-            Notes notes = new Notes(session.records, stack, Section.REBALANCE);
-            Objects.requireNonNull(found.administration()).abandon(found.sets(), new SessionConsole(session, notes));
-            notes.delete();
+            Objects.requireNonNull(found.administration())
+                    .abandon(found.sets(), new SessionConsole(session, stack, Section.REBALANCE));
+            session.records.clear(List.of(stack), Section.REBALANCE);
         });
     }
 
@@ -81,10 +80,10 @@ record Cleanup(Session session, StackName stack, List<SystemComparison> systems)
                         .filter(each ->
                                 !RollingRestart.left(each.found(), record).isEmpty())
                         .isEmpty()) {
-            new Notes(session.records, stack, Section.RESTART).delete();
+            session.records.clear(List.of(stack), Section.RESTART);
         }
         if (record.has(Section.ROTATE) && UnfinishedApply.mayDrop(session.options)) {
-            new Notes(session.records, stack, Section.ROTATE).delete();
+            session.records.clear(List.of(stack), Section.ROTATE);
         }
     }
 

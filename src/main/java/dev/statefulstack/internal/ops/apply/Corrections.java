@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -44,7 +45,7 @@ final class Corrections {
     /** Returns the stored manifests with the script's images, and its memory where that is more. A heap may not fit into less. */
     static List<Document> ofContainers(List<Document> stored, List<Document> script) {
         return stored.stream()
-                .map(each -> Footprint.find(script, each)
+                .map(each -> AppliedManifest.find(script, each)
                         .filter(other -> Workload.templateOf(each.root()) != null
                                 && !each.kind().equals("Job"))
                         .map(other -> new Document(corrected(each.root(), other.root()), "", each.namespace()))

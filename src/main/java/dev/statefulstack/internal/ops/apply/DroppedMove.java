@@ -26,7 +26,7 @@ record DroppedMove(Kube kube, OperationRecord record, List<Document> script) {
         if (!set.isStatefulSet()
                 || !StackProgress.of(record.section(Section.APPLY)).steps().contains(Operation.MoveVolumes.key(set))
                 || set.replicas() == 0
-                || Footprint.find(script, live)
+                || AppliedManifest.find(script, live)
                         .filter(wanted -> classes(new Workload(wanted)).equals(classes(set)))
                         .isEmpty()) {
             return live;

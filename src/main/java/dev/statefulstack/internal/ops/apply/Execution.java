@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.change.RequiredSecrets;
 import dev.statefulstack.change.StackSystems;
 import dev.statefulstack.change.Step;
@@ -27,6 +28,7 @@ import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.ops.engine.SessionConsole;
 import dev.statefulstack.internal.ops.live.StackName;
 import dev.statefulstack.internal.ops.members.VolumeMove;
+import dev.statefulstack.internal.ops.runner.ProcedureRunner;
 import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.List;
 import java.util.Objects;
@@ -98,7 +100,7 @@ final class Execution {
                     rollouts.finishAll();
                     session.waiter.untilAll(options.timeout(), awaited, servers(awaited), WorkloadStatus::isComplete);
                 });
-        StoppedException.within("stopped in the cleanup: ", "\nRun the same command to continue.", () -> {
+        StoppedException.within("stopped in the cleanup: ", ProcedureRunner.RUN_AGAIN, () -> {
             for (StackName stack : progress.stacks()) {
                 cleanup(stack).settle(false);
                 cleanup(stack).dropObsolete();
@@ -126,7 +128,7 @@ final class Execution {
         List<Document> live = proposal.survey().objects().documents();
         runner.apply(progress.appliedEarlier().stream()
                 .filter(each -> !WorkloadStatus.hasTtl(each) && !each.kind().equals("StatefulSet"))
-                .filter(each -> Footprint.find(live, each).isEmpty()
+                .filter(each -> AppliedManifest.find(live, each).isEmpty()
                         || (!WorkloadStatus.exists(each)
                                 && (owners.of(each).isEmpty()
                                         || resolution(each)
@@ -326,7 +328,7 @@ final class Execution {
                 && isOutdated(object)
                 && !object.kind().equals("StatefulSet")
                 && Schedule.applied(step).isEmpty()
-                && Footprint.find(proposal.survey().target().documents(), object)
+                && AppliedManifest.find(proposal.survey().target().documents(), object)
                         .isPresent();
     }
 
@@ -357,7 +359,7 @@ final class Execution {
             return;
         }
         switch (action.operation()) {
-            case Operation.Routine routine -> SessionConsole.run(session, action, routine);
+            case Operation.Routine _ -> SessionConsole.run(session, action);
             case Operation.CheckVolumes(var set) -> volumeMove(set).check();
             case Operation.MoveVolumes move -> volumeMove(move.set()).run();
             default -> runner.run(action, step.command(action));

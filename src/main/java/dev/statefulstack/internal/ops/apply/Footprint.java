@@ -1,5 +1,7 @@
 package dev.statefulstack.internal.ops.apply;
 
+import static dev.statefulstack.change.AppliedManifest.find;
+
 import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
@@ -164,12 +166,6 @@ record Footprint(Goal goal, Track track, Position position, List<Document> live)
                 .filter(position::isPast)
                 .map(track.schedule()::action)
                 .toList();
-    }
-
-    static Optional<Document> find(List<Document> documents, Document object) {
-        return documents.stream()
-                .filter(each -> AppliedManifest.isSame(each, object))
-                .findFirst();
     }
 
     private static int replicas(Document set) {

@@ -100,9 +100,7 @@ record Journal(RecordStore store) {
                 .filter(stack -> store.of(stack).has(Section.APPLY))
                 .toList();
         deleteSecrets(recorded);
-        store.save(recorded.stream()
-                .map(stack -> store.of(stack).with(Section.APPLY, Collections.emptyMap()))
-                .toList());
+        store.clear(recorded, Section.APPLY);
     }
 
     private void deleteSecrets(List<StackName> stacks) {

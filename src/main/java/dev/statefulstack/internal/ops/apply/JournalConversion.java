@@ -205,7 +205,7 @@ final class JournalConversion {
                 .toList();
         List<Document> live = applied.stream()
                 .flatMap(set ->
-                        Footprint.find(survey.objects().documents(), set).map(AppliedManifest::asManifest).stream())
+                        AppliedManifest.find(survey.objects().documents(), set).map(AppliedManifest::asManifest).stream())
                 .toList();
         return !schedule.isProcedure() || Journal.describe(applied).equals(Journal.describe(live));
     }

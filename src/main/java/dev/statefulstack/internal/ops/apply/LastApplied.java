@@ -5,7 +5,6 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.TrackingMarks;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.gitops.GitOps;
-import dev.statefulstack.internal.text.yaml.YamlWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -25,20 +24,12 @@ final class LastApplied {
                 .collect(Collectors.partitioningBy(AppliedManifest::isLarge));
         List<Document> lacking = bySize.getOrDefault(false, List.of());
         if (!lacking.isEmpty()) {
-            cluster.kube()
-                    .write(
-                            "record the last applied manifests",
-                            () -> cluster.live(lacking).stream().noneMatch(AppliedManifest::isServerSide),
-                            "",
-                            YamlWriter.write(lacking.stream()
-                                    .map(AppliedManifest::of)
-                                    .map(TrackingMarks::without)
-                                    .toList()),
-                            "apply",
-                            "set-last-applied",
-                            "--create-annotation",
-                            "-f",
-                            "-");
+            cluster.setLastApplied(
+                    "record the last applied manifests",
+                    () -> cluster.live(lacking).stream().noneMatch(AppliedManifest::isServerSide),
+                    "",
+                    lacking.stream().map(AppliedManifest::of).map(TrackingMarks::without).toList(),
+                    "--create-annotation");
         }
         return bySize.getOrDefault(true, List.of());
     }

@@ -2,9 +2,7 @@ package dev.statefulstack.internal.ops.apply;
 
 import dev.statefulstack.change.StackSystems;
 import dev.statefulstack.change.SystemComparison;
-import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.Fact;
 import dev.statefulstack.internal.model.health.HealthCheck;
@@ -16,83 +14,83 @@ import dev.statefulstack.internal.ops.engine.Premises;
 import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.ops.engine.SessionConsole;
-import dev.statefulstack.internal.ops.engine.User;
 import dev.statefulstack.internal.ops.live.Answers;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.ops.live.StackName;
-import java.io.PrintStream;
+import dev.statefulstack.internal.ops.runner.ClusterProcedure;
+import dev.statefulstack.internal.ops.runner.PlannedSteps;
+import dev.statefulstack.internal.ops.runner.ProcedureRunner;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Ends an {@code apply} by restoring the replicas that servers do not restore by themselves. No manifest shows that they are missing, so
  * it asks one member of each such stack. It only adds copies, and deletes those on members that have left.
  */
-record MissingReplicas(Session session, List<Document> manifests, List<SystemComparison> systems, PrintStream out) {
+record MissingReplicas(List<Document> manifests, List<SystemComparison> systems) implements ClusterProcedure {
     /** Is a part of an apply that changes no manifest, and so has no approval yet. */
-    void restoreIfApproved(User user) {
-        List<LiveStack> stacks = find();
+    @Override
+    public Optional<PlannedSteps> plan(ProcedureRunner runner) {
+        List<LiveStack> stacks = find(runner);
         if (stacks.isEmpty()) {
-            return;
+            return Optional.empty();
         }
         List<Premises> premises = stacks.stream()
-                .map(stack -> new RunningStack(session.kube, stack).premises())
+                .map(stack -> new RunningStack(runner.cluster().kube(), stack).premises())
                 .toList();
-        out.flush();
-        if (!user.approves()) {
-            throw StoppedException.paused("nothing was changed. To add the replicas, answer yes or add --yes");
-        }
-        session.locked(stacks.stream().map(StackName::of).toList(), () -> {
-            premises.forEach(Premises::check);
-            StoppedException.within(
-                    "stopped: ", "\nRun the same command to continue.", () -> stacks.forEach(this::restore));
-        });
+        return Optional.of(new PlannedSteps(
+                        "add the replicas",
+                        stacks.stream().map(StackName::of).toList(),
+                        session -> stacks.forEach(stack -> rebalance(session, stack)))
+                .rechecking(() -> premises.forEach(Premises::check))
+                .advising(_ -> ProcedureRunner.RUN_AGAIN));
     }
 
     /** Follows the steps of an approved plan. */
-    void restore() {
-        StoppedException.within("the manifests are applied, but ", "\nRun the same command to continue.", () -> {
-            for (LiveStack stack : find()) {
+    void restore(ProcedureRunner runner, Session session) {
+        StoppedException.within("the manifests are applied, but ", ProcedureRunner.RUN_AGAIN, () -> {
+            for (LiveStack stack : find(runner)) {
                 session.hold(List.of(StackName.of(stack)));
-                restore(stack);
+                rebalance(session, stack);
             }
         });
     }
 
-    private void restore(LiveStack stack) {
+    private static void rebalance(Session session, LiveStack stack) {
         session.log.heading("adding the missing replicas of " + stack);
         Action action =
                 Objects.requireNonNull(system(stack).rebalance(stack.sets(), List.of(), Collections.emptyMap()));
-        SessionConsole.run(session, action, (Operation.Routine) action.operation());
+        SessionConsole.run(session, action);
     }
 
     /** Prints what is missing, and returns the stacks. It skips one with an unready member, which cannot take a replica. */
-    private List<LiveStack> find() {
+    private List<LiveStack> find(ProcedureRunner runner) {
+        Kube kube = runner.cluster().kube();
         Map<String, Administration> known = StackSystems.among(systems);
         List<LiveStack> declared = LiveStacks.in(manifests, known).stream()
                 .filter(stack -> stack.administration() != null && !stack.isStopped() && question(stack) != null)
                 .toList();
         List<LiveStack> found = new ArrayList<>();
-        for (LiveStack manifest : session.options.skipsHealthChecks() ? List.<LiveStack>of() : declared) {
-            LiveStack stack = new RunningStack(session.kube, manifest).now();
+        for (LiveStack manifest : runner.options().skipsHealthChecks() ? List.<LiveStack>of() : declared) {
+            LiveStack stack = new RunningStack(kube, manifest).now();
             if (stack.isStopped() || !stack.members().stream().allMatch(LiveStack.Member::isReady)) {
                 continue;
             }
             LiveStack.Member member = stack.members().getFirst();
             HealthCheck question = Objects.requireNonNull(question(manifest));
-            Answers.Answer answer = new Answers(session.kube, Kube.QUICK).to(new Answers.Query(member, question));
+            Answers.Answer answer = new Answers(kube, Kube.QUICK).to(new Answers.Query(member, question));
             if (!answer.isGiven()) {
-                out.println(Printable.line(
-                        "warning: it is unknown whether " + stack + " has all its replicas: " + answer.failure()));
+                runner.preview("warning: it is unknown whether " + stack + " has all its replicas: " + answer.failure());
                 continue;
             }
             List<Fact> facts = question.facts().apply(answer.text());
-            facts.forEach(fact -> out.println(Printable.line(stack + ": " + fact.what() + ". apply adds them.")));
+            facts.forEach(fact -> runner.preview(stack + ": " + fact.what() + ". apply adds them."));
             if (!facts.isEmpty()) {
                 found.add(stack);
             }

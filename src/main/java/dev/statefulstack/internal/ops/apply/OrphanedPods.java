@@ -31,7 +31,7 @@ record OrphanedPods(Schedule schedule, Session session, ActionRunner runner) {
     void bringBackLost(Position deletion) {
         Workload former = before(deletion);
         // With another selector, the pods have been relabeled for the new StatefulSet.
-        boolean adoptsPods = Footprint.find(schedule.applied(), former.document())
+        boolean adoptsPods = AppliedManifest.find(schedule.applied(), former.document())
                 .filter(set -> new Workload(set).selector().equals(former.selector()))
                 .isPresent();
         if (adoptsPods && former.replicas() > 0 && isAbsent(former.document()) && lacksPod(former)) {

@@ -2,6 +2,7 @@ package dev.statefulstack.internal.ops.apply;
 
 import static java.util.function.Predicate.not;
 
+import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.EnvironmentChange;
@@ -141,7 +142,7 @@ final class Planner {
                 manifests,
                 each -> !survey.missingNamespaces().contains(each.namespace())
                         && !owners.isIn(each, continued)
-                        && Footprint.find(recreated, each).isEmpty()));
+                        && AppliedManifest.find(recreated, each).isEmpty()));
         goals.replaceAll((stack, goal) -> continued.contains(stack) ? goal : goal.withAnswers(answers));
         goals.values().forEach(goal -> answers.putAll(Comparer.answers(goal)));
         Change change = comparer.of(goals.values().stream().anyMatch(Goal::hasFormerSteps))

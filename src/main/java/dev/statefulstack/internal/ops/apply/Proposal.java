@@ -3,6 +3,7 @@ package dev.statefulstack.internal.ops.apply;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Verdict;
+import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.ops.apply.Resolution.Kind;
@@ -102,6 +103,29 @@ record Proposal(
 
     Position start(Schedule schedule, Options options) {
         return starts(schedule, options).values().stream().min(Position.ORDER).orElse(Position.START);
+    }
+
+    /** Whether it has only one turn, which the runner can then lock and check before anything is written. */
+    boolean isSingleTurn() {
+        return schedules.size() == 1 && !defers;
+    }
+
+    /** Returns the stacks without whose locks the run can do nothing. */
+    Set<StackName> firstStacks() {
+        Set<StackName> stacks = new TreeSet<>(earlier.convertedStacks());
+        if (isSingleTurn()) {
+            stacks.addAll(schedules.getFirst().stacks());
+        }
+        return stacks;
+    }
+
+    /** Returns the actions for the runner's preflight checks. Of several turns, each is checked when it begins. */
+    List<Action> firstActions(Options options) {
+        return isSingleTurn() ? remaining(schedules.getFirst(), options) : List.of();
+    }
+
+    List<Action> remaining(Schedule schedule, Options options) {
+        return schedule.actionsFrom(start(schedule, options), options);
     }
 
     /** Whether an object or a record needs a change, even one that is refused. */

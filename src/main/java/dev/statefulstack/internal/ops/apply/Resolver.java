@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.ops.apply;
 
+import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.ProcedureKind;
@@ -107,7 +108,7 @@ final class Resolver {
     /** Whether the script adds replicas. That is no correction: the record keeps its target, so it would look like a foreign change. */
     private boolean addsReplicas(List<Document> script) {
         return Workload.statefulSetsIn(script).stream()
-                .anyMatch(set -> Footprint.find(goal.manifests(), set.document())
+                .anyMatch(set -> AppliedManifest.find(goal.manifests(), set.document())
                         .filter(target ->
                                 new Workload(target).replicas() > 0 && new Workload(target).replicas() < set.replicas())
                         .isPresent());

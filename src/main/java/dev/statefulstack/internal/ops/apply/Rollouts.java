@@ -81,7 +81,7 @@ final class Rollouts {
         stacks = LiveStacks.in(proposal.manifests(), StackSystems.among(systems));
         for (Document live : proposal.survey().objects().documents()) {
             if (RolloutHold.isMarked(live) && proposal.owners().isIn(live, schedule.stacks())) {
-                Footprint.find(proposal.manifests(), live).ifPresent(set -> held.put(set.toString(), set));
+                AppliedManifest.find(proposal.manifests(), live).ifPresent(set -> held.put(set.toString(), set));
             }
         }
     }
@@ -279,7 +279,7 @@ final class Rollouts {
     }
 
     private Optional<Document> former(Document manifest) {
-        return manifest.kind().equals("StatefulSet") ? Footprint.find(proposal.baseline(), manifest) : Optional.empty();
+        return manifest.kind().equals("StatefulSet") ? AppliedManifest.find(proposal.baseline(), manifest) : Optional.empty();
     }
 
     private Optional<LiveStack> stackOf(Document set) {

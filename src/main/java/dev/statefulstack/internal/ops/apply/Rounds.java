@@ -41,11 +41,13 @@ final class Rounds {
     private final Set<StackName> alwaysLocked;
 
     private final Set<StackName> checked = new HashSet<>();
-    private final Set<Schedule> preflighted = new HashSet<>();
     private final Set<StackName> halted = new TreeSet<>();
     private final Set<StackName> corrected = new TreeSet<>();
     private final List<StoppedException> stops = new ArrayList<>();
     private Proposal proposal;
+
+    /** Whether the runner has run the preflight checks of the whole proposal. */
+    private boolean isPreflighted;
 
     /** Whether the objects of no stack were compared with the plan. Any turn may write them, so only the first can. */
     private boolean hasCheckedShared;
@@ -66,42 +68,7 @@ final class Rounds {
         this.approval = approval;
         this.alwaysLocked = alwaysLocked;
         proposal = first;
-    }
-
-    /** Returns the stacks without whose locks the run can do nothing. */
-    Set<StackName> firstLocks() {
-        Set<StackName> stacks = new TreeSet<>(alwaysLocked);
-        stacks.addAll(proposal.earlier().convertedStacks());
-        if (isSingleTurn()) {
-            stacks.addAll(proposal.schedules().getFirst().stacks());
-        }
-        return stacks;
-    }
-
-    /** Runs the preflight check of a single turn now, before Secrets are created or a GitOps tool is suspended. */
-    void preflightFirst() {
-        if (isSingleTurn()) {
-            preflight(proposal.schedules().getFirst());
-        }
-    }
-
-    private boolean isSingleTurn() {
-        return proposal.schedules().size() == 1 && !proposal.defers();
-    }
-
-    private void preflight(Schedule schedule) {
-        if (preflighted.add(schedule)) {
-            Preflight.check(
-                    session,
-                    schedule.actionsFrom(proposal.start(schedule, session.options), session.options),
-                    proposal.baseline(),
-                    proposal.manifests());
-        }
-    }
-
-    /** Throws unless the {@link #firstLocks} stacks are as they were planned. */
-    void checkFirst() {
-        lock(firstLocks());
+        isPreflighted = first.isSingleTurn();
     }
 
     /** @param awaitsAll whether unchanged workloads are awaited too, because they may have lacked a Secret */
@@ -123,6 +90,7 @@ final class Rounds {
         Target target = proposal.survey().target();
         corrected.addAll(proposal.with(Kind.CORRECT));
         checked.clear();
+        isPreflighted = false;
         hasCheckedShared = false;
         hasSkippedOthers = false;
         if (halted.containsAll(target.owners().of(target.documents()))) {
@@ -152,7 +120,10 @@ final class Rounds {
         }
         try {
             lock(stacks);
-            preflight(schedule);
+            if (!isPreflighted) {
+                Preflight.check(
+                        session, proposal.remaining(schedule, session.options), proposal.baseline(), proposal.manifests());
+            }
             new Execution(proposal, schedule, session, systems).run(awaitsAll);
         } catch (Lock.BusyException busy) {
             halt(stacks, busy.asFailure());
@@ -206,7 +177,8 @@ final class Rounds {
         }
     }
 
-    private void lock(Set<StackName> stacks) {
+    /** Locks these stacks in place of the former ones, and throws unless they are as they were planned. */
+    void lock(Set<StackName> stacks) {
         Set<StackName> all = new TreeSet<>(stacks);
         all.addAll(alwaysLocked);
         session.hold(all);

@@ -15,36 +15,18 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The steps of one turn, and what each needs from the user. The wait for ready pods follows them. */
-final class Schedule {
+/**
+ * The steps of one turn, and what each needs from the user. The wait for ready pods follows them.
+ *
+ * @param stacks those that the steps change
+ * @param digest that of the script
+ * @param offset the number of steps in earlier turns
+ */
+record Schedule(List<Step> steps, boolean isProcedure, Set<StackName> stacks, String digest, int offset) {
     static final String FINAL_WAIT = "Wait until the workloads are ready.";
 
-    private final List<Step> steps;
-    private final Set<StackName> stacks;
-    private final boolean isProcedure;
-    private final String digest;
-    private final int offset;
-
-    /**
-     * Takes a turn with the stacks that it changes.
-     *
-     * @param digest that of the script
-     * @param offset the number of steps in earlier turns
-     */
     Schedule(Turn turn, Set<StackName> stacks, String digest, int offset) {
-        steps = turn.steps();
-        isProcedure = turn.isProcedure();
-        this.stacks = stacks;
-        this.digest = digest;
-        this.offset = offset;
-    }
-
-    Set<StackName> stacks() {
-        return stacks;
-    }
-
-    boolean isProcedure() {
-        return isProcedure;
+        this(turn.steps(), turn.isProcedure(), stacks, digest, offset);
     }
 
     /** Returns a step's number in the printed plan. */
@@ -73,10 +55,6 @@ final class Schedule {
         return position.action() + 1 < steps.get(position.step()).actions().size()
                 ? new Position(position.step(), position.action() + 1)
                 : Position.before(position.step() + 1);
-    }
-
-    List<Step> steps() {
-        return steps;
     }
 
     /** For {@code --done}. Unlike a number, an id that is left in a CI job cannot skip a step of the next change. */

@@ -15,6 +15,7 @@ import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.PodPatch;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.model.stack.ServiceModel;
+import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.plan.KubernetesVersion;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -98,6 +100,13 @@ public final class Cluster {
     /** Returns the line that tells the user which cluster a command changes. */
     public String contextLine() {
         return Printable.line("context: " + (context.isEmpty() ? "(in-cluster)" : context));
+    }
+
+    /** Replaces what client-side apply remembers of some objects, and throws unless the effect shows. */
+    public void setLastApplied(
+            String purpose, BooleanSupplier effect, String namespace, List<MapNode> manifests, String... options) {
+        List<String> call = Lists.concat(List.of("apply", "set-last-applied"), List.of(options), List.of("-f", "-"));
+        kube.write(purpose, effect, namespace, YamlWriter.write(manifests), call.toArray(String[]::new));
     }
 
     /** Returns the API server's version, or the oldest supported one if it is older. */

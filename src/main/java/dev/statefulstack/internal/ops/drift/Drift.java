@@ -150,4 +150,9 @@ public record Drift(List<StackDrift> stacks, List<String> forbidden) {
     public List<Map<String, @Nullable Object>> json() {
         return stacks.stream().flatMap(each -> each.json().stream()).toList();
     }
+
+    /** Returns the stacks whose differences a new run of their Job may no longer find. */
+    public List<StackDrift> outdated() {
+        return stacks.stream().filter(StackDrift::isWorthComparingAgain).toList();
+    }
 }

@@ -65,7 +65,7 @@ public final class ActionRunner {
         this.timeout = timeout;
         this.redaction = redaction;
         outcomes = new Outcomes(redaction);
-        execs = new ExecRunner(kube, waiter, timeout, redaction);
+        execs = new ExecRunner(kube, waiter, timeout, outcomes);
     }
 
     /** From now on, each wait also shows the pods of these workloads, and counts them and the bytes that they copy as progress. */

@@ -1,19 +1,15 @@
 package dev.statefulstack.internal.ops.engine;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.drift.Drift;
 import dev.statefulstack.internal.ops.drift.StackDrift;
-import dev.statefulstack.internal.ops.live.LiveStack;
-import dev.statefulstack.internal.ops.live.StackName;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
 
 /**
  * Ends a command by comparing stacks with their declarations. It reads the reports of the reconcile Jobs, and asks workers for failed tasks. A later step or a person may have
@@ -23,29 +19,6 @@ import java.util.stream.Collectors;
  */
 @Internal
 public record DriftCheck(Cluster cluster, List<Document> documents, PrintStream out) {
-
-    /** Is the whole of an apply that changes no manifest. Without an approval, it shows the last reports. */
-    public void runAlone(Session session, User user) {
-        Drift drift = read(session);
-        List<LiveStack> outdated = drift.stacks().stream()
-                .filter(StackDrift::isWorthComparingAgain)
-                .map(StackDrift::stack)
-                .toList();
-        if (!outdated.isEmpty()) {
-            out.println(Printable.line(
-                    "With your approval, apply runs the Job that compares these stacks with their declarations: "
-                            + outdated.stream().map(LiveStack::toString).collect(Collectors.joining(", "))));
-            out.flush();
-        }
-        if (outdated.isEmpty() || !user.approves()) {
-            conclude(drift);
-            return;
-        }
-        session.locked(outdated.stream().map(StackName::of).toList(), () -> {
-            run(session);
-            session.log.heading("the servers have all that is declared");
-        });
-    }
 
     /**
      * Prints the present differences.
@@ -65,19 +38,18 @@ public record DriftCheck(Cluster cluster, List<Document> documents, PrintStream 
     }
 
     private Drift refreshed(Session session) {
-        Drift drift = read(session);
-        List<StackDrift> outdated = drift.stacks().stream()
-                .filter(StackDrift::isWorthComparingAgain)
-                .toList();
+        Drift drift = read(session.servers);
+        List<StackDrift> outdated = drift.outdated();
         for (StackDrift each : outdated) {
             session.log.heading("comparing " + each.stack() + " with its declarations");
             // The Job stays, because its pod has the report. The CronJob's history limit removes it.
             Actions.runOnce(Objects.requireNonNull(each.resync()), "-compare").forEach(session::run);
         }
-        return outdated.isEmpty() ? drift : read(session);
+        return outdated.isEmpty() ? drift : read(session.servers);
     }
 
-    private void conclude(Drift drift) {
+    /** Prints the differences, and throws if a server has less than is declared. */
+    public void conclude(Drift drift) {
         out.print(drift.text());
         out.flush();
         if (drift.hasErrors()) {
@@ -86,14 +58,14 @@ public record DriftCheck(Cluster cluster, List<Document> documents, PrintStream 
         }
     }
 
-    private Drift read(Session session) {
+    /** Returns the last reports, and runs no Job. */
+    public Drift read(ServerHealth servers) {
         Drift reported = Drift.read(cluster.kube(), documents);
         return new Drift(
                 reported.stacks().stream()
                         .map(each -> each.resync() == null
                                 ? each
-                                : each.with(session.servers.failedWork(
-                                        each.stack().sets().getFirst())))
+                                : each.with(servers.failedWork(each.stack().sets().getFirst())))
                         .toList(),
                 reported.forbidden());
     }

@@ -15,23 +15,9 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /** Runs the actions that execute a program in a pod. */
-final class ExecRunner {
-    private final Kube kube;
-    private final Waiter waiter;
-    private final Duration timeout;
-    private final Outcomes outcomes;
-
-    /** @param redaction hides secrets in what kubectl and the servers print */
-    ExecRunner(Kube kube, Waiter waiter, Duration timeout, UnaryOperator<String> redaction) {
-        this.kube = kube;
-        this.waiter = waiter;
-        this.timeout = timeout;
-        outcomes = new Outcomes(redaction);
-    }
-
+record ExecRunner(Kube kube, Waiter waiter, Duration timeout, Outcomes outcomes) {
     /**
      * kubectl exec also exits with 0 if a proxy closes its connection, and a server's state is in no object. So the action's
      * confirmation decides. Without one, a command that has printed nothing runs once more.
@@ -115,7 +101,8 @@ final class ExecRunner {
 
     void runWithSecret(Action action, Operation.ExecWithSecret exec) {
         String value = value(action, exec.value());
-        new ExecRunner(kube, waiter, timeout, text -> outcomes.redaction().apply(text.replace(value, "***")))
+        Outcomes hiding = new Outcomes(text -> outcomes.redaction().apply(text.replace(value, "***")));
+        new ExecRunner(kube, waiter, timeout, hiding)
                 .run(action, exec.exec().withInput(exec.format().replace("%s", value)));
     }
 

@@ -5,7 +5,6 @@ import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.ops.cluster.Cluster;
-import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.tree.MapNode;
 import java.util.List;
 
@@ -24,17 +23,9 @@ record ReplicaCount(Cluster cluster, Document manifest) {
                             operation.share().toArray(String[]::new));
         }
         for (Document live : withAppliedCount()) {
-            String yaml = YamlWriter.write(List.of(AppliedManifest.of(live).withAt(null, "spec", "replicas")));
-            cluster.kube()
-                    .write(
-                            purpose,
-                            () -> withAppliedCount().isEmpty(),
-                            manifest.namespace(),
-                            yaml,
-                            "apply",
-                            "set-last-applied",
-                            "-f",
-                            "-");
+            MapNode uncounted = AppliedManifest.of(live).withAt(null, "spec", "replicas");
+            cluster.setLastApplied(
+                    purpose, () -> withAppliedCount().isEmpty(), manifest.namespace(), List.of(uncounted));
         }
     }
 

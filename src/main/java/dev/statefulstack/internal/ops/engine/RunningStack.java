@@ -75,7 +75,7 @@ public record RunningStack(Kube kube, LiveStack found) {
     }
 
     public Guard guard() {
-        return Guard.of(documents(found));
+        return Guard.of(found.documents());
     }
 
     public StackName name() {
@@ -90,7 +90,7 @@ public record RunningStack(Kube kube, LiveStack found) {
     /** Returns the premises of every plan for this stack: its StatefulSets, and its operation record. */
     public Premises premises() {
         Premises premises = new Premises();
-        premises.objects(documents(found), () -> documents(now()), set -> false);
+        premises.objects(found.documents(), () -> now().documents(), set -> false);
         premises.read("the operation record of " + found, () -> record().data());
         return premises;
     }
@@ -99,10 +99,6 @@ public record RunningStack(Kube kube, LiveStack found) {
     public String primaryLosses(Premises premises, Predicate<String> stops) {
         return premises.read(
                 "what the primary of " + found + " would lose", () -> PrimaryLosses.warnings(kube, found, stops));
-    }
-
-    private static List<Document> documents(LiveStack stack) {
-        return stack.sets().stream().map(Workload::document).toList();
     }
 
     /** Throws if another operation than the command's own is unfinished. The pods that a restart has left hinder nobody. */
@@ -134,9 +130,7 @@ public record RunningStack(Kube kube, LiveStack found) {
     /** Throws unless the stack runs, and nothing else is changing it. */
     public void check(LiveStack stack, OperationRecord.Section own, Options options) {
         checkRecord(record(), own, options);
-        if (stack.isStopped()) {
-            throw refusal(stack + " is stopped", "remove .stopped(), and run statefulstack apply");
-        }
+        checkNotStopped(stack);
         for (LiveStack.Member member : stack.members()) {
             if (awaitsRollout(member)) {
                 throw refusal(
@@ -145,6 +139,12 @@ public record RunningStack(Kube kube, LiveStack found) {
                                 ? RolloutHold.FIX
                                 : "wait until it has finished, or revert it with statefulstack apply");
             }
+        }
+    }
+
+    public static void checkNotStopped(LiveStack stack) {
+        if (stack.isStopped()) {
+            throw refusal(stack + " is stopped", "remove .stopped(), and run statefulstack apply");
         }
     }
 

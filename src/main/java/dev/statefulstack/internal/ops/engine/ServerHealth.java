@@ -55,7 +55,7 @@ public final class ServerHealth {
     private final Kube kube;
     private final List<Diagnostics> systems;
 
-    ServerHealth(Kube kube, List<Diagnostics> systems) {
+    public ServerHealth(Kube kube, List<Diagnostics> systems) {
         this.kube = kube;
         this.systems = systems;
     }

@@ -88,7 +88,7 @@ public final class Session {
         records.forget();
     }
 
-    /** Notes that the command has changed something, or has had to wait for the servers. */
+    /** Remembers that the command has changed something, or has had to wait for the servers. */
     public void hadWork() {
         hasHadWork = true;
     }

@@ -11,30 +11,42 @@ import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.live.OperationRecord;
+import dev.statefulstack.internal.ops.live.OperationRecord.Section;
 import dev.statefulstack.internal.ops.live.StackName;
-import dev.statefulstack.internal.ops.record.Notes;
 import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Runs a system's own procedure in a session. */
+/**
+ * Runs a system's own procedure in a session, with its notes in one section of the stack's operation record.
+ *
+ * @param header is stored with the first note, so that a command that has changed nothing leaves no record
+ */
 @Internal
-public record SessionConsole(Session session, Notes notes) implements Console {
+public record SessionConsole(Session session, StackName stack, Section section, Map<String, String> header)
+        implements Console {
     /** The pauses double, and add up to 45 seconds. */
     private static final int RECONNECTS = 4;
 
-    /** Runs a routine, and forgets its notes when it has finished. */
-    public static void run(Session session, Action action, Operation.Routine routine) {
+    public SessionConsole(Session session, StackName stack, Section section) {
+        this(session, stack, section, Collections.emptyMap());
+    }
+
+    /** Runs an action that is a system's own procedure, and forgets its notes when it has finished. */
+    public static void run(Session session, Action action) {
+        Operation.Routine routine = (Operation.Routine) action.operation();
         SessionConsole console = of(session, Objects.requireNonNull(action.target()), routine.command());
         session.waiter.workOn(Stream.ofNullable(action.target()).toList());
         routine.body().accept(console);
         if (routine.ownsNotes()) {
-            console.notes.delete();
+            session.records.clear(List.of(console.stack), console.section);
         }
     }
 
@@ -48,15 +60,12 @@ public record SessionConsole(Session session, Notes notes) implements Console {
     }
 
     private static SessionConsole of(Session session, Document set, List<String> command) {
+        String arguments = command.stream().skip(2).collect(Collectors.joining("\n"));
         return new SessionConsole(
                 session,
-                new Notes(
-                        session.records,
-                        StackName.of(new Workload(set)),
-                        OperationRecord.Section.REBALANCE,
-                        Collections.singletonMap(
-                                OperationRecord.ARGUMENTS,
-                                command.stream().skip(2).collect(Collectors.joining("\n")))));
+                StackName.of(new Workload(set)),
+                Section.REBALANCE,
+                Collections.singletonMap(OperationRecord.ARGUMENTS, arguments));
     }
 
     @Override
@@ -80,7 +89,7 @@ public record SessionConsole(Session session, Notes notes) implements Console {
         return session.kube.run(
                 session.options.timeout(),
                 String.join("\n", program.input()),
-                Kube.in(notes.namespace(), program.arguments()));
+                Kube.in(stack.namespace(), program.arguments()));
     }
 
     /** Whether the connection has failed, rather than the program or its pod. */
@@ -90,7 +99,7 @@ public record SessionConsole(Session session, Notes notes) implements Console {
 
     @Override
     public Optional<Document> read(String object) {
-        return session.kube.get(notes.namespace(), object).stream().findFirst();
+        return session.kube.get(stack.namespace(), object).stream().findFirst();
     }
 
     @Override
@@ -101,7 +110,7 @@ public record SessionConsole(Session session, Notes notes) implements Console {
     @Override
     public void await(Supplier<String> status) {
 
-        session.waiter.until(session.options.timeout(), List.of(notes.namespace()), () -> {
+        session.waiter.until(session.options.timeout(), List.of(stack.namespace()), () -> {
             String text = status.get();
             if (!text.isEmpty()) {
                 session.hadWork();
@@ -122,12 +131,14 @@ public record SessionConsole(Session session, Notes notes) implements Console {
 
     @Override
     public String recall(String key) {
-        return notes.get(key);
+        return session.records.of(stack).get(section, key);
     }
 
     @Override
     public void remember(String key, String value) {
-        notes.put(key, value);
+        Map<String, String> keys = new TreeMap<>(header);
+        keys.put(key, value);
+        session.records.add(stack, section, keys);
     }
 
     @Override

@@ -148,6 +148,11 @@ public record LiveStack(
         return members.stream().filter(member -> member.name().equals(pod)).findFirst();
     }
 
+    /** Returns the objects of its StatefulSets. */
+    public List<Document> documents() {
+        return sets.stream().map(Workload::document).toList();
+    }
+
     /** {@code shop/db}. */
     @Override
     public String toString() {

@@ -1,19 +1,20 @@
 package dev.statefulstack.internal.ops.members;
 
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.health.Administration;
 import dev.statefulstack.internal.model.health.Promotion;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
+import dev.statefulstack.internal.ops.engine.Options;
 import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.internal.ops.engine.Session;
-import dev.statefulstack.internal.ops.engine.User;
 import dev.statefulstack.internal.ops.live.Answers;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.Roles;
-import java.io.PrintStream;
+import dev.statefulstack.internal.ops.runner.ClusterProcedure;
+import dev.statefulstack.internal.ops.runner.PlannedSteps;
+import dev.statefulstack.internal.ops.runner.ProcedureRunner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The stack is unhealthy by definition, and an unfinished operation may be waiting for this, so neither is a reason to refuse.
  */
-record ForcedPromotion(RunningStack stack) {
+record ForcedPromotion(RunningStack stack) implements ClusterProcedure {
     /** A call to a Kubernetes node without power hangs until it times out. */
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
@@ -50,38 +51,36 @@ record ForcedPromotion(RunningStack stack) {
         return system == null ? null : system.promotion(member.asStarted(), member.name());
     }
 
-    void run(Session session, User user, PrintStream out) {
+    @Override
+    public void checkArguments(Options options) {
         LiveStack found = stack.found();
-        if (!session.options.acceptedRisks().stream().allMatch(Promotion.RISK::equals)) {
+        if (!options.acceptedRisks().stream().allMatch(Promotion.RISK::equals)) {
             throw new UnusableInputException(
                     "--accept-risk: switchover has only one risk\n  fix: write --accept-risk " + Promotion.RISK);
         }
-        if (found.isStopped()) {
-            throw RunningStack.refusal(found + " is stopped", "remove .stopped(), and run statefulstack apply");
-        }
+        RunningStack.checkNotStopped(found);
         if (!isPossible()) {
             throw new UnusableInputException("--accept-risk: " + found
                     + " has no replica that waits for a promotion by hand\n  fix: remove --accept-risk");
         }
-        out.println(session.cluster.contextLine());
+    }
+
+    @Override
+    public Optional<PlannedSteps> plan(ProcedureRunner runner) {
+        LiveStack found = stack.found();
         Outage outage = outage(found).orElse(null);
         if (outage == null) {
-            out.println(Printable.line("The primary of " + found + " is available, so nothing changes."));
-            return;
+            runner.preview("The primary of " + found + " is available, so nothing changes.");
+            return Optional.empty();
         }
         String primary = outage.primary();
-        out.println(Printable.line("Promotion in " + found + ": a replica replaces the unavailable " + primary + "."));
-        out.println(Printable.line(
-                "Acknowledged writes that the replica lacks are lost: " + primary + " discards them when it returns."));
-        out.println(Printable.line("  " + RunningStack.line(session.cluster.context(), outage.promotion())));
-        out.flush();
-        if (!user.approves()) {
-            throw StoppedException.paused("nothing was changed. To promote a replica, answer yes or add --yes");
-        }
-        session.locked(
-                List.of(stack.name()),
-                () -> StoppedException.within(
-                        "stopped: ", "\nstatefulstack status shows the primary.", () -> promote(session, primary)));
+        runner.preview("Promotion in " + found + ": a replica replaces the unavailable " + primary + ".");
+        runner.preview(
+                "Acknowledged writes that the replica lacks are lost: " + primary + " discards them when it returns.");
+        runner.preview(outage.promotion());
+        return Optional.of(
+                new PlannedSteps("promote a replica", List.of(stack.name()), session -> promote(session, primary))
+                        .advising(_ -> "\nstatefulstack status shows the primary."));
     }
 
     private void promote(Session session, String primary) {

@@ -20,6 +20,7 @@ import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.ops.engine.SessionConsole;
 import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.ops.live.OperationRecord.Section;
 import dev.statefulstack.internal.ops.live.Roles;
 import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.tree.MapNode;
@@ -47,7 +48,7 @@ record RebuildChecks(Session session, RunningStack stack, String pod) {
     }
 
     Console console() {
-        return new SessionConsole(session, Replacement.notes(session, stack));
+        return new SessionConsole(session, stack.name(), Section.REPLACE);
     }
 
     LiveStack.Member member(LiveStack now) {

@@ -2,53 +2,42 @@ package dev.statefulstack.internal.ops.members;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.check.Printable;
+import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.health.Administration;
-import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.engine.MemberVolumes;
 import dev.statefulstack.internal.ops.engine.Options;
 import dev.statefulstack.internal.ops.engine.Premises;
 import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.internal.ops.engine.Session;
-import dev.statefulstack.internal.ops.engine.User;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.OperationRecord;
-import dev.statefulstack.internal.ops.preflight.Preflight;
+import dev.statefulstack.internal.ops.runner.ClusterProcedure;
+import dev.statefulstack.internal.ops.runner.PlannedSteps;
+import dev.statefulstack.internal.ops.runner.ProcedureRunner;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.Optional;
 
-/** {@code replace}: says what it will delete, asks, takes the stack's lock, and runs one {@link Replacement}. */
+/**
+ * {@code replace}: runs one {@link Replacement}, until the member has caught up on its new volumes.
+ *
+ * @param onlyFinishes whether it ends an interrupted replacement, and begins no new one
+ */
 @Internal
-public final class Replace {
-    private Replace() {}
-
-    /**
-     * Returns when the member has caught up on its new volumes.
-     *
-     * @param onlyFinishes whether it ends an interrupted replacement, and begins no new one
-     * @throws StoppedException otherwise
-     */
-    public static void run(
-            Cluster cluster,
-            LiveStack found,
-            String pod,
-            boolean onlyFinishes,
-            List<Diagnostics> diagnostics,
-            Options options,
-            User user,
-            PrintStream out) {
+public record Replace(RunningStack stack, String pod, boolean onlyFinishes) implements ClusterProcedure {
+    @Override
+    public Optional<PlannedSteps> plan(ProcedureRunner runner) {
+        Options options = runner.options();
+        PrintStream out = runner.out();
+        LiveStack found = stack.found();
         LiveStack.Member member = found.member(pod).orElseThrow();
-        check(found, member.set(), options);
-        out.println(cluster.contextLine());
-        RunningStack stack = new RunningStack(cluster.kube(), found);
         Premises premises = stack.premises();
         boolean continues = stack.record().replacedPod().equals(pod);
         if (continues) {
@@ -58,47 +47,42 @@ public final class Replace {
                             : " If " + pod
                                     + " has caught up meanwhile, it is replaced again; --finish prevents that."));
         } else if (onlyFinishes) {
-            out.println(Printable.line("No replacement of " + pod + " is unfinished, so nothing changes."));
-            return;
+            runner.preview("No replacement of " + pod + " is unfinished, so nothing changes.");
+            return Optional.empty();
         } else if (member.isReady() && !options.isRepair()) {
             // A broken member may be what blocks a rollout, or another operation.
             stack.check(found, OperationRecord.Section.REPLACE, options);
         }
-        out.println(Printable.line("Replacement in " + found + ": if the other members have its data, delete " + pod
-                + " and " + String.join(", ", member.set().claimsOf(pod)) + "."));
-        List<Document> claims = MemberVolumes.claims(cluster.kube(), member.set(), pod);
+        runner.preview("Replacement in " + found + ": if the other members have its data, delete " + pod
+                + " and " + String.join(", ", member.set().claimsOf(pod)) + ".");
+        List<Document> claims = MemberVolumes.claims(stack.kube(), member.set(), pod);
         // The PVCs of a replacement that has begun change by themselves.
         if (!continues) {
-            premises.objects(claims, () -> MemberVolumes.claims(cluster.kube(), member.set(), pod), claim -> false);
+            premises.objects(claims, () -> MemberVolumes.claims(stack.kube(), member.set(), pod), claim -> false);
         }
         MemberVolumes.resizes(claims, member.set(), pod).forEach(out::println);
         out.println("It copies the data to a new volume. The old PV stays until it has caught up.");
         if (member.isReady()) {
             out.print(stack.primaryLosses(premises, pod::equals));
         }
-        out.flush();
         if (!options.deletesData()) {
             throw StoppedException.paused(
                     "nothing was changed, because this deletes data. To run it, add --delete-data");
         }
-        if (!user.approves()) {
-            throw StoppedException.paused("nothing was changed. To replace the member, answer yes or add --yes");
-        }
-        Session session = new Session(cluster, diagnostics, options, user, out);
-        session.locked(List.of(stack.name()), () -> {
-            premises.check();
-            Preflight.check(
-                    session, List.of(Actions.of(member.set(), new Operation.ReplaceMember(member.set(), pod))), found);
-            StoppedException.within(
-                    "stopped: ",
-                    () -> advice(session.records.of(stack.name()), pod),
-                    () -> new Replacement(session, stack, pod).run(onlyFinishes));
-            session.log.heading("replaced " + pod);
-        });
+        Action action = Actions.of(member.set(), new Operation.ReplaceMember(member.set(), pod));
+        return Optional.of(new PlannedSteps("replace the member", List.of(stack.name()), this::run)
+                .assuming(premises)
+                .preflight(List.of(action), found)
+                .advising(session -> advice(session.records.of(stack.name())))
+                .finishing(session -> session.log.heading("replaced " + pod)));
     }
 
-    private static String advice(OperationRecord record, String pod) {
-        return "\nRun the same command to continue."
+    private void run(Session session) {
+        new Replacement(session, stack, pod).run(onlyFinishes);
+    }
+
+    private String advice(OperationRecord record) {
+        return ProcedureRunner.RUN_AGAIN
                 + (record.replacedPod().equals(pod) ? " If its new volume is broken too, add --repair." : "")
                 + adviceOnApply(record);
     }
@@ -110,7 +94,10 @@ public final class Replace {
                 : "";
     }
 
-    private static void check(LiveStack found, Workload set, Options options) {
+    @Override
+    public void checkArguments(Options options) {
+        LiveStack found = stack.found();
+        Workload set = found.member(pod).orElseThrow().set();
         Administration system = found.administration();
         if (system == null) {
             throw new UnusableInputException(

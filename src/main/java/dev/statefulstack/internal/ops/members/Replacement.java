@@ -17,8 +17,8 @@ import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.OperationRecord;
+import dev.statefulstack.internal.ops.live.OperationRecord.Section;
 import dev.statefulstack.internal.ops.live.Roles;
-import dev.statefulstack.internal.ops.record.Notes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -63,10 +63,6 @@ public final class Replacement {
         volumes = new MemberVolumes(session, set, pod);
     }
 
-    static Notes notes(Session session, RunningStack stack) {
-        return new Notes(session.records, stack.name(), OperationRecord.Section.REPLACE);
-    }
-
     /** Returns the member whose replacement was interrupted; empty for none. */
     static String unfinished(Session session, RunningStack stack) {
         return session.records.of(stack.name()).replacedPod();
@@ -82,7 +78,7 @@ public final class Replacement {
         if (stack.now().member(pod).isEmpty()) {
             session.log.line(
                     "warning: " + pod + " is no longer a member, so its retained PVs stay until you remove them");
-            notes(session, stack).delete();
+            session.records.clear(List.of(stack.name()), Section.REPLACE);
             return;
         }
         Replacement earlier = new Replacement(session, stack, pod);
@@ -172,7 +168,7 @@ public final class Replacement {
     private void close(boolean keepsVolumes) {
         old.values().forEach(volume -> volumes.release(volume, keepsVolumes));
         if (postponed().isEmpty()) {
-            notes(session, stack).delete();
+            session.records.clear(List.of(stack.name()), Section.REPLACE);
         } else {
             console.remember(MEMBER, postponed());
             console.remember(LOSS, "");
@@ -266,18 +262,18 @@ public final class Replacement {
         }
         LiveStack now = stack.now();
         Roles roles = checks.awaitLeader(leader -> checks.member(now).isReady() || !leader.equals(pod));
-        Switchover switchover = Switchover.of(stack).orElse(null);
-        if (switchover == null || !roles.leaders().contains(pod)) {
+        LeaderTransfer transfer = LeaderTransfer.of(stack).orElse(null);
+        if (transfer == null || !roles.leaders().contains(pod)) {
             return false;
         }
         // A standby may need a moment to copy a slot.
-        console.await(() -> switchover.lackOfSuccessor(stack.now()));
-        String successor = switchover
+        console.await(() -> transfer.lackOfSuccessor(stack.now()));
+        String successor = transfer
                 .successor(now, stack.roles(now), "")
                 .orElseThrow(() -> console.failure(
                         "no other member is ready and following " + pod,
                         "run " + KubectlText.statefulstack(now.namespace(), "status", now.name())));
-        switchover.move(session, pod, successor);
+        transfer.move(session, pod, successor);
         session.gate.awaitRecovery(stack.guard());
         return true;
     }

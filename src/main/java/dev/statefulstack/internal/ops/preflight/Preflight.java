@@ -13,7 +13,6 @@ import dev.statefulstack.internal.ops.cluster.Read;
 import dev.statefulstack.internal.ops.cluster.ReconcileRun;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.engine.Session;
-import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -69,12 +68,6 @@ public final class Preflight {
         } else {
             StoppedException.within(failed, "", () -> preflight.probe(List.of()));
         }
-    }
-
-    /** The same for a command that changes no manifest. */
-    public static void check(Session session, List<Action> actions, LiveStack stack) {
-        List<Document> live = stack.sets().stream().map(Workload::document).toList();
-        check(session, actions, live, live);
     }
 
     /** Whether the action does more than apply, prune or await objects. */
@@ -143,9 +136,7 @@ public final class Preflight {
     }
 
     Optional<Document> former(Document manifest) {
-        return before.stream()
-                .filter(each -> AppliedManifest.isSame(each, manifest))
-                .findFirst();
+        return AppliedManifest.find(before, manifest);
     }
 
     /** Reports an obstacle. During a downtime it only warns, because a refusal would also hold back the step that ends it. */

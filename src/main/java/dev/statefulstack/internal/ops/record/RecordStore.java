@@ -13,6 +13,7 @@ import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.internal.text.yaml.Json;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -45,9 +46,21 @@ public final class RecordStore {
         return namespaces.computeIfAbsent(namespace, each -> OperationRecords.read(kube, List.of(each)));
     }
 
-    /** Replaces one section of one record. */
-    void put(StackName stack, Section section, Map<String, String> keys) {
-        save(List.of(of(stack).with(section, keys)));
+    /** Replaces one section in the records of these stacks. */
+    public void put(Collection<StackName> stacks, Section section, Map<String, String> keys) {
+        save(stacks.stream().map(stack -> of(stack).with(section, keys)).toList());
+    }
+
+    /** Adds keys to a section. They have no signature, so they must not decide that a check is skipped before data is deleted. */
+    public void add(StackName stack, Section section, Map<String, String> keys) {
+        Map<String, String> all = of(stack).section(section);
+        all.putAll(keys);
+        put(List.of(stack), section, all);
+    }
+
+    /** Deletes one section from the records of these stacks. */
+    public void clear(Collection<StackName> stacks, Section section) {
+        put(stacks, section, Collections.emptyMap());
     }
 
     /** Confirms the lock, writes the records that differ, and deletes those that are empty. */

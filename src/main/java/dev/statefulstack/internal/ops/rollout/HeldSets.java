@@ -11,7 +11,6 @@ import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStack.Member;
 import dev.statefulstack.internal.text.redact.Redactor;
-import dev.statefulstack.internal.text.yaml.YamlWriter;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -76,17 +75,13 @@ public final class HeldSets implements Roller.OldPods {
     public static void release(Session session, Document live) {
         session.lock.check();
         RolloutHold.correctedLastApplied(live)
-                .ifPresent(manifest -> session.kube.write(
+                .ifPresent(manifest -> session.cluster.setLastApplied(
                         "record the last applied manifest of " + live,
                         () -> session.cluster.live(List.of(live)).stream()
                                 .allMatch(now ->
                                         RolloutHold.correctedLastApplied(now).isEmpty()),
                         live.namespace(),
-                        YamlWriter.write(List.of(manifest)),
-                        "apply",
-                        "set-last-applied",
-                        "-f",
-                        "-"));
+                        List.of(manifest)));
         session.runner(Redactor::text)
                 .run(RolloutHold.release(live), "returning " + WorkloadStatus.resource(live) + " to RollingUpdate");
     }

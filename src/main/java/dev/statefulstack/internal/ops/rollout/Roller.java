@@ -20,7 +20,7 @@ import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStack.Member;
 import dev.statefulstack.internal.ops.live.Roles;
-import dev.statefulstack.internal.ops.members.Switchover;
+import dev.statefulstack.internal.ops.members.LeaderTransfer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -213,8 +213,8 @@ public final class Roller {
         if (left.isEmpty()) {
             return "";
         }
-        Optional<Switchover> switchover = Switchover.of(new RunningStack(session.kube, now));
-        if (stack.leaderTerm().isEmpty() || now.members().size() == 1 || (left.size() == 1 && switchover.isEmpty())) {
+        Optional<LeaderTransfer> transfer = LeaderTransfer.of(new RunningStack(session.kube, now));
+        if (stack.leaderTerm().isEmpty() || now.members().size() == 1 || (left.size() == 1 && transfer.isEmpty())) {
             return replaceIfUnchanged(now, left.getFirst());
         }
         Roles roles = stack.roles(now);
@@ -224,18 +224,18 @@ public final class Roller {
         }
         Optional<Member> follower =
                 left.stream().filter(member -> !member.name().equals(leader)).findFirst();
-        if (follower.isPresent() || switchover.isEmpty()) {
+        if (follower.isPresent() || transfer.isEmpty()) {
             return replaceIfUnchanged(now, follower.orElse(left.getFirst()));
         }
-        Optional<String> successor = switchover.get().successor(now, roles, "");
-        String obstacles = Switchover.obstacles(now, roles);
+        Optional<String> successor = transfer.get().successor(now, roles, "");
+        String obstacles = LeaderTransfer.obstacles(now, roles);
         if (successor.isEmpty() && !obstacles.isEmpty() && !session.options.isRepair()) {
             return leader + " has no successor" + obstacles;
         }
-        if (successor.isEmpty() || switchover.get().isOnStop() || !mayHandOver || scope == Guard.Scope.STAYING_PODS) {
+        if (successor.isEmpty() || transfer.get().isOnStop() || !mayHandOver || scope == Guard.Scope.STAYING_PODS) {
             return replaceIfUnchanged(now, left.getFirst());
         }
-        handOver(switchover.get(), now, leader, successor.get());
+        handOver(transfer.get(), now, leader, successor.get());
         return "checking the members after the switchover";
     }
 
@@ -244,10 +244,10 @@ public final class Roller {
         return asksServers(now) && scope != Guard.Scope.ROTATING && !isRelieving;
     }
 
-    private void handOver(Switchover switchover, LiveStack now, String leader, String successor) {
+    private void handOver(LeaderTransfer transfer, LiveStack now, String leader, String successor) {
         session.log.line("switching over from " + leader + " to " + successor);
         try {
-            switchover.move(session, leader, successor);
+            transfer.move(session, leader, successor);
         } catch (StoppedException e) {
             if (needsAnswers(now)) {
                 throw e;

@@ -12,6 +12,7 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.model.stack.SecurePaths;
 import dev.statefulstack.internal.model.stack.Task;
 import dev.statefulstack.internal.ops.engine.Guard;
+import dev.statefulstack.internal.ops.live.StackName;
 import dev.statefulstack.internal.ops.secrets.RotationPlan;
 import dev.statefulstack.internal.ops.secrets.Stage;
 import dev.statefulstack.tree.MapNode;
@@ -85,6 +86,11 @@ final class Deliveries {
                 .filter(each ->
                         each.isStatefulSet() && stacks.contains(each.document().stackId()))
                 .toList();
+    }
+
+    /** Returns the stacks of the {@link #servers}, whose records have the rotation. */
+    List<StackName> stacks() {
+        return servers().stream().map(StackName::of).distinct().toList();
     }
 
     /** The StatefulSets that must be healthy before this workload restarts. */

@@ -1,13 +1,15 @@
 package dev.statefulstack.internal.ops.rotate;
 
+import static dev.statefulstack.internal.ops.engine.RunningStack.refusal;
+
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.RolloutHold;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.StackSystems;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.check.Printable;
+import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
-import dev.statefulstack.internal.model.health.Diagnostics;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.StoppedWorkloads;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -22,13 +24,13 @@ import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.ops.engine.Suspension;
 import dev.statefulstack.internal.ops.engine.Target;
-import dev.statefulstack.internal.ops.engine.User;
 import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.OperationRecord.Section;
 import dev.statefulstack.internal.ops.live.OperationRecords;
 import dev.statefulstack.internal.ops.live.StackName;
-import dev.statefulstack.internal.ops.preflight.Preflight;
-import dev.statefulstack.internal.ops.record.Notes;
+import dev.statefulstack.internal.ops.runner.ClusterProcedure;
+import dev.statefulstack.internal.ops.runner.PlannedSteps;
+import dev.statefulstack.internal.ops.runner.ProcedureRunner;
 import dev.statefulstack.internal.ops.secrets.RotationPlan;
 import dev.statefulstack.internal.ops.secrets.RotationValues;
 import dev.statefulstack.internal.ops.secrets.RotationValues.Progress;
@@ -45,7 +47,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Replaces one credential in a cluster: shows the steps, asks, takes its stacks' locks, and runs them. */
+/** Replaces one credential in a cluster, step by step, until the old one is revoked. */
 @Internal
 public final class Rotate {
     /** The key of the operation record that is {@code true} while the rotation waits for a person. */
@@ -145,25 +147,23 @@ public final class Rotate {
     }
 
     /**
-     * Returns when the old credential is revoked.
+     * Returns the rotation in a cluster.
      *
      * @param pauses whether to stop after each stage in which both credentials work, so that a person can update other clients
-     * @throws StoppedException otherwise
      */
-    public void run(
-            Cluster cluster,
-            List<Diagnostics> diagnostics,
-            Options options,
-            boolean pauses,
-            User user,
-            PrintStream out) {
-        out.println(cluster.contextLine());
+    public ClusterProcedure procedure(boolean pauses) {
+        return runner -> Optional.of(planSteps(runner, pauses));
+    }
+
+    private PlannedSteps planSteps(ProcedureRunner runner, boolean pauses) {
+        Cluster cluster = runner.cluster();
+        Options options = runner.options();
         Kube kube = cluster.kube();
         RotationValues values = RotationValues.of(plan, cluster);
         values.check();
         List<Workload> running = running(kube);
         Deliveries deliveries = new Deliveries(plan, manifests, running);
-        out.print(text(deliveries, false));
+        runner.out().print(text(deliveries, false));
         Premises premises = new Premises();
         // An autoscaler may scale a client at any time, which changes no step.
         premises.objects(
@@ -176,9 +176,8 @@ public final class Rotate {
             return Optional.ofNullable(values.progress());
         });
         if (earlier != null) {
-            out.println("An earlier run stopped. This one continues at step " + (earlier.stage() + 1) + ".");
+            runner.preview("An earlier run stopped. This one continues at step " + (earlier.stage() + 1) + ".");
         }
-        Set<StackName> stacks = deliveries.servers().stream().map(StackName::of).collect(Collectors.toSet());
         checkRecords(kube, deliveries, options, earlier != null);
         List<Document> stopped = check(deliveries, running, earlier != null);
         if (changesUser() && earlier == null) {
@@ -191,28 +190,21 @@ public final class Rotate {
         if (!stopped.isEmpty() && !options.ignoresGitOps()) {
             suspension.continueEarlier();
             suspension.add(stopped);
-            out.print(suspension.text(true));
         }
-        out.flush();
-        if (!user.approves()) {
-            throw StoppedException.paused("nothing was changed. To rotate, answer yes or add --yes");
-        }
-        Session session = new Session(cluster, diagnostics, options, user, out);
+        List<StackName> stacks = deliveries.stacks();
         // A Secret that no server reads has a lock of its own.
-        session.locked(stacks.isEmpty() ? List.of(new StackName(plan.namespace(), plan.secret())) : stacks, () -> {
-            premises.check();
-            checkRecords(kube, deliveries, options, earlier != null);
-            Preflight.check(
-                    session,
-                    deliveries.actionsFrom(earlier == null ? 0 : earlier.stage()),
-                    target.documents(),
-                    target.documents());
-            suspension.around(session, true, () -> execute(session, values, deliveries, pauses));
-            // Last, so that a run that only has to resume Argo CD or Flux begins no second rotation.
-            record(session, deliveries, Collections.emptyMap());
-            values.finish();
-            session.log.heading("rotated");
-        });
+        List<StackName> locked = stacks.isEmpty() ? List.of(new StackName(plan.namespace(), plan.secret())) : stacks;
+        List<Action> actions = deliveries.actionsFrom(earlier == null ? 0 : earlier.stage());
+        return new PlannedSteps("rotate", locked, session -> execute(session, values, deliveries, pauses))
+                .assuming(premises)
+                .rechecking(() -> checkRecords(kube, deliveries, options, earlier != null))
+                .preflight(actions, target.documents(), target.documents())
+                .suspending(suspension, true)
+                .recordedIn(Section.ROTATE, stacks)
+                .finishing(session -> {
+                    values.finish();
+                    session.log.heading("rotated");
+                });
     }
 
     private List<Workload> running(Kube kube) {
@@ -253,40 +245,30 @@ public final class Rotate {
 
     /** Tells the other commands of the rotation. Its own position is in the Secret, where one write changes it with the values. */
     private void record(Session session, Deliveries deliveries, Stage stage, boolean isPaused) {
-        Map<String, String> keys = new TreeMap<>();
+        List<StackName> stacks = deliveries.stacks();
         // The Secret still names the former stage, which must not restart its pods again after a kill.
-        deliveries.servers().stream()
-                .limit(1)
-                .forEach(server ->
-                        keys.putAll(session.records.of(StackName.of(server)).section(Section.ROTATE)));
+        Map<String, String> keys = stacks.isEmpty()
+                ? new TreeMap<>()
+                : session.records.of(stacks.getFirst()).section(Section.ROTATE);
         keys.put(OperationRecord.TARGET, plan.toString());
         keys.put(OperationRecord.ARGUMENTS, plan.toString());
         keys.put(OperationRecord.PHASE, (isPaused ? "paused after" : "at") + " the step \"" + stage.title() + "\"");
         keys.put(PAUSED, String.valueOf(isPaused));
-        record(session, deliveries, keys);
-    }
-
-    private void record(Session session, Deliveries deliveries, Map<String, String> keys) {
-        session.records.save(deliveries.servers().stream()
-                .map(StackName::of)
-                .distinct()
-                .map(stack -> session.records.of(stack).with(Section.ROTATE, keys))
-                .toList());
+        session.records.put(stacks, Section.ROTATE, keys);
     }
 
     /** Returns the UIDs of the pods that ran when a stage first reached the StatefulSet. */
     private static Set<String> oldPods(Session session, Deliveries deliveries, String stage, Workload set) {
-        Optional<Notes> notes = deliveries.servers().stream()
-                .findFirst()
-                .map(server -> new Notes(session.records, StackName.of(server), Section.ROTATE));
+        Optional<StackName> first = deliveries.stacks().stream().findFirst();
         String key = PODS + set.namespace() + "." + set.name();
-        String known = notes.map(each -> each.get(key)).orElse("");
+        String known = first.map(stack -> session.records.of(stack).get(Section.ROTATE, key))
+                .orElse("");
         String lines = known.startsWith(stage + "\n")
                 ? known
                 : session.kube.get(set.namespace(), "pods", set.selectorOption()).stream()
                         .map(Document::uid)
                         .collect(Collectors.joining("\n", stage + "\n", ""));
-        notes.ifPresent(each -> each.put(key, lines));
+        first.ifPresent(stack -> session.records.add(stack, Section.ROTATE, Collections.singletonMap(key, lines)));
         return lines.lines().skip(1).collect(Collectors.toSet());
     }
 
@@ -348,10 +330,6 @@ public final class Rotate {
             throw refusal(
                     live.document() + " does not keep its PVCs through a full stop", "set whenScaled to Retain first");
         }
-    }
-
-    private static StoppedException refusal(String reason, String fix) {
-        return StoppedException.failed("nothing was changed, because " + reason + "\n  fix: " + fix);
     }
 
     private void execute(Session session, RotationValues values, Deliveries deliveries, boolean pauses) {
