@@ -11,6 +11,7 @@ import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStack.Member;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
+import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -75,17 +76,13 @@ public final class HeldSets implements Roller.OldPods {
     public static void release(Session session, Document live) {
         session.lock.check();
         RolloutHold.correctedLastApplied(live)
-                .ifPresent(manifest -> session.kube.write(
+                .ifPresent(manifest -> session.cluster.setLastApplied(
                         "record the last applied manifest of " + live,
                         () -> session.cluster.live(List.of(live)).stream()
                                 .allMatch(now ->
                                         RolloutHold.correctedLastApplied(now).isEmpty()),
                         live.namespace(),
-                        YamlWriter.write(List.of(manifest)),
-                        "apply",
-                        "set-last-applied",
-                        "-f",
-                        "-"));
+                        List.of(manifest)));
         session.runner()
                 .run(RolloutHold.release(live), "returning " + WorkloadStatus.resource(live) + " to RollingUpdate");
     }
