@@ -7,7 +7,7 @@ import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.deployment.DeploymentStack;
 import dev.statefulstack.elasticsearch.ElasticsearchStack;
 import dev.statefulstack.etcd.EtcdStack;
-import dev.statefulstack.internal.systems.catalog.Systems;
+import dev.statefulstack.internal.systems.catalog.SystemChecks;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.lint.Lint;
 import dev.statefulstack.postgresql.PostgreSqlStack;
@@ -32,7 +32,7 @@ public final class StatefulStack {
      * @param paths files, glob patterns, or directories, which are searched for {@code .yaml}, {@code .yml} and {@code .json} files
      */
     public static Lint lint(String... paths) {
-        return Systems.lint(paths);
+        return SystemChecks.lint(paths);
     }
 
     /** Creates an Apache Kafka cluster in KRaft mode. The client Service and the StatefulSet get this name. */
@@ -87,7 +87,7 @@ public final class StatefulStack {
 
     /** Creates a StatefulSet and its Services for any other system. You must set an image and a port. */
     public static CustomStack of(String name) {
-        return CustomStack.named(name, Systems.checks());
+        return CustomStack.named(name, SystemChecks.all());
     }
 
     /** Creates an application's Deployment, with a Service if it has a port. You must set an image. */

@@ -10,7 +10,7 @@ import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
-import dev.statefulstack.internal.systems.catalog.Systems;
+import dev.statefulstack.internal.systems.catalog.SystemChecks;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.script.Scripts;
 import dev.statefulstack.stack.InvalidStackException;
@@ -297,7 +297,7 @@ class PublicApiTest {
     /** Those of all classes, and those that systems make from their descriptions. */
     private static Set<String> rules() throws IOException, URISyntaxException, ClassNotFoundException {
         List<Rule> rules = new ArrayList<>();
-        for (ManifestCheck check : Systems.checks()) {
+        for (ManifestCheck check : SystemChecks.all()) {
             rules.addAll(check.rules());
         }
         Path classes = Path.of(Objects.requireNonNull(

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class CassandraAdministration implements Administration {
     @Override
     public boolean isMember(Workload set) {
-        return CassandraChange.node(set.document()) != null;
+        return Cassandra.SPEC.isMember(set);
     }
 
     @Override

@@ -3,13 +3,13 @@ package dev.statefulstack.cassandra;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Exclusion;
+import dev.statefulstack.change.OwnedData;
 import dev.statefulstack.change.Pair;
 import dev.statefulstack.change.ProcedureKind;
 import dev.statefulstack.change.Relocation;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.ScaleContract;
 import dev.statefulstack.change.StatefulSetPair;
-import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.Verdicts;
 import dev.statefulstack.change.Versions;
 import dev.statefulstack.change.WriteLossChange;
@@ -19,12 +19,10 @@ import dev.statefulstack.internal.model.action.Actions;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.action.Preconditions;
-import dev.statefulstack.internal.model.credential.Credential;
 import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.text.values.ImageReference;
-import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.internal.systems.system.SystemPlan;
+import dev.statefulstack.internal.systems.system.SystemSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -33,11 +31,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Cassandra's rules for {@code plan}: how a change of the manifests affects a running cluster. */
 @Internal
-public final class CassandraChange implements SystemComparison {
+public record CassandraChange(SystemSpec spec) implements SystemPlan {
     private static final Rule FIXED = Rule.error(
             "cassandra-immutable-changed",
             "a node stores this value at its first start, and does not start with a different one",
@@ -66,12 +65,12 @@ public final class CassandraChange implements SystemComparison {
         FIXED_VARIABLES.put(CassandraConfig.NUM_TOKENS, "16");
     }
 
-    private static final Credential PASSWORD = Credential.initialPassword(
-            "CASSANDRA_PASSWORD",
-            "At its prompt, type ALTER ROLE cassandra WITH PASSWORD = 'the new password';",
-            "cqlsh",
-            "-u",
-            "cassandra");
+    private static final OwnedData KEYSPACES = new OwnedData(
+            "keyspace",
+            "state.json",
+            Pattern.compile("\"keyspace\": \"([a-z0-9_]+)\""),
+            set -> Cassandra.SPEC.servers(set),
+            name -> List.of("cqlsh", "-e", "DROP KEYSPACE " + CassandraLogins.quoted(name)));
 
     @Override
     public List<Rule> rules() {
@@ -79,19 +78,8 @@ public final class CassandraChange implements SystemComparison {
     }
 
     @Override
-    public boolean owns(Workload set) {
-        return node(set.document()) != null;
-    }
-
-    /** The official image has no variable for a password. */
-    @Override
-    public List<Credential> credentials(Workload workload, MapNode container) {
-        ImageReference image = Workload.image(container);
-        return image != null && image.isBitnami() && image.lastSegment().equals("cassandra")
-                ? List.of(PASSWORD)
-                : Nodes.text(container, "name").equals(CassandraModeler.CONTAINER)
-                        ? CassandraSecurity.credentials(container)
-                        : List.of();
+    public boolean checksDowngrades() {
+        return true;
     }
 
     /** A node is known by its host id, and checks only the names of {@link #FIXED_VARIABLES} at its start. */
@@ -121,7 +109,6 @@ public final class CassandraChange implements SystemComparison {
 
     @Override
     public ScaleContract scaling(StatefulSetPair set, Versions versions) {
-
         List<Action> commands = new ArrayList<>();
         if (set.after().replicas() > set.before().replicas()) {
             for (String pod : set.before().pods()) {
@@ -213,7 +200,7 @@ public final class CassandraChange implements SystemComparison {
 
     @Override
     public void check(Versions versions, Verdicts verdicts) {
-        CassandraLogins.KEYSPACES.check(versions, verdicts);
+        KEYSPACES.check(versions, verdicts);
         Set<String> joining = joining(versions);
         TreeSet<String> told = new TreeSet<>();
         Set<String> unsyncedRings = new HashSet<>();

@@ -1,6 +1,5 @@
 package dev.statefulstack.cassandra;
 
-import dev.statefulstack.change.OwnedData;
 import dev.statefulstack.internal.model.stack.AdminClient;
 import dev.statefulstack.internal.model.stack.Container;
 import dev.statefulstack.internal.model.stack.DesiredState;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The Job that maintains the logins' keyspaces and, in a secure stack, their roles and the replication of {@code system_auth}. */
@@ -42,13 +40,6 @@ final class CassandraLogins {
     private static final String READER = "[\"SELECT\"]";
     private static final String WRITER = "[\"MODIFY\", \"SELECT\"]";
     private static final String OWNER = "[\"ALTER\", \"CREATE\", \"DROP\", \"MODIFY\", \"SELECT\"]";
-
-    static final OwnedData KEYSPACES = new OwnedData(
-            "keyspace",
-            "state.json",
-            Pattern.compile("\"keyspace\": \"([a-z0-9_]+)\""),
-            set -> Cassandra.SPEC.servers(set),
-            name -> List.of("cqlsh", "-e", "DROP KEYSPACE " + quoted(name)));
 
     private CassandraLogins() {}
 
@@ -127,7 +118,7 @@ final class CassandraLogins {
         return json.toString();
     }
 
-    private static String quoted(String text) {
+    static String quoted(String text) {
         return '"' + text + '"';
     }
 

@@ -2,10 +2,8 @@ package dev.statefulstack.cassandra;
 
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.health.Rebuild;
-import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.List;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -14,12 +12,6 @@ import org.jspecify.annotations.Nullable;
  * a write. So a repair runs before, while the old node can still hand over its rows, and afterwards.
  */
 final class CassandraRebuild implements Rebuild {
-    /** A line of {@code nodetool describecluster}. */
-    private static final Pattern KEYSPACE =
-            Pattern.compile("(\\w+) -> Replication class: (?:Simple|NetworkTopology)Strategy \\{(.*)}");
-
-    private static final Pattern FACTOR = Pattern.compile("([^ ,=]+)=(\\d{1,9})");
-
     @Override
     public @Nullable Obstacle obstacle(Workload set, List<Workload> sets) {
         return Rebuild.withoutCopy(Rebuild.count(sets, each -> true));
@@ -46,29 +38,7 @@ final class CassandraRebuild implements Rebuild {
                     "a node has left the ring in the last three days, so an empty node cannot tell which one it replaces",
                     "wait until nodetool gossipinfo no longer lists it, or follow 'A disk is lost' on the manual's Cassandra page");
         }
-        return withoutQuorumCopy(answer, scene.member().set(), 1);
-    }
-
-    /** Returns the keyspaces of {@code nodetool describecluster} in which this many nodes of the StatefulSet can be a whole quorum. */
-    static List<String> withoutQuorumCopy(String keyspaces, Workload set, int nodes) {
-        String center = Server.of(set).env(CassandraConfig.DATA_CENTER);
-        return KEYSPACE.matcher(keyspaces)
-                .results()
-                .filter(keyspace -> isQuorumIn(center, keyspace.group(2), nodes))
-                .map(keyspace -> "the keyspace " + keyspace.group(1))
-                .toList();
-    }
-
-    private static boolean isQuorumIn(String center, String replication, int nodes) {
-        List<MatchResult> factors = FACTOR.matcher(replication)
-                .results()
-                .filter(factor -> !factor.group(2).equals("0"))
-                .toList();
-        return factors.size() == 1
-                && Integer.parseInt(factors.getFirst().group(2)) / 2 < nodes
-                && (center.isEmpty()
-                        || List.of(center, "replication_factor")
-                                .contains(factors.getFirst().group(1)));
+        return Nodetool.withoutQuorumCopy(answer, scene.member().set(), 1);
     }
 
     @Override

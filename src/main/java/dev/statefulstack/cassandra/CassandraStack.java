@@ -1,10 +1,10 @@
 package dev.statefulstack.cassandra;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.rules.SettingRules;
+import dev.statefulstack.internal.model.credential.CredentialSource;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.stack.BackupMethod;
 import dev.statefulstack.internal.model.stack.ClientNeeds;
@@ -21,7 +21,6 @@ import dev.statefulstack.plan.Port;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.GrantTargets;
-import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.JvmOptions;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.ServerBase;
@@ -50,7 +49,6 @@ import org.jspecify.annotations.Nullable;
 @CheckReturnValue
 public final class CassandraStack extends ServerBase<CassandraStack>
         implements SupportsBackup<CassandraStack>, SupportsWriteLoss<CassandraStack> {
-
     /** Half of the default {@code gc_grace_seconds}. */
     static final String DEFAULT_REPAIR_INTERVAL = "5d";
 
@@ -433,23 +431,18 @@ public final class CassandraStack extends ServerBase<CassandraStack>
     }
 
     @Override
-    protected SystemComparison changes() {
-        return Cassandra.SPEC.changes();
-    }
-
-    @Override
-    protected List<Rule> changeRules() {
-        return changes().rules();
+    protected CredentialSource credentials() {
+        return Cassandra.SPEC;
     }
 
     @Override
     protected List<ManifestCheck> checks() {
-        return Cassandra.rules();
+        return CassandraLint.all();
     }
 
     @Override
     protected List<ManifestCheck> systems() {
-        return List.of(Cassandra.SPEC.check());
+        return List.of(new CassandraLint(Cassandra.SPEC));
     }
 
     @Override

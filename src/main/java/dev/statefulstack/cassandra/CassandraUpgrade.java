@@ -8,7 +8,7 @@ import dev.statefulstack.change.Spot;
 import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.change.Verdicts;
 import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.systems.system.SystemSpec;
+import dev.statefulstack.internal.systems.system.SharedVerdicts;
 import dev.statefulstack.internal.text.values.Version;
 import java.util.List;
 
@@ -43,7 +43,7 @@ record CassandraUpgrade(StatefulSetPair set, Node before, Node after, Verdicts v
         String what = "Cassandra " + was + " -> " + is;
         String refusal = refusal(was, is);
         if (!refusal.isEmpty()) {
-            verdicts.add(Effect.AT_RISK, SystemSpec.VERSION_REFUSED, spot, what, refusal);
+            verdicts.add(Effect.AT_RISK, SharedVerdicts.VERSION_REFUSED, spot, what, refusal);
         } else if (was.isBeyond(is)) {
             verdicts.add(Effect.AT_RISK, OLDER, spot, what, downgradeFix(was, is));
         } else if (is.major() > was.major() || (hasAutoRepair(is) && !hasAutoRepair(was))) {

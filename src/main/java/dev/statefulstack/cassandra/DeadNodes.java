@@ -60,7 +60,7 @@ record DeadNodes(List<StatefulSetPair> racks) {
         String keyspaces = console.ask(
                 new Rebuild.Pod(set, peer).exec("sh", "-c", "nodetool describecluster && echo end"),
                 "(?s)Replication class.*\\nend\\s*$");
-        List<String> unsafe = CassandraRebuild.withoutQuorumCopy(keyspaces, set, dead);
+        List<String> unsafe = Nodetool.withoutQuorumCopy(keyspaces, set, dead);
         if (!unsafe.isEmpty() && !console.accepts(Rebuild.DATA_LOST)) {
             throw console.failure(
                     "a removed node is down, and may have the only copy of rows in " + Counts.first(5, unsafe),

@@ -7,6 +7,7 @@ import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.action.Gauge;
 import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.text.values.Lists;
 import java.util.ArrayList;
@@ -20,6 +21,12 @@ import java.util.stream.Stream;
 
 /** Runs the long commands of {@code nodetool}, and reads its view of the ring. */
 final class Nodetool {
+    /** A line of {@code nodetool describecluster}. */
+    private static final Pattern KEYSPACE =
+            Pattern.compile("(\\w+) -> Replication class: (?:Simple|NetworkTopology)Strategy \\{(.*)}");
+
+    private static final Pattern FACTOR = Pattern.compile("([^ ,=]+)=(\\d{1,9})");
+
     private static final Pattern STREAM =
             Pattern.compile("(?<total>\\d{1,18}) bytes total\\. Already \\w+ \\d+ files.*?, (?<done>\\d{1,18}) bytes");
 
@@ -114,5 +121,27 @@ final class Nodetool {
         return Stream.of(address.split(":", -1))
                 .filter(group -> !group.matches("0*"))
                 .toList();
+    }
+
+    /** Returns the keyspaces of {@code nodetool describecluster} in which this many nodes of the StatefulSet can be a whole quorum. */
+    static List<String> withoutQuorumCopy(String keyspaces, Workload set, int nodes) {
+        String center = Server.of(set).env(CassandraConfig.DATA_CENTER);
+        return KEYSPACE.matcher(keyspaces)
+                .results()
+                .filter(keyspace -> isQuorumIn(center, keyspace.group(2), nodes))
+                .map(keyspace -> "the keyspace " + keyspace.group(1))
+                .toList();
+    }
+
+    private static boolean isQuorumIn(String center, String replication, int nodes) {
+        List<MatchResult> factors = FACTOR.matcher(replication)
+                .results()
+                .filter(factor -> !factor.group(2).equals("0"))
+                .toList();
+        return factors.size() == 1
+                && Integer.parseInt(factors.getFirst().group(2)) / 2 < nodes
+                && (center.isEmpty()
+                        || List.of(center, "replication_factor")
+                                .contains(factors.getFirst().group(1)));
     }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class ConnectAdministration implements Administration {
     @Override
     public boolean isMember(Workload set) {
-        return KafkaConnect.isWorker(set);
+        return KafkaConnect.SPEC.isMember(set);
     }
 
     @Override

@@ -1,21 +1,29 @@
 package dev.statefulstack.connect;
 
+import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Pair;
+import dev.statefulstack.change.Relocation;
 import dev.statefulstack.change.Spot;
 import dev.statefulstack.change.Verdicts;
 import dev.statefulstack.change.Versions;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.systems.system.SharedVerdicts;
+import dev.statefulstack.internal.systems.system.SystemPlan;
+import dev.statefulstack.internal.systems.system.SystemSpec;
 import dev.statefulstack.tree.MapNode;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Plans a change of the declared connectors, which it reads from the ConfigMap of {@link ConnectState}. */
-final class ConnectChange {
+@Internal
+public record ConnectChange(SystemSpec spec) implements SystemPlan {
     private static final Rule REMOVED = Rule.info(
             "connector-removed", "the Job stops a removed connector, and its offsets and topics stay", "statefulstack");
     private static final Rule OFFSETS = Rule.warning(
@@ -23,14 +31,27 @@ final class ConnectChange {
             "offsets belong to a connector's name in one Kafka cluster, and without them it repeats or skips records",
             "statefulstack");
 
-    private ConnectChange() {}
+    @Override
+    public Relocation relocation(Workload set) {
+        return KafkaConnect.SPEC.isMember(set)
+                ? new Relocation(
+                        "give it another name, with which its connectors start without offsets, and its captures get new slots and topics",
+                        "The workers have no volumes")
+                : Relocation.UNKNOWN;
+    }
 
-    static void check(Versions versions, Verdicts verdicts) {
+    @Override
+    public List<Rule> rules() {
+        return SharedVerdicts.rulesWith(ConnectChange.class);
+    }
+
+    @Override
+    public void compare(Versions versions, Verdicts verdicts) {
         for (Pair pair : versions.pairs()) {
             MapNode was = declared(pair.before());
             MapNode is = was == null ? null : declared(pair.after());
             if (was != null && is != null) {
-                compare(was, is, pair.spot("data", ConnectState.FILE), verdicts);
+                compareConnectors(was, is, pair.spot("data", ConnectState.FILE), verdicts);
             }
         }
     }
@@ -42,7 +63,7 @@ final class ConnectChange {
         return text.isEmpty() ? null : KafkaConnect.json(text);
     }
 
-    private static void compare(MapNode was, MapNode is, Spot spot, Verdicts verdicts) {
+    private static void compareConnectors(MapNode was, MapNode is, Spot spot, Verdicts verdicts) {
         Map<String, String> removed = classes(was);
         if (!removed.isEmpty() && !Nodes.text(was, "kafka").equals(Nodes.text(is, "kafka"))) {
             verdicts.add(

@@ -1,10 +1,10 @@
 package dev.statefulstack.connect;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.rules.SettingRules;
+import dev.statefulstack.internal.model.credential.CredentialSource;
 import dev.statefulstack.internal.model.stack.DesiredState;
 import dev.statefulstack.internal.model.stack.Releases;
 import dev.statefulstack.internal.model.stack.StackModel;
@@ -219,13 +219,8 @@ public final class KafkaConnectStack extends WorkerBase<KafkaConnectStack> {
     }
 
     @Override
-    protected SystemComparison changes() {
-        return KafkaConnect.SPEC.changes();
-    }
-
-    @Override
-    protected List<Rule> changeRules() {
-        return changes().rules();
+    protected CredentialSource credentials() {
+        return KafkaConnect.SPEC;
     }
 
     @Override

@@ -7,7 +7,6 @@ import dev.statefulstack.internal.analysis.rules.QuorumRules;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.stack.PodRole;
 import dev.statefulstack.internal.model.stack.StackModel;
-import dev.statefulstack.internal.systems.system.SystemSpec;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.ProcessBase;
 import dev.statefulstack.stack.ProcessValidator;
@@ -91,11 +90,6 @@ public final class CustomStack extends ProcessBase<CustomStack> {
     @Override
     protected List<Rule> rules() {
         return ProcessValidator.rulesWith(CustomValidator.class, QuorumRules.class);
-    }
-
-    @Override
-    protected List<Rule> changeRules() {
-        return SystemSpec.CHANGE_RULES;
     }
 
     @Override

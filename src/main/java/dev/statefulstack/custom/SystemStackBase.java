@@ -2,15 +2,16 @@ package dev.statefulstack.custom;
 
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.rules.QuorumRules;
+import dev.statefulstack.internal.model.credential.CredentialSource;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.stack.Group;
 import dev.statefulstack.internal.model.stack.PodRole;
 import dev.statefulstack.internal.model.stack.Releases;
 import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.systems.system.SystemLint;
 import dev.statefulstack.internal.systems.system.SystemSpec;
 import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Version;
@@ -46,11 +47,13 @@ public abstract class SystemStackBase<S extends SystemStackBase<S>> extends Serv
             "the generated settings and the steps that plan prints are not verified for this version",
             "statefulstack");
 
+    private final SystemLint lint;
     private final SystemSpec system;
 
-    protected SystemStackBase(SystemSpec system, Options options) {
+    protected SystemStackBase(SystemLint lint, Options options) {
         super(options);
-        this.system = system;
+        this.lint = lint;
+        this.system = lint.spec();
     }
 
     /**
@@ -117,18 +120,13 @@ public abstract class SystemStackBase<S extends SystemStackBase<S>> extends Serv
     }
 
     @Override
-    protected final SystemComparison changes() {
-        return system.changes();
-    }
-
-    @Override
-    protected final List<Rule> changeRules() {
-        return system.changes().rules();
+    protected final CredentialSource credentials() {
+        return system;
     }
 
     @Override
     protected final List<ManifestCheck> checks() {
-        return List.of(system.check());
+        return List.of(lint);
     }
 
     @Override

@@ -31,7 +31,7 @@ final class ElasticsearchAdministration implements Administration {
 
     @Override
     public boolean isMember(Workload set) {
-        return !Server.in(List.of(set.document())).isEmpty();
+        return Elasticsearch.SPEC.isMember(set);
     }
 
     @Override

@@ -8,17 +8,17 @@ import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.ScaleContract;
 import dev.statefulstack.change.Shutdown;
 import dev.statefulstack.change.StatefulSetPair;
-import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.Verdicts;
 import dev.statefulstack.change.Versions;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Action;
 import dev.statefulstack.internal.model.action.Actions;
-import dev.statefulstack.internal.model.credential.Credential;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.systems.system.SystemPlan;
+import dev.statefulstack.internal.systems.system.SystemSpec;
 import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
@@ -27,11 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /** How a change of the manifests affects an Elasticsearch or OpenSearch cluster. */
 @Internal
-public final class ElasticsearchChange implements SystemComparison {
+public final class ElasticsearchChange implements SystemPlan {
     private static final Rule INITIAL = Rule.error(
             "es-initial-masters-changed",
             "empty nodes that discover a majority of the listed nodes bootstrap a second, empty cluster; the setting"
@@ -60,34 +59,27 @@ public final class ElasticsearchChange implements SystemComparison {
     private static final String ROLES = "node.roles";
     private static final String CLUSTER = "cluster.name";
 
+    private final SystemSpec spec;
     private final Product product;
 
-    public ElasticsearchChange() {
-        this(Product.ELASTICSEARCH);
+    public ElasticsearchChange(SystemSpec spec) {
+        this.spec = spec;
+        this.product = spec instanceof OpenSearch ? Product.OPENSEARCH : Product.ELASTICSEARCH;
     }
 
-    ElasticsearchChange(Product product) {
-        this.product = product;
+    @Override
+    public SystemSpec spec() {
+        return spec;
+    }
+
+    @Override
+    public boolean checksDowngrades() {
+        return true;
     }
 
     @Override
     public List<Rule> rules() {
         return Rule.in(ElasticsearchChange.class, ElasticsearchUpgrade.class, Scaling.class);
-    }
-
-    @Override
-    public boolean owns(Workload set) {
-        return server(set.document()) != null;
-    }
-
-    @Nullable
-    Server server(Document document) {
-        for (Server server : Server.in(List.of(document))) {
-            if (server.product().equals(product)) {
-                return server;
-            }
-        }
-        return null;
     }
 
     @Override
@@ -99,20 +91,15 @@ public final class ElasticsearchChange implements SystemComparison {
         return isOpen ? "needs a full stop, because nodes with and without TLS cannot connect to each other" : "";
     }
 
-    @Override
-    public List<Credential> credentials(Workload workload, MapNode container) {
-        return ElasticsearchCredentials.of(product, container);
-    }
-
     /**
      * After a flush, shards recover without replaying their translog. Shard allocation stays enabled, because a start by
      * {@code kubectl apply} would not enable it again.
      */
     @Override
     public Shutdown shutdown(Workload set) {
-        Server server = Objects.requireNonNull(server(set.document()));
+        Server server = Objects.requireNonNull(product.serverIn(set.document()));
         // Without --fail-with-body, so that shards that cannot be flushed do not prevent the stop.
-        List<String> flush = ElasticsearchDiagnosis.curl(server, "-sSk");
+        List<String> flush = server.curl("-sSk");
         flush.addAll(List.of("-X", "POST", (server.isHttps() ? "https" : "http") + "://localhost:9200/_flush"));
         Action action =
                 Actions.exec(set, set.firstPod(), Nodes.text(server.container(), "name"), flush.toArray(String[]::new));
@@ -122,7 +109,7 @@ public final class ElasticsearchChange implements SystemComparison {
     /** The voting configuration lists node ids, which are on the volumes. */
     @Override
     public Relocation relocation(Workload set) {
-        Server server = Objects.requireNonNull(server(set.document()));
+        Server server = Objects.requireNonNull(product.serverIn(set.document()));
         return Relocation.orReuseVolumes(
                 Relocation.restore(set, "restore a fresh snapshot"),
                 " of all nodes, "
@@ -133,16 +120,16 @@ public final class ElasticsearchChange implements SystemComparison {
 
     @Override
     public ScaleContract scaling(StatefulSetPair set, Versions versions) {
-        Server after = Objects.requireNonNull(server(set.after().document()));
-        Server before = server(set.before().document());
+        Server after = Objects.requireNonNull(product.serverIn(set.after().document()));
+        Server before = product.serverIn(set.before().document());
         return Scaling.of(set, before == null ? after : before, after);
     }
 
     @Override
     public void check(Versions versions, Verdicts verdicts) {
         for (StatefulSetPair set : versions.sets()) {
-            Server before = server(set.before().document());
-            Server after = server(set.after().document());
+            Server before = product.serverIn(set.before().document());
+            Server after = product.serverIn(set.after().document());
             if (before != null && after != null) {
                 Members members = new Members(set, before, after, versions, verdicts);
                 members.initialMasters();
@@ -160,8 +147,8 @@ public final class ElasticsearchChange implements SystemComparison {
     private void upgraded(Versions versions, Verdicts verdicts) {
         Map<String, List<StatefulSetPair>> clusters = new LinkedHashMap<>();
         for (StatefulSetPair set : versions.sets()) {
-            Server before = server(set.before().document());
-            Server after = server(set.after().document());
+            Server before = product.serverIn(set.before().document());
+            Server after = product.serverIn(set.after().document());
             if (before == null || after == null) {
                 continue;
             }
@@ -178,7 +165,7 @@ public final class ElasticsearchChange implements SystemComparison {
             List<Workload> masters = new ArrayList<>();
             for (StatefulSetPair set : sets) {
                 boolean master =
-                        Objects.requireNonNull(server(set.after().document())).isMasterEligible();
+                        Objects.requireNonNull(product.serverIn(set.after().document())).isMasterEligible();
                 (master ? masters : data).add(set.after());
             }
             if (!data.isEmpty() && !masters.isEmpty()) {
@@ -196,12 +183,12 @@ public final class ElasticsearchChange implements SystemComparison {
     /** The masters' StatefulSet is removed, and a new one bootstraps an empty cluster of the same name. */
     private void replaced(Versions versions, Verdicts verdicts) {
         for (Pair gone : versions.pairs()) {
-            Server old = gone.after() == null ? server(gone.document()) : null;
+            Server old = gone.after() == null ? product.serverIn(gone.document()) : null;
             if (old == null || !old.isMasterEligible()) {
                 continue;
             }
             for (Pair fresh : versions.pairs()) {
-                Server now = fresh.before() == null ? server(fresh.document()) : null;
+                Server now = fresh.before() == null ? product.serverIn(fresh.document()) : null;
                 if (now != null && now.isMasterEligible() && Objects.equals(now.value(CLUSTER), old.value(CLUSTER))) {
                     verdicts.add(
                             Effect.AT_RISK,

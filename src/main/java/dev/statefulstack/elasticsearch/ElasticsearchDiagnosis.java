@@ -130,7 +130,7 @@ final class ElasticsearchDiagnosis {
     }
 
     private static List<String> request(Server server, List<String> paths) {
-        List<String> program = curl(server, "-sSk");
+        List<String> program = server.curl("-sSk");
         paths.forEach(path -> program.add(url(server) + "/" + path));
         return program;
     }
@@ -145,20 +145,6 @@ final class ElasticsearchDiagnosis {
                 .unless(REJECTED);
         // OpenSearch has no stack, so its protocol is a guess.
         return server.isOpenSearch() ? check.unlessToolFails() : check;
-    }
-
-    /** Whether {@link #curl} can authenticate. */
-    static boolean knowsPassword(Server server) {
-        return server.variable("ELASTIC_PASSWORD") != null;
-    }
-
-    /** curl in a pod, ready for more arguments. The password stays in the pod, and out of the arguments of programs. */
-    static List<String> curl(Server server, String options) {
-        String login = "echo \"Authorization: Basic $(printf elastic:%s \"$ELASTIC_PASSWORD\" | base64 -w0)\"";
-        return new ArrayList<>(
-                knowsPassword(server)
-                        ? List.of("sh", "-c", login + " | curl " + options + " -H @- \"$@\"", "sh")
-                        : List.of("curl", options));
     }
 
     /** The status describes the whole cluster, whichever node reports it. */
@@ -286,6 +272,6 @@ final class ElasticsearchDiagnosis {
     }
 
     private Server server(Workload set) {
-        return Objects.requireNonNull(new ElasticsearchChange(product).server(set.document()));
+        return Objects.requireNonNull(product.serverIn(set.document()));
     }
 }

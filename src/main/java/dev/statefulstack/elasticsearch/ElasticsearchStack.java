@@ -1,9 +1,9 @@
 package dev.statefulstack.elasticsearch;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.credential.CredentialSource;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.stack.BackupMethod;
@@ -30,7 +30,6 @@ import dev.statefulstack.stack.Advisories;
 import dev.statefulstack.stack.BackupGap;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
-import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.JvmOptions;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Requirement;
@@ -56,7 +55,6 @@ import org.jspecify.annotations.Nullable;
 @CheckReturnValue
 public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
         implements SupportsBackup<ElasticsearchStack> {
-
     /** Half of it is heap: 2 GiB. */
     static final String DEFAULT_MEMORY = "4Gi";
 
@@ -488,23 +486,18 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
     }
 
     @Override
-    protected SystemComparison changes() {
-        return Elasticsearch.SPEC.changes();
-    }
-
-    @Override
-    protected List<Rule> changeRules() {
-        return new ElasticsearchChange().rules();
+    protected CredentialSource credentials() {
+        return Elasticsearch.SPEC;
     }
 
     @Override
     protected List<ManifestCheck> checks() {
-        return Elasticsearch.rules();
+        return ElasticsearchLint.all();
     }
 
     @Override
     protected List<ManifestCheck> systems() {
-        return List.of(Elasticsearch.SPEC.check());
+        return List.of(new ElasticsearchLint(Elasticsearch.SPEC));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.statefulstack.elasticsearch;
 
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
+import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.model.stack.Releases;
@@ -99,6 +100,17 @@ record Product(
         }
         boolean named = Nodes.text(container, "name").equals(ELASTICSEARCH.image);
         return named || (image != null && ELASTICSEARCH.hasImageName(image)) ? ELASTICSEARCH : null;
+    }
+
+    /** Returns null unless the document runs this product. */
+    @Nullable
+    Server serverIn(Document document) {
+        for (Server server : Server.in(List.of(document))) {
+            if (server.product().equals(this)) {
+                return server;
+            }
+        }
+        return null;
     }
 
     boolean hasImageName(ImageReference reference) {

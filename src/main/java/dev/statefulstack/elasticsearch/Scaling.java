@@ -131,7 +131,7 @@ final class Scaling {
     }
 
     private static boolean needsPassword(Server server) {
-        return server.requiresAuthentication() && !ElasticsearchDiagnosis.knowsPassword(server);
+        return server.requiresAuthentication() && !server.knowsPassword();
     }
 
     private static Action curl(Server server, String method, String path, String body) {
@@ -141,7 +141,7 @@ final class Scaling {
         if (!body.isEmpty()) {
             request.addAll(List.of("-H", "Content-Type: application/json", "-d", body));
         }
-        List<String> program = ElasticsearchDiagnosis.curl(server, tls ? "-sk" : "-s");
+        List<String> program = server.curl(tls ? "-sk" : "-s");
         program.add("--fail-with-body");
         program.addAll(request);
         Operation.Exec exec =

@@ -321,4 +321,18 @@ final class Server extends ServerContainer {
         String roles = value(ROLES);
         return roles != null && product.masterRoles().containsAll(items(roles)) && hasMasterRole(roles);
     }
+
+    /** Whether {@link #curl} can authenticate. */
+    boolean knowsPassword() {
+        return variable("ELASTIC_PASSWORD") != null;
+    }
+
+    /** curl in a pod, ready for more arguments. The password stays in the pod, and out of the arguments of programs. */
+    List<String> curl(String options) {
+        String login = "echo \"Authorization: Basic $(printf elastic:%s \"$ELASTIC_PASSWORD\" | base64 -w0)\"";
+        return new ArrayList<>(
+                knowsPassword()
+                        ? List.of("sh", "-c", login + " | curl " + options + " -H @- \"$@\"", "sh")
+                        : List.of("curl", options));
+    }
 }

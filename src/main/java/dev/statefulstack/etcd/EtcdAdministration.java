@@ -27,7 +27,7 @@ final class EtcdAdministration implements Administration {
 
     @Override
     public boolean isMember(Workload set) {
-        return !Etcd.setting(Server.of(set), "--listen-client-urls").isEmpty();
+        return Etcd.SPEC.isMember(set);
     }
 
     @Override

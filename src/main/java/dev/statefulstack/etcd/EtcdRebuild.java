@@ -41,7 +41,7 @@ final class EtcdRebuild implements Rebuild {
     public void whileHeld(Scene scene) {
         Workload set = scene.member().set();
         String pod = scene.member().name();
-        scene.console().run(Etcd.removal(set, Server.of(set), scene.peer().name(), pod));
-        Etcd.addition(set, Server.of(set), scene.peer().name(), pod).forEach(scene.console()::run);
+        scene.console().run(EtcdPlan.removal(set, Server.of(set), scene.peer().name(), pod));
+        EtcdPlan.addition(set, Server.of(set), scene.peer().name(), pod).forEach(scene.console()::run);
     }
 }

@@ -5,7 +5,6 @@ import dev.statefulstack.internal.model.health.Recovery;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.tree.Node;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,23 +18,6 @@ final class EtcdRecovery {
     private static final String STATE = EtcdGate.STATE;
 
     private EtcdRecovery() {}
-
-    /** Bitnami's scripts choose the state at each start. */
-    static String note(Workload set) {
-        for (Server server : Etcd.SPEC.servers(set)) {
-            ImageReference image = Workload.image(server.container());
-            if (set.replicas() > 1
-                    && image != null
-                    && !image.isBitnami()
-                    && Etcd.setting(server, STATE).equals("new")) {
-                return (set.document().isGenerated()
-                                ? "apply the manifests of this release, which have the bootstrap gate"
-                                : "set " + STATE + "=existing")
-                        + ". Until then, members that lose their disks can bootstrap a second, empty cluster";
-            }
-        }
-        return "";
-    }
 
     static List<String> commands(Recovery.Loss loss) {
         Workload set = loss.set();

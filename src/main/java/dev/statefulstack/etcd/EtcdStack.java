@@ -68,7 +68,7 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
     private static final long MAX_QUOTA = 8L << 30;
 
     private EtcdStack(Options options) {
-        super(Etcd.SPEC, isTakenOver(options) ? options.withDefault(BOOTSTRAPPED, true) : options);
+        super(new EtcdLint(Etcd.SPEC), isTakenOver(options) ? options.withDefault(BOOTSTRAPPED, true) : options);
     }
 
     /** Creates an etcd stack. Its client Service and StatefulSet are also called {@code name}. */

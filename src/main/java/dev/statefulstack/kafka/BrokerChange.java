@@ -169,7 +169,7 @@ final class BrokerChange {
 
     /** The cluster id, or the name of the Secret that has it; empty where there is neither. */
     private static String cluster(Server server) {
-        MapNode variable = server.variable(KafkaChange.CLUSTER_VARIABLE);
+        MapNode variable = server.variable(Kafka.CLUSTER_VARIABLE);
         return variable == null
                 ? ""
                 : Nodes.text(variable, "value") + Nodes.text(variable, "valueFrom", "secretKeyRef", "name");
@@ -189,7 +189,7 @@ final class BrokerChange {
             Server old = gone.after() == null ? Server.nodeOf(gone.document()) : null;
             if (old == null
                     || old.isController()
-                    || old.env(KafkaChange.CLUSTER_VARIABLE).isEmpty()) {
+                    || old.env(Kafka.CLUSTER_VARIABLE).isEmpty()) {
                 continue;
             }
             List<Server> staying = brokersOfCluster(old, versions.after());
@@ -230,7 +230,7 @@ final class BrokerChange {
             Server now = fresh.before() == null ? Server.nodeOf(fresh.document()) : null;
             if (now == null
                     || now.isController()
-                    || now.env(KafkaChange.CLUSTER_VARIABLE).isEmpty()) {
+                    || now.env(Kafka.CLUSTER_VARIABLE).isEmpty()) {
                 continue;
             }
             StringJoiner ids = new StringJoiner(",");
@@ -238,7 +238,7 @@ final class BrokerChange {
                 Server other = Server.nodeOf(set.before().document());
                 if (other != null
                         && other.isBroker()
-                        && other.env(KafkaChange.CLUSTER_VARIABLE).equals(now.env(KafkaChange.CLUSTER_VARIABLE))) {
+                        && other.env(Kafka.CLUSTER_VARIABLE).equals(now.env(Kafka.CLUSTER_VARIABLE))) {
                     ids.add(ids(other));
                 }
             }

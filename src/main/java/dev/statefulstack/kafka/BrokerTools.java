@@ -3,6 +3,7 @@ package dev.statefulstack.kafka;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.internal.text.values.Names;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
@@ -53,6 +55,10 @@ record BrokerTools(Console console, Server broker, String pod) {
             Matcher found = MIN_IN_SYNC.matcher(settings.getOrDefault(topic, ""));
             return found.find() ? Integer.parseInt(found.group(1)) : 1;
         }
+    }
+
+    static BrokerTools in(Console console, Rebuild.Pod pod) {
+        return new BrokerTools(console, Objects.requireNonNull(Server.nodeOf(pod.set().document())), pod.name());
     }
 
     /** Returns the tools of the first broker that answers. */

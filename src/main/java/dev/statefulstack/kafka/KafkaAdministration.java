@@ -25,10 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The leader and the lag are those of the KRaft quorum, because each partition has its own. The tools run on brokers. */
 final class KafkaAdministration implements Administration {
-
     @Override
     public boolean isMember(Workload set) {
-        return Server.nodeOf(set.document()) != null;
+        return Kafka.SPEC.isMember(set);
     }
 
     @Override

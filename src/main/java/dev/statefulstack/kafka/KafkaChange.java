@@ -9,17 +9,17 @@ import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.ScaleContract;
 import dev.statefulstack.change.Shutdown;
 import dev.statefulstack.change.StatefulSetPair;
-import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.Verdicts;
 import dev.statefulstack.change.Versions;
 import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.credential.Credential;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.systems.system.SharedVerdicts;
+import dev.statefulstack.internal.systems.system.SystemPlan;
 import dev.statefulstack.internal.systems.system.SystemSpec;
 import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.tree.MapNode;
@@ -33,7 +33,7 @@ import java.util.function.Supplier;
 
 /** Kafka's rules for {@code plan}: how a change of the manifests affects a running cluster. */
 @Internal
-public final class KafkaChange implements SystemComparison {
+public record KafkaChange(SystemSpec spec) implements SystemPlan {
     private static final Rule VOTERS = Rule.error(
             "kafka-voters-changed",
             "the voters of a static KRaft quorum are fixed at bootstrap: Kafka 3.6 does not start with different voters;"
@@ -81,8 +81,6 @@ public final class KafkaChange implements SystemComparison {
             "these settings apply only when Kafka creates __consumer_offsets or __transaction_state",
             "Apache Kafka documentation: broker configs");
 
-    static final String CLUSTER_VARIABLE = "CLUSTER_ID";
-
     @Override
     public List<Rule> rules() {
         return Rule.in(
@@ -95,8 +93,8 @@ public final class KafkaChange implements SystemComparison {
     }
 
     @Override
-    public boolean owns(Workload set) {
-        return Server.nodeOf(set.document()) != null;
+    public boolean checksDowngrades() {
+        return true;
     }
 
     @Override
@@ -115,10 +113,10 @@ public final class KafkaChange implements SystemComparison {
     @Override
     public Relocation relocation(Workload set) {
         Server server = Server.nodeOf(set.document());
-        String id = server == null ? "" : server.env(CLUSTER_VARIABLE);
+        String id = server == null ? "" : server.env(Kafka.CLUSTER_VARIABLE);
         String same = id.isEmpty()
                 ? "the same cluster id"
-                : set.document().isGenerated() ? clusterId(id) : CLUSTER_VARIABLE + "=" + id;
+                : set.document().isGenerated() ? clusterId(id) : Kafka.CLUSTER_VARIABLE + "=" + id;
         return Relocation.orReuseVolumes(
                 "mirror the topics and consumer offsets with MirrorMaker 2, and switch the clients when it has caught up",
                 " with " + same + " and the same node ids"
@@ -138,11 +136,6 @@ public final class KafkaChange implements SystemComparison {
                         || server.protocol(ExternalAddresses.LISTENER).equals("SASL_SSL")
                 ? ""
                 : "interrupts the external clients, because their port changes its protocol";
-    }
-
-    @Override
-    public List<Credential> credentials(Workload workload, MapNode container) {
-        return KafkaCredentials.of(workload, container);
     }
 
     @Override
@@ -175,9 +168,9 @@ public final class KafkaChange implements SystemComparison {
                 Members nodes = new Members(set, before, after, versions, verdicts);
                 nodes.variable(
                         CLUSTER_ID,
-                        CLUSTER_VARIABLE,
+                        Kafka.CLUSTER_VARIABLE,
                         set.after().document().isGenerated()
-                                ? "call " + clusterId(before.env(CLUSTER_VARIABLE))
+                                ? "call " + clusterId(before.env(Kafka.CLUSTER_VARIABLE))
                                 : "keep the old cluster id");
                 nodes.variable(NODE_ID, after.variableOf(ConfigKey.NODE_ID), "keep the old source of the node id");
                 if (!new TreeSet<>(before.items(ConfigKey.ROLES)).equals(new TreeSet<>(after.items(ConfigKey.ROLES)))) {
@@ -223,8 +216,8 @@ public final class KafkaChange implements SystemComparison {
 
     /** A stack can take its cluster id from a Secret. */
     private static boolean isSameCluster(Server old, Server now) {
-        String id = old.env(CLUSTER_VARIABLE);
-        return (!id.isEmpty() && id.equals(now.env(CLUSTER_VARIABLE))) || isSameStack(old, now);
+        String id = old.env(Kafka.CLUSTER_VARIABLE);
+        return (!id.isEmpty() && id.equals(now.env(Kafka.CLUSTER_VARIABLE))) || isSameStack(old, now);
     }
 
     private static boolean isSameStack(Server old, Server now) {
@@ -466,7 +459,7 @@ public final class KafkaChange implements SystemComparison {
                 } else {
                     verdicts.add(
                             Effect.AT_RISK,
-                            SystemSpec.VERSION_REFUSED,
+                            SharedVerdicts.VERSION_REFUSED,
                             set.image(KafkaModeler.CONTAINER, before, after),
                             "Kafka " + was + " -> " + is,
                             refusal);

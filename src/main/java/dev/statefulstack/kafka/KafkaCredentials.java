@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  */
 final class KafkaCredentials {
     private static final Credential CLUSTER_ID = Credential.of("cluster id", Read.BOOTSTRAP)
-            .variables(KafkaChange.CLUSTER_VARIABLE + "|KAFKA_KRAFT_CLUSTER_ID")
+            .variables(Kafka.CLUSTER_VARIABLE + "|KAFKA_KRAFT_CLUSTER_ID")
             .generated(Format.BASE64_UUID)
             .how("keep the cluster id: the volumes store it, and a node with a different id exits");
 

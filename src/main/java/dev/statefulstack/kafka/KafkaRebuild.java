@@ -1,7 +1,6 @@
 package dev.statefulstack.kafka;
 
 import dev.statefulstack.check.Counts;
-import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.model.health.Rebuild;
 import dev.statefulstack.internal.model.manifest.Workload;
 import java.util.ArrayList;
@@ -14,10 +13,6 @@ final class KafkaRebuild implements Rebuild {
         return KafkaAdministration.server(pod.set()).idOfPod(pod.name());
     }
 
-    static BrokerTools tools(Console console, Pod pod) {
-        return new BrokerTools(console, KafkaAdministration.server(pod.set()), pod.name());
-    }
-
     @Override
     public @Nullable Obstacle obstacle(Workload set, List<Workload> sets) {
         return isHeld(set)
@@ -28,7 +23,7 @@ final class KafkaRebuild implements Rebuild {
 
     @Override
     public List<String> unreplicated(Scene scene) {
-        BrokerTools.Topics topics = tools(scene.console(), scene.peer()).topics();
+        BrokerTools.Topics topics = BrokerTools.in(scene.console(), scene.peer()).topics();
         int id = id(scene.member());
         List<String> sole = new ArrayList<>();
         for (Partition partition : topics.partitions()) {
@@ -81,7 +76,7 @@ final class KafkaRebuild implements Rebuild {
         }
         int id = id(scene.member());
         scene.console().await(() -> {
-            long behind = tools(scene.console(), scene.peer()).topics().partitions().stream()
+            long behind = BrokerTools.in(scene.console(), scene.peer()).topics().partitions().stream()
                     .filter(partition -> partition.replicas().size() > 1
                             && partition.replicas().contains(id)
                             && !partition.inSync().contains(id))

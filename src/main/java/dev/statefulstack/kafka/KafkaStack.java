@@ -1,10 +1,10 @@
 package dev.statefulstack.kafka;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.rules.SizeRules;
+import dev.statefulstack.internal.model.credential.CredentialSource;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.stack.Certificate;
 import dev.statefulstack.internal.model.stack.ClientNeeds;
@@ -65,7 +65,6 @@ import org.jspecify.annotations.Nullable;
  */
 @CheckReturnValue
 public final class KafkaStack extends ServerBase<KafkaStack> {
-
     /** Gives a heap of 1 GiB, the default of Kafka's start script. */
     static final String DEFAULT_MEMORY = "2Gi";
 
@@ -871,23 +870,18 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
     }
 
     @Override
-    protected SystemComparison changes() {
-        return Kafka.SPEC.changes();
-    }
-
-    @Override
-    protected List<Rule> changeRules() {
-        return Kafka.SPEC.changes().rules();
+    protected CredentialSource credentials() {
+        return Kafka.SPEC;
     }
 
     @Override
     protected List<ManifestCheck> checks() {
-        return Kafka.rules();
+        return KafkaLint.all();
     }
 
     @Override
     protected List<ManifestCheck> systems() {
-        return List.of(Kafka.SPEC.check());
+        return List.of(new KafkaLint(Kafka.SPEC));
     }
 
     @Override

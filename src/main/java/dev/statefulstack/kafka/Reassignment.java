@@ -77,7 +77,7 @@ final class Reassignment {
                         command,
                         true,
                         console -> new Reassignment(
-                                        KafkaRebuild.tools(console, first), staying.keySet(), drained, factors)
+                                        BrokerTools.in(console, first), staying.keySet(), drained, factors)
                                 .run()));
     }
 

@@ -24,7 +24,7 @@ record VoterSwap(Rebuild.Scene scene) {
         Server member = KafkaAdministration.server(scene.member().set());
         String pod = scene.member().name();
         String id = Integer.toString(member.idOfPod(pod));
-        BrokerTools tools = KafkaRebuild.tools(scene.console(), scene.peer());
+        BrokerTools tools = BrokerTools.in(scene.console(), scene.peer());
         QuorumState quorum = QuorumState.parse(tools.run(TOOL, "describe", "--replication"));
         if (quorum.rows().stream().noneMatch(QuorumState.Row::isLeader)) {
             return "the KRaft quorum shows no leader";

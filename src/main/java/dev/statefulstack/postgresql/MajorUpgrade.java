@@ -25,7 +25,7 @@ import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.model.stack.BackupPaths;
-import dev.statefulstack.internal.systems.system.SystemSpec;
+import dev.statefulstack.internal.systems.system.SharedVerdicts;
 import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.internal.text.values.Quantities;
@@ -109,7 +109,7 @@ final class MajorUpgrade {
                             + jobs.claim(set.firstPod()),
                     steps());
         } else {
-            verdicts.add(Effect.AT_RISK, SystemSpec.VERSION_REFUSED, spot, what, obstacle);
+            verdicts.add(Effect.AT_RISK, SharedVerdicts.VERSION_REFUSED, spot, what, obstacle);
         }
     }
 

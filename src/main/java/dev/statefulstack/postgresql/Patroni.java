@@ -1,10 +1,8 @@
 package dev.statefulstack.postgresql;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.Relocation;
-import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.diff.EmbeddedJson;
-import dev.statefulstack.internal.model.health.FatalMessage;
+import dev.statefulstack.internal.model.credential.Credential;
 import dev.statefulstack.internal.model.manifest.ConfigNames;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Documents;
@@ -15,19 +13,19 @@ import dev.statefulstack.internal.model.stack.Advisory;
 import dev.statefulstack.internal.model.stack.Labels;
 import dev.statefulstack.internal.model.stack.Releases;
 import dev.statefulstack.internal.model.stack.Storage;
-import dev.statefulstack.internal.systems.system.SystemSpec;
+import dev.statefulstack.internal.systems.system.StackSpec;
+import dev.statefulstack.internal.systems.system.Standalone;
 import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.tree.MapNode;
 import dev.statefulstack.tree.Node;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The system spec of PostgreSQL in images that include Patroni. */
 @Internal
-public final class Patroni {
+public final class Patroni implements StackSpec {
     static final int SQL_PORT = 5432;
     static final int API_PORT = 8008;
     static final String VOLUME = "/home/postgres/pgdata";
@@ -56,57 +54,61 @@ public final class Patroni {
             .advisory(Advisory.of("CVE-2026-116331", "a login that creates objects can run code on the server")
                     .fixedIn("15.20", "16.16", "17.12", "18.7"));
 
-    public static final SystemSpec SPEC = SystemSpec.of("postgresql", "timescaledb-ha", "patroni")
-            .titles("PostgreSQL")
-            .releases(RELEASES)
-            .ports(API_PORT)
-            .clientServices(Patroni::clientServices)
-            .identities("PATRONI_NAME")
-            .standalone(
-                    "(?i)patroni|replic|standby|basebackup",
-                    "keep one pod: the image does not start Patroni by default. For standbys, use StatefulStack.postgresql(name)")
-            .scaleDown(PatroniChange::shrink)
-            .relocation(
-                    set -> Relocation.withNewVolumes(
-                            Relocation.restore(set, "copy each database with pg_dump and pg_restore"),
-                            "Patroni keeps its state by scope and namespace, and without it, a stale standby can become the primary"))
-            .credentials(PatroniCredentials::of)
-            .stoppingToSecure(member -> member.variable(ETCD) == null || EtcdAccess.authenticates(member)
-                    ? ""
-                    : "the leader lock moves to the keys of its login in etcd")
-            .comparing(
-                    PatroniChange::check,
-                    Rule.in(
-                            PatroniChange.class,
-                            ExtensionChange.class,
-                            LocaleChange.class,
-                            SlotChange.class,
-                            ReplicationChange.class,
-                            MajorUpgrade.class))
-            .health(server -> runsIn(server.container()) ? PatroniHealth.of(server) : PostgreSql.health(server))
-            .healthChecks((set, pod) -> Stream.concat(
-                            PostgreSqlSessions.of(set, pod).stream(), SlotHealth.checks(set).stream())
-                    .toList())
-            .administration(new PostgreSqlAdministration())
-            .logMessages(PostgreSqlLogs.ofPatroni())
-            .replicated(set -> ofStack(set) != null)
-            .recovery(PatroniRecovery::commands)
-            // patroni/patroni patroni/ha.py _run_cycle. The other members have another database, so they are no copy of
-            // this one.
-            .fatalMessages(
-                    new FatalMessage(
-                            "system ID mismatch, node .* belongs to a different cluster",
-                            "the volume holds a different database than the one registered in Patroni's DCS, and may be its only copy. Keep it,"
-                                    + " and do not run patronictl reinit. 'Most disks are lost' on the manual's page 'Lost disks' shows how"
-                                    + " to recover it"),
-                    // member.py exits with it.
-                    new FatalMessage(
-                            "data directory was initialized by PostgreSQL version [0-9]+, and the image has",
-                            MajorUpgrade.WRONG_IMAGE))
-            .otherImages(SPILO)
-            .check(new PatroniCheck());
+    public static final Patroni SPEC = new Patroni();
 
     private Patroni() {}
+
+    @Override
+    public String name() {
+        return "postgresql";
+    }
+
+    @Override
+    public List<String> images() {
+        return List.of("timescaledb-ha", "patroni");
+    }
+
+    @Override
+    public List<String> titles() {
+        return List.of("PostgreSQL");
+    }
+
+    @Override
+    public List<Releases> releases() {
+        return List.of(RELEASES);
+    }
+
+    @Override
+    public List<Integer> ports() {
+        return List.of(API_PORT);
+    }
+
+    @Override
+    public List<String> identities() {
+        return List.of("PATRONI_NAME");
+    }
+
+    @Override
+    public Standalone standalone() {
+        return new Standalone(
+                "(?i)patroni|replic|standby|basebackup",
+                "keep one pod: the image does not start Patroni by default. For standbys, use StatefulStack.postgresql(name)");
+    }
+
+    @Override
+    public List<Credential> credentials(MapNode container) {
+        return PatroniCredentials.of(container);
+    }
+
+    @Override
+    public String otherImages() {
+        return SPILO;
+    }
+
+    @Override
+    public boolean isMember(Workload set) {
+        return Server.of(set).variable(SCOPE) != null;
+    }
 
     /** Not the stack's name: Patroni stores its state in the ConfigMap {@code <scope>-config}, which would collide with the stack's. */
     static String scope(String stack) {
@@ -162,16 +164,6 @@ public final class Patroni {
     static @Nullable MapNode file(Workload set, Documents manifests) {
         List<Document> mounted = manifests.configMapsOf(set);
         return file(set, mounted.isEmpty() ? manifests.in(set.namespace()) : mounted);
-    }
-
-    /** With the leader lock in etcd, no pod has a role label, so no Service leads to the primary. */
-    private static List<String> clientServices(Workload set, String stack) {
-        Server server = ofStack(set);
-        if (server == null) {
-            return List.of();
-        }
-        String reads = PostgreSqlModeler.readService(stack);
-        return server.variable(ETCD) == null ? List.of(stack, reads) : List.of(reads);
     }
 
     static @Nullable MapNode json(String text) {

@@ -1,6 +1,7 @@
 package dev.statefulstack.postgresql;
 
 import dev.statefulstack.change.Effect;
+import dev.statefulstack.change.OwnedData;
 import dev.statefulstack.change.Pair;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.StatefulSetPair;
@@ -18,6 +19,7 @@ import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.systems.system.SharedVerdicts;
 import dev.statefulstack.internal.systems.system.SystemSpec;
 import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.internal.text.values.Version;
@@ -28,10 +30,18 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** How a change of the manifests affects a Patroni cluster. */
 final class PatroniChange {
+    private static final OwnedData DATABASES = new OwnedData(
+            "database",
+            PostgreSqlLogins.STATE,
+            Pattern.compile("\"database\":\\s*\"([a-z0-9-]+)\""),
+            set -> Patroni.SPEC.servers(set),
+            name -> List.of("sh", Patroni.FOLDER + "primary.sh", "psql", "-c", "DROP DATABASE \"" + name + "\""));
+
     private static final Rule DCS_CHANGED = Rule.error(
             "patroni-store-changed",
             "old and new pods do not share a leader lock, so a rolling restart can cause a split brain with two primaries",
@@ -78,7 +88,7 @@ final class PatroniChange {
     }
 
     static void check(Versions versions, Verdicts verdicts) {
-        PostgreSqlLogins.DATABASES.check(versions, verdicts);
+        DATABASES.check(versions, verdicts);
         for (StatefulSetPair set : versions.sets()) {
             new PatroniChange(set, versions, verdicts).compare();
         }
@@ -147,8 +157,7 @@ final class PatroniChange {
         }
         Version was = Patroni.SPEC.version(set.before());
         if (was == null) {
-            was = SystemSpec.of("postgresql", "postgres", "postgresql", "postgresql-repmgr")
-                    .version(set.before());
+            was = new WithoutPatroni().version(set.before());
         }
         if (was == null || was.major() < 9 || was.major() == is.major()) {
             return true;
@@ -161,7 +170,7 @@ final class PatroniChange {
         }
         add(
                 Effect.AT_RISK,
-                SystemSpec.VERSION_REFUSED,
+                SharedVerdicts.VERSION_REFUSED,
                 "postgresql " + was + " -> " + is,
                 // After pg_upgrade, Patroni's DCS and the standbys would still belong to the old cluster.
                 Remedy.fix("keep the version: PostgreSQL " + is + " does not start on a data directory of " + was
@@ -281,10 +290,10 @@ final class PatroniChange {
     private void databases(Map<String, String> was, Map<String, String> is, Server server) {
         was.forEach((name, owner) -> {
             String next = is.get(name);
-            if (next == null && PostgreSqlLogins.DATABASES.isOwned(versions, set.after(), name)) {
+            if (next == null && DATABASES.isOwned(versions, set.after(), name)) {
                 handOver(name, owner, server);
             } else if (next == null) {
-                boolean isInUse = PostgreSqlLogins.DATABASES.isNamed(versions, set.after(), name);
+                boolean isInUse = DATABASES.isNamed(versions, set.after(), name);
                 add(
                         Effect.IGNORED,
                         ONLY_AT_BOOTSTRAP,
@@ -509,5 +518,18 @@ final class PatroniChange {
                         "stays() { " + stays + "; }; stays || { " + hasSlots
                                 + "patronictl switchover --force --candidate $POD_NAME && stays; }")
                 .disrupting();
+    }
+
+    /** The images from which a cluster may move to Patroni. */
+    private static final class WithoutPatroni implements SystemSpec {
+        @Override
+        public String name() {
+            return "postgresql";
+        }
+
+        @Override
+        public List<String> images() {
+            return List.of("postgres", "postgresql", "postgresql-repmgr");
+        }
     }
 }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class PostgreSqlAdministration implements Administration {
     @Override
     public boolean isMember(Workload set) {
-        return Server.of(set).variable(Patroni.SCOPE) != null;
+        return Patroni.SPEC.isMember(set);
     }
 
     @Override

@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The file from which {@code member.py} configures Patroni. It does not depend on the number of members. */
 final class PostgreSqlConfig {
+    /** Upstream's prefix, and the user and database of a session, by which {@code status} attributes denials. */
+    private static final String LOG_LINE_PREFIX = "%m [%p] %q%u@%d ";
+
     static final String FILE = "stack.json";
     static final String RUN = "/var/run/postgresql";
     static final String TLS_FOLDER = Patroni.FOLDER + "tls";
@@ -196,7 +199,6 @@ final class PostgreSqlConfig {
     }
 
     private Map<String, String> parameters() {
-
         long disk = megabytes(settings.storageSize());
         Map<String, String> custom = custom(options);
 
@@ -207,7 +209,7 @@ final class PostgreSqlConfig {
         all.put("max_slot_wal_keep_size", size(disk / 4, 80));
         // A node may have huge pages that the pod must not use.
         all.put("huge_pages", "off");
-        all.put("log_line_prefix", PostgreSqlDenials.LOG_LINE_PREFIX);
+        all.put("log_line_prefix", LOG_LINE_PREFIX);
         all.put("unix_socket_directories", RUN);
         if (mode.clientTls().acceptsTls()) {
             all.put("ssl", "on");

@@ -6,9 +6,6 @@ import dev.statefulstack.plan.Grant;
 
 /** Reads "permission denied" in the server's log. It never reads the statement, which can contain data. */
 final class PostgreSqlDenials {
-    /** Upstream's prefix, and the user and database of a session. */
-    static final String LOG_LINE_PREFIX = "%m [%p] %q%u@%d ";
-
     static final DenialCheck CHECK = DenialCheck.inLog(
             "\\[\\d+] ([\\w.-]+)@([\\w.-]+) (?:ERROR|FATAL): +permission denied (?:for|to create) (database|table|view|sequence|schema|extension) \"?([^\"\\r\\n]{1,63})",
             line -> denial(line.group(1), line.group(2), line.group(3), line.group(4)));

@@ -1,6 +1,5 @@
 package dev.statefulstack.postgresql;
 
-import dev.statefulstack.change.OwnedData;
 import dev.statefulstack.internal.model.manifest.Documents;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
@@ -30,7 +29,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The Job that maintains the logins, their databases and extensions, and the users of the exporter and the pooler. */
@@ -49,13 +47,6 @@ final class PostgreSqlLogins {
     private static final String PROGRAM = "reconcile.py";
 
     static final String STATE = "state.json";
-
-    static final OwnedData DATABASES = new OwnedData(
-            "database",
-            STATE,
-            Pattern.compile("\"database\":\\s*\"([a-z0-9-]+)\""),
-            set -> Patroni.SPEC.servers(set),
-            name -> List.of("sh", Patroni.FOLDER + "primary.sh", "psql", "-c", "DROP DATABASE \"" + name + "\""));
 
     private final Settings settings;
     private final Security security;

@@ -146,8 +146,8 @@ final class PostgreSqlSignals {
         alerts.add(memoryNearlyUsed(settings));
         alerts.add(loginFails(mode.managesRoles()));
         if (settings.backup() != null) {
-            alerts.addAll(ArchiveHealth.ALERTS);
-            exporters.replaceAll(exporter -> ArchiveHealth.addTo(exporter, settings.name()));
+            alerts.addAll(ArchiveSignals.ALERTS);
+            exporters.replaceAll(exporter -> ArchiveSignals.addTo(exporter, settings.name()));
         }
         if (FailoverSlots.areIn(settings)) {
             alerts.addAll(SLOT_ALERTS);

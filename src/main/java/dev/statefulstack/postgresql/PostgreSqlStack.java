@@ -29,7 +29,6 @@ import dev.statefulstack.stack.BackupGap;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.GrantTargets;
-import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.LoadBalancer;
 import dev.statefulstack.stack.Option;
@@ -73,7 +72,7 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
     private static final String OF_REPLICATION = "the replication password";
 
     private PostgreSqlStack(Options options) {
-        super(Patroni.SPEC, withSecrets(options));
+        super(new PatroniLint(Patroni.SPEC), withSecrets(options));
     }
 
     private static Options withSecrets(Options options) {

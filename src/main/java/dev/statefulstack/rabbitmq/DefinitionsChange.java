@@ -76,7 +76,7 @@ record DefinitionsChange(Versions versions, Server server, Spot spot, Verdicts v
             });
             if (kind == Kind.VHOSTS) {
                 // A login still uses it.
-                removed.removeIf(host -> RabbitMqLogins.VIRTUAL_HOSTS.isNamed(versions, server.set(), host.name()));
+                removed.removeIf(host -> RabbitMqPlan.VIRTUAL_HOSTS.isNamed(versions, server.set(), host.name()));
             }
             if (!changed.isEmpty()) {
                 verdicts.add(

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class RabbitMqAdministration implements Administration {
     @Override
     public boolean isMember(Workload set) {
-        return Server.of(set).variable(RabbitMq.NODE_NAME) != null;
+        return RabbitMq.SPEC.isMember(set);
     }
 
     @Override
@@ -60,7 +60,7 @@ final class RabbitMqAdministration implements Administration {
 
     @Override
     public @Nullable HealthCheck missingReplicas(Workload set) {
-        return QueueReplicas.count(set).stream().findFirst().orElse(null);
+        return QueueHealth.count(set).stream().findFirst().orElse(null);
     }
 
     @Override

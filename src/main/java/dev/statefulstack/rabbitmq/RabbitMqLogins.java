@@ -1,6 +1,5 @@
 package dev.statefulstack.rabbitmq;
 
-import dev.statefulstack.change.OwnedData;
 import dev.statefulstack.internal.model.stack.AdminClient;
 import dev.statefulstack.internal.model.stack.Container;
 import dev.statefulstack.internal.model.stack.DesiredState;
@@ -21,23 +20,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The Job that maintains the logins and their virtual hosts, and compares the definitions. Like {@code rabbitmqctl}, it connects with the Erlang cookie. */
 final class RabbitMqLogins {
     private static final String PROGRAM = "reconcile.escript";
-    private static final String STATE = "logins.config";
+    static final String STATE = "logins.config";
 
     /** The Job needs one running node. With a fixed number, scaling does not run it again. */
     private static final int NODES = 3;
-
-    static final OwnedData VIRTUAL_HOSTS = new OwnedData(
-            "virtual host",
-            STATE,
-            Pattern.compile("\\{\"([a-z0-9-]+)\", own}"),
-            set -> RabbitMq.SPEC.servers(set),
-            name -> List.of("rabbitmqctl", "delete_vhost", name));
 
     private RabbitMqLogins() {}
 

@@ -60,7 +60,7 @@ final class RabbitMqRebuild implements Rebuild {
     }
 
     private static String node(Scene scene) {
-        return RabbitMq.knownNode(
+        return RabbitMqPlan.knownNode(
                 scene.console(), scene.member().set(), scene.member().name());
     }
 

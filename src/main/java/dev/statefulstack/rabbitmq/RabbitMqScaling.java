@@ -47,7 +47,7 @@ final class RabbitMqScaling {
     static Remedy grow(StatefulSetPair set) {
         List<Action> commands = new ArrayList<>();
         for (String pod : set.addedPods()) {
-            commands.addAll(RabbitMq.run(
+            commands.addAll(RabbitMqPlan.run(
                     set,
                     set.before().firstPod(),
                     grow -> grow.doneIf("already (a )?member"),
@@ -135,7 +135,7 @@ final class RabbitMqScaling {
         move(console);
         if (moves && set.after().replicas() == 1) {
             String script = Template.load("rabbitmq/coordinator-alone.erl")
-                    .fill("node", RabbitMq.knownNode(console, before, pod));
+                    .fill("node", RabbitMqPlan.knownNode(console, before, pod));
             console.ask(peer().exec("rabbitmqctl", "eval", script), "(?m)^(shrunk|unchanged)$");
         }
     }
@@ -147,11 +147,11 @@ final class RabbitMqScaling {
     }
 
     private List<Action> stop(String pod) {
-        return RabbitMq.run(set, pod, Action::disrupting, "rabbitmqctl", "stop_app");
+        return RabbitMqPlan.run(set, pod, Action::disrupting, "rabbitmqctl", "stop_app");
     }
 
     private List<Action> forget(String pod) {
-        return RabbitMq.run(
+        return RabbitMqPlan.run(
                 set,
                 before.firstPod(),
                 action -> action.deletingData().doneIf("not in the cluster|not_a_cluster_node"),

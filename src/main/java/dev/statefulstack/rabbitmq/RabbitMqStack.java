@@ -36,7 +36,6 @@ import dev.statefulstack.stack.BackupGap;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.GrantTargets;
-import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.LoadBalancer;
 import dev.statefulstack.stack.Option;
@@ -98,7 +97,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     private static final int QUORUM_WAIT_SECONDS = 120;
 
     private RabbitMqStack(Options options) {
-        super(RabbitMq.SPEC, withSecrets(options));
+        super(new RabbitMqLint(RabbitMq.SPEC), withSecrets(options));
     }
 
     /** Sets the default Secret keys, which differ for Bitnami's chart. */

@@ -73,7 +73,7 @@ record ReplicaMove(Workload set, List<String> leaving) {
 
     private String script(Console console) {
         String nodes = leaving.stream()
-                .map(pod -> "'" + RabbitMq.knownNode(console, set, pod) + "'")
+                .map(pod -> "'" + RabbitMqPlan.knownNode(console, set, pod) + "'")
                 .collect(Collectors.joining(", "));
         return QueueReplicas.withPlacement(Template.load("rabbitmq/replica-move.erl")
                 .fill("leaving", nodes, "accepted", String.valueOf(console.accepts(Rebuild.DATA_LOST))));

@@ -1,10 +1,10 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.credential.BackupCredentials;
 import dev.statefulstack.internal.model.credential.Credential.Format;
+import dev.statefulstack.internal.model.credential.CredentialSource;
 import dev.statefulstack.internal.model.credential.SecretNeed;
 import dev.statefulstack.internal.model.credential.SecretNeeds;
 import dev.statefulstack.internal.model.manifest.Description;
@@ -57,13 +57,13 @@ final class GeneratedSecrets {
     static List<CustomObject> of(List<AnyStack> stacks, List<CustomObject> own, CallSite line) {
         GeneratedSecrets secrets = new GeneratedSecrets(line);
         List<Document> documents = new ArrayList<>();
-        Map<String, SystemComparison> systems = new TreeMap<>();
+        Map<String, CredentialSource> systems = new TreeMap<>();
         for (AnyStack any : stacks) {
             if (any instanceof StackBase<?> stack) {
                 Pipeline pipeline = Pipeline.of(stack);
                 documents.addAll(pipeline.documents());
                 StackModel model = pipeline.computedModel();
-                SystemComparison system = stack.changes();
+                CredentialSource system = stack.credentials();
                 if (model != null && system != null && model.labels().release() == null) {
                     systems.putIfAbsent(model.labels().system(), system);
                     secrets.labels.put(stack.namespace() + "/" + stack.name(), model.labels());

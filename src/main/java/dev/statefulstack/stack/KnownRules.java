@@ -1,7 +1,6 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.Change;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.rules.AmountRules;
 import dev.statefulstack.internal.analysis.rules.EnvRules;
@@ -12,6 +11,7 @@ import dev.statefulstack.internal.analysis.rules.PeerRules;
 import dev.statefulstack.internal.analysis.rules.PortRules;
 import dev.statefulstack.internal.model.manifest.FieldTypes;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
+import dev.statefulstack.internal.text.values.Texts;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -71,11 +71,18 @@ public final class KnownRules {
         return rules;
     }
 
-    /** Returns the rules whose ids the stack's {@code .allow} accepts: also those of {@code plan}. */
+    /** Returns the rules whose ids the stack's {@code .allow} accepts: also those of {@code plan}, without their texts. */
     public static List<Rule> allowableOn(StackBase<?> stack) {
         List<Rule> rules = reportedBy(stack);
-        rules.addAll(Change.rules());
-        rules.addAll(stack.changeRules());
+        // A file has the ids of plan's rules, so that generation needs no class of plan. A line has the id, with ! if
+        // the rule cannot be silenced, and then the stacks that it is limited to.
+        for (String line : Texts.of("rules/plan.txt").lines().toList()) {
+            List<String> words = List.of(line.split(" ", -1));
+            if (words.size() == 1 || words.contains(stack.getClass().getSimpleName())) {
+                String id = words.getFirst();
+                rules.add(id.startsWith("!") ? Rule.fatal(id.substring(1), "", "") : Rule.info(id, "", ""));
+            }
+        }
         return rules;
     }
 

@@ -1,10 +1,10 @@
 package dev.statefulstack.stack;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.model.credential.CredentialSource;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.stack.Client;
@@ -84,14 +84,9 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
     /** Validates the system's options. Values may be invalid, but an option that has a default is never missing. */
     protected abstract void check(Settings settings, Report report);
 
-    /** Returns what {@code plan} knows about the system, such as its credentials; null if the stack is no known system. */
-    protected @Nullable SystemComparison changes() {
+    /** Returns what recognizes the credentials of the system's servers; null if the stack is no known system. */
+    protected @Nullable CredentialSource credentials() {
         return null;
-    }
-
-    /** Returns the system's rules for the {@code plan} command, so that {@link #allow} accepts their IDs. */
-    protected List<Rule> changeRules() {
-        return List.of();
     }
 
     /** Returns the system's checks of the generated manifests, which run in addition to the general checks. */

@@ -18,8 +18,6 @@ import java.util.regex.Pattern;
  * the entrypoint, and a stack does not run that. Source: redis/docker-library-redis debian/docker-entrypoint.sh.
  */
 final class RedisModules {
-    static final String FOLDER = "/usr/local/lib/redis/modules/";
-
     /** In the order in which the entrypoint loads them. */
     private static final List<String> BUNDLED =
             List.of("redisbloom.so", "redisearch.so", "rejson.so", "redistimeseries.so");
@@ -38,14 +36,14 @@ final class RedisModules {
         boolean hasBundled = isRedis && version != null && version.isAtLeast(Version.of(8, 0, 0));
         Set<String> modules = new LinkedHashSet<>();
         if (hasBundled && !server.isBitnami() && isStartedByEntrypoint(server)) {
-            BUNDLED.forEach(file -> modules.add(FOLDER + file));
+            BUNDLED.forEach(file -> modules.add(Valkey.MODULES + file));
         }
         for (String module : configured(server, input)) {
             String file = module.replaceFirst("^\\S*/", "");
             if (!server.isBitnami()) {
                 modules.add(module);
             } else if (hasBundled && BUNDLED.contains(file.split("\\s", -1)[0])) {
-                modules.add(FOLDER + file);
+                modules.add(Valkey.MODULES + file);
             } else {
                 calls.note("the module " + file.split("\\s", -1)[0]
                         + ": use an image that has it, and call .config(\"loadmodule\", path)");
@@ -53,7 +51,7 @@ final class RedisModules {
         }
         modules.forEach(module -> calls.add("config", "loadmodule", module));
         if (hasBundled && server.isBitnami() && modules.isEmpty()) {
-            calls.note("the modules that MODULE LIST shows: call .config(\"loadmodule\", \"" + FOLDER
+            calls.note("the modules that MODULE LIST shows: call .config(\"loadmodule\", \"" + Valkey.MODULES
                     + "rejson.so\") for each, or replication fails");
         }
     }

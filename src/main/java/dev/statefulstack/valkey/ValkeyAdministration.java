@@ -16,12 +16,10 @@ import dev.statefulstack.internal.model.health.UserComparison;
 import dev.statefulstack.internal.model.manifest.BackupJobs;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.model.stack.Labels;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The servers report their roles, and the CLI reads the administrator's password from REDISCLI_AUTH. */
@@ -30,18 +28,12 @@ final class ValkeyAdministration implements Administration {
 
     @Override
     public boolean isMember(Workload set) {
-        return servesClients(set) || component(set).equals("sentinel");
+        return Valkey.SPEC.isMember(set);
     }
 
     @Override
     public boolean servesClients(Workload set) {
-        Server server = Server.of(set);
-        return Stream.of("valkey.conf", "redis.conf").anyMatch(file -> ValkeyFiles.isMounted(server.container(), file))
-                && !component(set).equals("sentinel");
-    }
-
-    static String component(Workload set) {
-        return set.podLabels().getOrDefault(Labels.COMPONENT, "");
+        return Valkey.servesClients(set);
     }
 
     @Override
@@ -62,14 +54,14 @@ final class ValkeyAdministration implements Administration {
     @Override
     public RoleCheck roles(Workload set, String pod, List<Workload> sets) {
         return RoleCheck.ofMember(
-                Valkey.health(Server.of(set)),
+                ValkeyHealth.question(Server.of(set)),
                 servesClients(set) ? ValkeyHealth::roles : answer -> List.of(Role.other("sentinel")));
     }
 
     @Override
     public List<UsageCheck> usage(Workload set) {
         return servesClients(set)
-                ? List.of(ValkeyCapacities.connections(set, ValkeyHealth.MORE_CLIENTS), ValkeyCapacities.usage(set))
+                ? List.of(ValkeyCapacities.connections(set, ValkeyInfo.MORE_CLIENTS), ValkeyCapacities.usage(set))
                 : List.of(ValkeyCapacities.connections(set, ".helperResources(\"sentinel\", cpu, memory)"));
     }
 

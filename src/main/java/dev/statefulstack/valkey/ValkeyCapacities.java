@@ -14,7 +14,6 @@ import dev.statefulstack.internal.model.manifest.Workload;
 import dev.statefulstack.internal.systems.system.CapacityBase;
 import dev.statefulstack.stack.ConfigContract;
 import java.util.List;
-import java.util.Locale;
 
 /** The limits of a server that a change can lower. */
 final class ValkeyCapacities {
@@ -35,18 +34,12 @@ final class ValkeyCapacities {
         new MaxClients().compare(versions, verdicts);
     }
 
-    /** The policies {@code volatile-*} evict only keys with an expiry, which may be too few. */
-    static boolean evicts(String policy) {
-        return policy.toLowerCase(Locale.ROOT).contains("allkeys-");
-    }
-
     /** Unlike the health check, it takes no error for an answer. */
     static UsageCheck usage(Workload set) {
-        HealthCheck info = Valkey.health(Server.of(set));
+        Server server = Server.of(set);
         return new UsageCheck(
-                HealthCheck.of(info.container(), info.program(), "(?m)^role:", answer -> List.of()),
-                answer -> ValkeyHealth.usage(
-                        answer, set.replicas() > 1 ? Server.of(set).memoryLimit() : 0));
+                HealthCheck.of(server.text("name"), ValkeyInfo.command(server), "(?m)^role:", answer -> List.of()),
+                answer -> ValkeyInfo.usage(answer, set.replicas() > 1 ? server.memoryLimit() : 0));
     }
 
     /** Asks the kernel and the files, because a server or Sentinel at {@code maxclients} refuses the CLI too. */
@@ -88,7 +81,7 @@ final class ValkeyCapacities {
 
         @Override
         protected boolean isCache(Documents all, Workload set) {
-            return evicts(directive(all, set, "maxmemory-policy"));
+            return ValkeyDurability.evicts(directive(all, set, "maxmemory-policy"));
         }
     }
 

@@ -1,10 +1,13 @@
 package dev.statefulstack.valkey;
 
+import static dev.statefulstack.valkey.ValkeyInfo.fields;
+import static dev.statefulstack.valkey.ValkeyInfo.number;
+
 import dev.statefulstack.internal.model.health.Fact;
+import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.model.health.Role;
-import dev.statefulstack.internal.model.health.Usage;
+import dev.statefulstack.internal.model.manifest.Server;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
@@ -12,15 +15,13 @@ import java.util.regex.Pattern;
 
 /** Derives facts from the output of {@code INFO}. */
 final class ValkeyHealth {
-    static final String MORE_CLIENTS = ".memory(size) and .config(\"maxclients\", number)";
-
     private static final String REFUSED = "max number of clients reached";
 
     /** A server that is loading answers too. */
-    static final String OF_SERVER = "(?m)^role:|" + REFUSED;
+    private static final String OF_SERVER = "(?m)^role:|" + REFUSED;
 
     /** The CLI may exit with code 0 after these errors. */
-    static final String REJECTED = "NOAUTH|WRONGPASS|NOPERM|ERR unknown command";
+    private static final String REJECTED = "NOAUTH|WRONGPASS|NOPERM|ERR unknown command";
 
     /** The default of {@code min-replicas-max-lag}. A replica acknowledges its offset every second. */
     private static final long MAX_SILENT_SECONDS = 10;
@@ -32,6 +33,26 @@ final class ValkeyHealth {
             Pattern.compile("(?m)^slave\\d+:ip=([^,]*),port=(\\d+),state=(\\w+),offset=(\\d{1,18}),lag=(\\d{1,18})");
 
     private ValkeyHealth() {}
+
+    static HealthCheck question(Server server) {
+        boolean isOfStack = ValkeyFiles.isMounted(server.container(), "lib.sh");
+        List<String> program = ValkeyInfo.command(server);
+        String container = server.text("name");
+        HealthCheck check = Valkey.isSentinel(server)
+                ? HealthCheck.of(
+                        container,
+                        program,
+                        "(?m)^master0:",
+                        ValkeyFiles.isMounted(server.container(), ValkeyDurability.SCRIPT)
+                                ? ValkeyPromotion::ofSentinel
+                                : ValkeyHealth::ofSentinel)
+                : HealthCheck.of(
+                        container,
+                        program,
+                        OF_SERVER,
+                        answer -> ofServer(answer, server.set().pods()));
+        return isOfStack ? check : check.unless(REJECTED).unlessToolFails();
+    }
 
     static List<Fact> ofSentinel(String answer) {
         String primary = fields(answer).getOrDefault("master0", "status=ok");
@@ -64,7 +85,7 @@ final class ValkeyHealth {
             facts.add(Fact.degraded("it refuses writes, because no replica is in sync (min_slaves_good_slaves:0)"));
         }
         long limit = number(info, "maxmemory");
-        long used = usedMemory(answer);
+        long used = ValkeyInfo.usedMemory(answer);
         if (isPrimary && limit > 0 && used > limit && "noeviction".equals(info.get("maxmemory_policy"))) {
             facts.add(
                     Fact.cause("it refuses writes, because it has reached maxmemory (" + limit + " bytes)")
@@ -72,36 +93,6 @@ final class ValkeyHealth {
                                     "raise the memory, with .memory(size) in a stack, or set a maxmemory-policy that evicts keys"));
         }
         return facts;
-    }
-
-    /** Returns the bytes that count against {@code maxmemory}. */
-    private static long usedMemory(String answer) {
-        Map<String, String> info = fields(answer);
-        return number(info, "used_memory") - number(info, "mem_not_counted_for_evict");
-    }
-
-    /** A fork is expected to copy as many pages as the last one did. */
-    static List<Usage> usage(String answer, long containerLimit) {
-        Map<String, String> info = fields(answer);
-        boolean evicts = ValkeyCapacities.evicts(info.getOrDefault("maxmemory_policy", ""));
-        long copied = Math.max(number(info, "rdb_last_cow_size"), number(info, "aof_last_cow_size"));
-        long resident = number(info, "used_memory_rss");
-        return List.of(
-                new Usage(
-                        Usage.Resource.MEMORY,
-                        usedMemory(answer),
-                        number(info, "maxmemory"),
-                        evicts ? "" : Usage.MORE_MEMORY),
-                new Usage(
-                        Usage.Resource.RESYNC,
-                        resident + Math.min(resident, copied),
-                        "master".equals(info.get("role")) ? containerLimit : 0,
-                        Usage.MORE_MEMORY),
-                new Usage(
-                        Usage.Resource.CONNECTIONS,
-                        number(info, "connected_clients"),
-                        number(info, "maxclients"),
-                        MORE_CLIENTS));
     }
 
     /** Returns a bound that shrinks while a replica loads its files, receives a copy of unknown size, and loads that. */
@@ -157,19 +148,5 @@ final class ValkeyHealth {
             }
         }
         return facts;
-    }
-
-    private static long number(Map<String, String> info, String name) {
-        String text = info.getOrDefault(name, "");
-        return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0;
-    }
-
-    private static Map<String, String> fields(String answer) {
-        Map<String, String> fields = new HashMap<>();
-        answer.lines()
-                .map(line -> line.strip().split(":", 2))
-                .filter(parts -> parts.length == 2)
-                .forEach(parts -> fields.put(parts[0], parts[1]));
-        return fields;
     }
 }

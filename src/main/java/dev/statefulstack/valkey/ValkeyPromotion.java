@@ -15,9 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** How a {@linkplain ValkeyDurability durable} stack reports an unavailable primary, and how the user replaces it. */
 final class ValkeyPromotion {
-    /** Only the pods of a durable stack have it. */
-    static final String SCRIPT = "promote.sh";
-
     /** The groups are the pod, the stack and the namespace. */
     private static final String HOST = "(([a-z0-9-]+)-\\d+)\\.[a-z0-9-]+\\.([a-z0-9-]+)\\.svc\\b";
 
@@ -49,27 +46,23 @@ final class ValkeyPromotion {
     /** The command is in the first sentence, because {@code status} prints no other, nor does {@code doctor} beside another cause. */
     private static Fact fact(MatchResult host) {
         return Fact.degraded("the primary " + host.group(1) + " is unavailable, and writes wait for it. "
-                        + advice(host.group(2), host.group(3)))
+                        + ValkeyDurability.advice(host.group(2), host.group(3)))
                 .why("only its volume is known to have every acknowledged write, so bring it back if you can")
                 .aboutCluster();
-    }
-
-    static String advice(String stack, String namespace) {
-        return "To promote a replica, and lose the writes that it lacks: " + Promotion.command(namespace, stack);
     }
 
     /** Returns null unless the pod is a Sentinel of a durable stack. */
     static @Nullable Promotion in(Workload set, String pod) {
         Server server = Server.of(set);
-        if (!ValkeyAdministration.component(set).equals("sentinel")
-                || !ValkeyFiles.isMounted(server.container(), SCRIPT)) {
+        if (!Valkey.component(set).equals("sentinel")
+                || !ValkeyFiles.isMounted(server.container(), ValkeyDurability.SCRIPT)) {
             return null;
         }
-        String script = Nodes.contains(server.container(), "/etc/redis/" + SCRIPT) ? "/etc/redis/" : "/etc/valkey/";
+        String script = Nodes.contains(server.container(), "/etc/redis/" + ValkeyDurability.SCRIPT) ? "/etc/redis/" : "/etc/valkey/";
         return new Promotion(
-                Valkey.health(server),
+                ValkeyHealth.question(server),
                 answer -> down(answer).map(host -> host.group(1)),
-                primary -> Actions.exec(set, pod, server.text("name"), "sh", script + SCRIPT, primary)
+                primary -> Actions.exec(set, pod, server.text("name"), "sh", script + ValkeyDurability.SCRIPT, primary)
                         .repeatedWhile("(?m)^waiting: "));
     }
 }

@@ -18,7 +18,7 @@ final class ValkeyRebuild implements Rebuild {
         Workload set = scene.member().set();
         if (isSentinel(set)) {
             scene.console().await(() -> {
-                String info = scene.console().ask(scene.member().exec(Valkey.health(Server.of(set))), "sentinels=\\d");
+                String info = scene.console().ask(scene.member().exec(ValkeyHealth.question(Server.of(set))), "sentinels=\\d");
                 int known = Integer.parseInt(info.replaceFirst("(?s).*sentinels=(\\d{1,9}).*", "$1"));
                 return known < set.replicas() ? "it knows " + known + " of " + set.replicas() + " Sentinels" : "";
             });
@@ -26,6 +26,6 @@ final class ValkeyRebuild implements Rebuild {
     }
 
     private static boolean isSentinel(Workload set) {
-        return ValkeyAdministration.component(set).equals("sentinel");
+        return Valkey.component(set).equals("sentinel");
     }
 }

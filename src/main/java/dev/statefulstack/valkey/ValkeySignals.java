@@ -78,7 +78,7 @@ final class ValkeySignals {
                 "No server is the primary.",
                 settings.replicas() > 1 && ValkeyDurability.isDurable(settings.options())
                         ? "Clients cannot write until the primary returns. "
-                                + ValkeyPromotion.advice(
+                                + ValkeyDurability.advice(
                                         settings.name(), settings.target().namespace())
                         : "Clients cannot write. A failover needs two running Sentinels.");
     }

@@ -37,7 +37,6 @@ import dev.statefulstack.plan.Probe;
 import dev.statefulstack.stack.BackupGap;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
-import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
@@ -93,7 +92,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack>
     private ValkeyStack(SystemSpec system, Options options) {
         // A port has one protocol.
         super(
-                system,
+                new ValkeyLint(system),
                 withDefaultAdminPassword(
                         withPreparation(options, Preparation.NONE),
                         new Env.SecretKey(options.stack(), "password", OF_PASSWORD)));
@@ -444,7 +443,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack>
     private CustomStack withSentinelSupport(CustomStack pod, Settings settings) {
         ValkeyFiles files = files(settings);
         CustomStack supported = files.isDurable
-                ? pod.file(files.path(ValkeyPromotion.SCRIPT), files.failoverScript(ValkeyPromotion.SCRIPT))
+                ? pod.file(files.path(ValkeyDurability.SCRIPT), files.failoverScript(ValkeyDurability.SCRIPT))
                 : pod;
         return supported
                 .env("SELF", Peers.self("{host}"))

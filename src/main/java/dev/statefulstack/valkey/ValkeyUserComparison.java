@@ -30,7 +30,7 @@ final class ValkeyUserComparison implements UserComparison {
     public List<Loss> inConfiguration(Users users) {
         List<Loss> losses = new ArrayList<>();
         for (Member member : users.members()) {
-            boolean isSentinel = ValkeyAdministration.component(member.set()).equals("sentinel");
+            boolean isSentinel = Valkey.component(member.set()).equals("sentinel");
             String script = Template.load("valkey/compare-user.sh").fill();
             String answer = member.ask(
                     Lists.concat(

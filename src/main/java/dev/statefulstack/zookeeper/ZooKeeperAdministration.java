@@ -27,8 +27,7 @@ final class ZooKeeperAdministration implements Administration {
 
     @Override
     public boolean isMember(Workload set) {
-        return Server.of(set).variable(ZooKeeper.EXTRA) != null
-                || ZooKeeper.SPEC.runs(Server.of(set).container());
+        return ZooKeeper.SPEC.isMember(set);
     }
 
     @Override
@@ -43,7 +42,7 @@ final class ZooKeeperAdministration implements Administration {
 
     @Override
     public RoleCheck roles(Workload set, String pod, List<Workload> sets) {
-        return RoleCheck.ofMember(ZooKeeper.health(Server.of(set)), ZooKeeperAdministration::role);
+        return RoleCheck.ofMember(ZooKeeperOps.mode(Server.of(set)), ZooKeeperAdministration::role);
     }
 
     private static List<Role> role(String answer) {

@@ -46,7 +46,7 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> implem
     private static final String JMX_DISABLE = "JMXDISABLE";
 
     private ZooKeeperStack(Options options) {
-        super(ZooKeeper.SPEC, options);
+        super(new ZooKeeperLint(ZooKeeper.SPEC), options);
     }
 
     /** Creates a ZooKeeper stack. Its client Service and StatefulSet are also called {@code name}. */

@@ -9,6 +9,7 @@ import dev.statefulstack.check.Finding;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Nodes;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.systems.catalog.SystemChecks;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.plan.Backup;
@@ -104,7 +105,7 @@ class StoppedTest {
     }
 
     private static List<String> lint(Environment environment) {
-        return rules(Systems.lint().text("shop.yaml", environment.yaml()).run().findings());
+        return rules(SystemChecks.lint().text("shop.yaml", environment.yaml()).run().findings());
     }
 
     private static List<String> rules(List<Finding> findings) {

@@ -280,7 +280,7 @@ class OpenSearchTest {
     void doctorAsksForTheHealthOfTheCluster() {
         for (String manifest : List.of(GOOD, SECURED)) {
             Workload set = Workload.statefulSetsIn(documents(manifest)).getFirst();
-            HealthCheck health = OpenSearch.SPEC
+            HealthCheck health = new OpenSearchOps(OpenSearch.SPEC)
                     .diagnostics()
                     .healthChecks()
                     .apply(set, "search-0")

@@ -4,7 +4,7 @@ import dev.statefulstack.FixtureDiff;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.manifest.ServerFacts;
-import dev.statefulstack.internal.systems.catalog.Systems;
+import dev.statefulstack.internal.systems.catalog.SystemChecks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -21,7 +21,7 @@ public final class RulePairs {
     private static final ManifestCheck FACTS = new ManifestCheck() {
         @Override
         public List<ServerFacts> facts() {
-            return Systems.checks().stream()
+            return SystemChecks.all().stream()
                     .flatMap(system -> system.facts().stream())
                     .toList();
         }

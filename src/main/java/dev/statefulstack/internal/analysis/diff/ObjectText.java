@@ -1,7 +1,6 @@
 package dev.statefulstack.internal.analysis.diff;
 
 import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.model.manifest.Document;
 import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.Nodes;
@@ -21,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The objects of a YAML string that is to be written out again. A {@link Snapshot} skips what it cannot compare; here every
+ * The objects of a YAML string that is to be written out again. A {@code Snapshot} skips what it cannot compare; here every
  * document is either an object or an error.
  */
 @Internal

@@ -3,7 +3,7 @@ package dev.statefulstack.internal.cli.command;
 import dev.statefulstack.check.Printable;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.internal.cli.project.GeneratedFiles;
-import dev.statefulstack.internal.systems.catalog.Systems;
+import dev.statefulstack.internal.systems.catalog.SystemChecks;
 import dev.statefulstack.internal.text.files.OutputFolder;
 import dev.statefulstack.lint.Lint;
 import dev.statefulstack.lint.LintResult;
@@ -101,7 +101,7 @@ final class LintCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try {
-            return check(paths.lint(Systems::lint, main.err));
+            return check(paths.lint(SystemChecks::lint, main.err));
         } catch (Problem e) {
             return main.report(e);
         } catch (IOException e) {

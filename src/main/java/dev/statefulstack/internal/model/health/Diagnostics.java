@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How {@code doctor} diagnoses one system. A {@code SystemSpec} declares the parts.
+ * How {@code doctor} diagnoses one system. Its {@code SystemOps} declares the parts.
  *
  * @param owns whether a StatefulSet's pods are members of the system
  * @param healthChecks the health checks for a pod of such a StatefulSet

@@ -2,7 +2,6 @@ package dev.statefulstack.internal.model.health;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.KubectlText;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -18,9 +17,4 @@ public record Promotion(
         HealthCheck question, Function<String, Optional<String>> unavailable, Function<String, Action> action) {
     /** The ID for {@code --accept-risk}. */
     public static final String RISK = "writes-lost";
-
-    /** Returns what the user types. */
-    public static String command(String namespace, String stack) {
-        return KubectlText.statefulstack(namespace, "switchover", stack) + " --accept-risk " + RISK;
-    }
 }

@@ -23,24 +23,35 @@ public interface ServerFacts {
     boolean recognizes(MapNode container);
 
     /** Ports that its servers open by default, and that manifests seldom declare. */
-    List<Integer> ports();
+    default List<Integer> ports() {
+        return List.of();
+    }
 
-    Voters voters();
+    default Voters voters() {
+        return Voters.NONE;
+    }
 
-    Readiness readiness();
+    default Readiness readiness() {
+        return Readiness.OF_ITSELF;
+    }
 
     /** Its data directory; null if unknown. */
-    @Nullable
-    Data data();
+    default @Nullable Data data() {
+        return null;
+    }
 
     /** Matches its replication or peer discovery settings in what {@link PodConfiguration} searches; null if unknown. */
     @Nullable
     Pattern joined();
 
     /** Variables and flags with the identity that a member's data is tied to. */
-    List<String> identities();
+    default List<String> identities() {
+        return List.of();
+    }
 
-    Variables variables();
+    default Variables variables() {
+        return Variables.PLAIN;
+    }
 
     /**
      * The members that form the quorum.

@@ -222,7 +222,7 @@ public abstract class ImportBase<S extends StackBase<S>> {
     }
 
     boolean runs(Workload set) {
-        return servers.changes().owns(set);
+        return servers.owns(set);
     }
 
     @Nullable

@@ -1,27 +1,56 @@
 package dev.statefulstack.internal.systems.catalog;
 
+import dev.statefulstack.change.Remedy;
+import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.internal.model.credential.Credential;
 import dev.statefulstack.internal.systems.system.SystemSpec;
+import dev.statefulstack.tree.MapNode;
+import java.util.List;
 
 /** CouchDB, with the official image. */
-final class CouchDb {
-    static final SystemSpec SPEC = SystemSpec.of("couchdb")
-            // apache/couchdb-docker 3.4.1/docker-entrypoint.sh.
-            .data("/opt/couchdb/data", "database_dir")
-            .credentials(Credential.of("Erlang cookie", Credential.Read.START)
-                    .variables("COUCHDB_ERLANG_COOKIE")
-                    .files("/opt/couchdb/.erlang.cookie")
-                    .shared())
-            // Databases remember the names of the nodes that have their shards. CouchDB documentation: shard
-            // management.
-            .identities("NODENAME")
-            // CouchDB documentation: node management.
-            .scaleUp(
+final class CouchDb extends OtherServer {
+    private static final List<Credential> CREDENTIALS = List.of(Credential.of("Erlang cookie", Credential.Read.START)
+            .variables("COUCHDB_ERLANG_COOKIE")
+            .files("/opt/couchdb/.erlang.cookie")
+            .shared());
+
+    CouchDb() {
+        super("couchdb");
+    }
+
+    // apache/couchdb-docker 3.4.1/docker-entrypoint.sh.
+    @Override
+    public Data data() {
+        return new Data("/opt/couchdb/data", List.of("database_dir"));
+    }
+
+    @Override
+    public List<Credential> credentials(MapNode container) {
+        return CREDENTIALS;
+    }
+
+    // Databases remember the names of the nodes that have their shards. CouchDB documentation: shard
+    // management.
+    @Override
+    public List<String> identities() {
+        return List.of("NODENAME");
+    }
+
+    record Running(SystemSpec spec) implements PlanAndOps {
+        // CouchDB documentation: node management.
+        @Override
+        public Remedy scaleUp(StatefulSetPair set) {
+            return manualSteps(
+                    set,
                     "",
                     "Add the node of %s with PUT /_node/_local/_nodes/couchdb@ADDRESS, unless the seedlist has it. Shards of"
-                            + " existing databases stay where they are until you move them.")
-            .scaleDown(ScaleDown.withoutVolumes(
-                    "Move all shards off %s, and delete its document in /_node/_local/_nodes."));
+                            + " existing databases stay where they are until you move them.");
+        }
 
-    private CouchDb() {}
+        @Override
+        public Remedy scaleDown(StatefulSetPair set) {
+            return withoutVolumes(set, 
+                    "Move all shards off %s, and delete its document in /_node/_local/_nodes.");
+        }
+    }
 }

@@ -3,71 +3,94 @@ package dev.statefulstack.internal.systems.catalog;
 import dev.statefulstack.change.Remedy;
 import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.internal.model.credential.Credential;
-import dev.statefulstack.internal.model.manifest.ServerFacts;
+import dev.statefulstack.internal.systems.system.Standalone;
 import dev.statefulstack.internal.systems.system.SystemSpec;
 import dev.statefulstack.internal.text.values.Version;
+import dev.statefulstack.tree.MapNode;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Neo4j, with the official image. */
-final class Neo4j {
+final class Neo4j extends OtherServer {
     /** From this major version on, the cluster allocates databases to servers. */
     private static final int AUTONOMOUS = 5;
 
-    static final SystemSpec SPEC = SystemSpec.of("neo4j")
-            // neo4j/docker-neo4j docker-image-src/calver/coredb/docker-entrypoint.sh.
-            .data(
-                    "/data",
-                    "NEO4J_server_directories_data",
-                    "NEO4J_dbms_directories_data",
-                    "server.directories.data",
-                    "dbms.directories.data")
-            // neo4j/docker-neo4j docker-entrypoint.sh; helm/charts issue 21130.
-            .variables(ServerFacts.Variables.of("neo4j", false))
-            // Neo4j operations manual: clustering.
-            .standalone(
-                    "clustering|dbms[._]cluster|dbms[._]mode|discovery",
-                    "keep one pod: the manifests configure no cluster, which needs the Enterprise"
-                            + " Edition. Create one in a new StatefulSet, and load the output of neo4j-admin database dump into it")
-            // Neo4j Cypher manual: server management.
-            .scaleUp(set -> isAutonomous(set)
-                    ? SystemSpec.Runbook.of(
+    // neo4j/docker-neo4j docker-entrypoint.sh set_initial_password; Neo4j operations manual: Cypher Shell.
+    private static final List<Credential> CREDENTIALS = List.of(Credential.initialPassword(
+            "NEO4J_AUTH",
+            "The command prompts for the old password, and then for the new one.",
+            "cypher-shell",
+            "-u",
+            "neo4j",
+            "--change-password"));
+
+    Neo4j() {
+        super("neo4j");
+    }
+
+    // neo4j/docker-neo4j docker-image-src/calver/coredb/docker-entrypoint.sh.
+    @Override
+    public Data data() {
+        return new Data("/data", List.of("NEO4J_server_directories_data", "NEO4J_dbms_directories_data", "server.directories.data", "dbms.directories.data"));
+    }
+
+    // neo4j/docker-neo4j docker-entrypoint.sh; helm/charts issue 21130.
+    @Override
+    public Variables variables() {
+        return Variables.of("neo4j", false);
+    }
+
+    // Neo4j operations manual: clustering.
+    @Override
+    public Standalone standalone() {
+        return new Standalone(
+                "clustering|dbms[._]cluster|dbms[._]mode|discovery",
+                "keep one pod: the manifests configure no cluster, which needs the Enterprise"
+                        + " Edition. Create one in a new StatefulSet, and load the output of neo4j-admin database dump into it");
+    }
+
+    @Override
+    public List<Credential> credentials(MapNode container) {
+        return CREDENTIALS;
+    }
+
+    record Running(SystemSpec spec) implements PlanAndOps {
+        // Neo4j Cypher manual: server management.
+        @Override
+        public Remedy scaleUp(StatefulSetPair set) {
+            return isAutonomous(set)
+                    ? manualSteps(set, 
                                     "",
                                     "Run ENABLE SERVER with the id of %s from SHOW SERVERS. Then run REALLOCATE DATABASES.")
-                            .of(set)
-                    : Remedy.steps())
-            .scaleDown(set -> isAutonomous(set)
-                    ? SystemSpec.Runbook.of(
+                    : Remedy.steps();
+        }
+
+        @Override
+        public @Nullable Remedy scaleDown(StatefulSetPair set) {
+            return isAutonomous(set)
+                    ? manualSteps(set, 
                                     "Run DEALLOCATE DATABASES FROM SERVER with the name of %s, wait until SHOW SERVERS shows it as"
                                             + " deallocated, and run DROP SERVER.",
                                     "")
-                            .of(set)
-                    : null)
-            .upgrading(Neo4j::upgrade)
-            // neo4j/docker-neo4j docker-entrypoint.sh set_initial_password; Neo4j operations manual: Cypher Shell.
-            .credentials(Credential.initialPassword(
-                    "NEO4J_AUTH",
-                    "The command prompts for the old password, and then for the new one.",
-                    "cypher-shell",
-                    "-u",
-                    "neo4j",
-                    "--change-password"));
+                    : null;
+        }
 
-    private Neo4j() {}
+        /** Source: Neo4j upgrade and migration guide: migrate databases from 4.4. */
+        @Override
+        public Remedy upgrade(StatefulSetPair set) {
+            Version was = Objects.requireNonNull(spec.version(set.before()));
+            Version is = Objects.requireNonNull(spec.version(set.after()));
+            return was.major() < AUTONOMOUS && is.major() >= AUTONOMOUS
+                    ? Remedy.fix("keep the version: Neo4j " + is + " cannot upgrade a " + was
+                            + " server in place. Create a new StatefulSet with " + is
+                            + ", and migrate dumps of 4.4 into it with neo4j-admin database migrate")
+                    : Remedy.steps().before("back-up-databases", "Take a backup of each database.", List.of());
+        }
 
-    private static boolean isAutonomous(StatefulSetPair set) {
-        Version version = SPEC.version(set.after());
-        return version != null && version.major() >= AUTONOMOUS;
-    }
-
-    /** Source: Neo4j upgrade and migration guide: migrate databases from 4.4. */
-    private static Remedy upgrade(StatefulSetPair set) {
-        Version was = Objects.requireNonNull(SPEC.version(set.before()));
-        Version is = Objects.requireNonNull(SPEC.version(set.after()));
-        return was.major() < AUTONOMOUS && is.major() >= AUTONOMOUS
-                ? Remedy.fix("keep the version: Neo4j " + is + " cannot upgrade a " + was
-                        + " server in place. Create a new StatefulSet with " + is
-                        + ", and migrate dumps of 4.4 into it with neo4j-admin database migrate")
-                : Remedy.steps().before("back-up-databases", "Take a backup of each database.", List.of());
+        private boolean isAutonomous(StatefulSetPair set) {
+            Version version = spec.version(set.after());
+            return version != null && version.major() >= AUTONOMOUS;
+        }
     }
 }

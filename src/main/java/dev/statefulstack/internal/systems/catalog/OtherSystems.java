@@ -1,33 +1,50 @@
 package dev.statefulstack.internal.systems.catalog;
 
+import dev.statefulstack.change.Remedy;
+import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.internal.systems.system.SystemSpec;
 import java.util.List;
 
-/** The systems that have rules but no stack. */
+/** The steps and the health checks of the servers that have no stack. */
 final class OtherSystems {
-    static final List<SystemSpec> ALL = List.of(
-            MySql.MYSQL,
-            MySql.MARIADB,
-            MongoDb.SPEC,
-            Minio.SPEC,
-            Nats.SPEC,
-            Vault.SPEC,
-            Consul.SPEC,
-            ClickHouse.SERVER,
-            ClickHouse.KEEPER,
-            Neo4j.SPEC,
-            CouchDb.SPEC,
-            BookKeeper.SPEC,
-            BookKeeper.PULSAR,
-            Redpanda.SPEC,
-            Emqx.SPEC,
-            // cockroachdb/docs orchestration/kubernetes-remove-nodes-insecure.md.
-            SystemSpec.of("cockroach")
-                    .scaleDown(ScaleDown.withoutVolumes("Run cockroach node decommission with the id of %s.")),
-            SystemSpec.of("hazelcast")
-                    .scaleDown(
-                            "Enable graceful shutdown, and remove one member at a time: the cluster survives the loss of backup-count members.",
-                            ""));
-
     private OtherSystems() {}
+
+    static List<PlanAndOps> all() {
+        return List.of(
+                new MySql.Running(new MySql()),
+                new MySql.MariaDbRunning(new MySql.MariaDb()),
+                new MongoDb.Running(new MongoDb()),
+                new Minio.Running(new Minio()),
+                new Nats.Running(new Nats()),
+                new Vault.Running(new Vault()),
+                new Consul.Running(new Consul()),
+                new ClickHouse.Running(new ClickHouse()),
+                new ClickHouse.KeeperRunning(new OtherServer("clickhouse-keeper")),
+                new Neo4j.Running(new Neo4j()),
+                new CouchDb.Running(new CouchDb()),
+                new BookKeeper.Running(new BookKeeper()),
+                new BookKeeper.PulsarRunning(new BookKeeper.Pulsar()),
+                new Redpanda.Running(new Redpanda()),
+                new Emqx.Running(new Emqx()),
+                new Cockroach(new OtherServer("cockroach")),
+                new Hazelcast(new OtherServer("hazelcast")));
+    }
+
+    /** Source: cockroachdb/docs orchestration/kubernetes-remove-nodes-insecure.md. */
+    private record Cockroach(SystemSpec spec) implements PlanAndOps {
+        @Override
+        public Remedy scaleDown(StatefulSetPair set) {
+            return withoutVolumes(set, "Run cockroach node decommission with the id of %s.");
+        }
+    }
+
+    private record Hazelcast(SystemSpec spec) implements PlanAndOps {
+        @Override
+        public Remedy scaleDown(StatefulSetPair set) {
+            return manualSteps(
+                    set,
+                    "Enable graceful shutdown, and remove one member at a time: the cluster survives the loss of backup-count members.",
+                    "");
+        }
+    }
 }

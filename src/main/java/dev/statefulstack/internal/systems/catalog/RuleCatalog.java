@@ -27,7 +27,7 @@ public final class RuleCatalog {
     private final Map<String, RuleEntry> entries = new TreeMap<>();
 
     public RuleCatalog() {
-        add(Systems.lint().rules(), Reporter.LINT);
+        add(SystemChecks.lint().rules(), Reporter.LINT);
         add(Lint.rulesOfTheRun(), Reporter.LINT);
         add(Change.rules(), Reporter.PLAN);
         for (SystemComparison system : Systems.changes()) {
@@ -52,7 +52,7 @@ public final class RuleCatalog {
             stacks.add(system.stack().apply(system.name()));
         }
         stacks.add(KafkaConnectStack.named("connect"));
-        stacks.add(CustomStack.named("custom", Systems.checks()));
+        stacks.add(CustomStack.named("custom", SystemChecks.all()));
         stacks.add(DeploymentStack.named("deployment"));
         stacks.add(ApplicationStack.deployment("application"));
         return stacks;

@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.systems.catalog;
 
 import dev.statefulstack.change.Remedy;
+import dev.statefulstack.change.StatefulSetPair;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.health.FatalMessage;
 import dev.statefulstack.internal.model.health.HealthCheck;
@@ -16,48 +17,30 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Vault and its fork OpenBao. There is no default data directory: the configuration always names it. */
-final class Vault {
-    static final SystemSpec SPEC = SystemSpec.of("vault", "vault", "openbao")
-            // The API, and cluster traffic.
-            .ports(8200, 8201)
-            // hashicorp/vault issues 8162 and 8489; openbao/openbao issue 2275.
-            .identities("VAULT_CLUSTER_ADDR", "BAO_CLUSTER_ADDR", "VAULT_RAFT_NODE_ID", "BAO_RAFT_NODE_ID")
-            .fatalMessages(
-                    // hashicorp/vault vault/core.go ErrMlockFailedTemplate.
-                    new FatalMessage(
-                            "the mlock syscall is not available",
-                            "the server is not permitted to lock its memory, which would keep secrets out of swap."
-                                    + " Set disable_mlock = true in its configuration if the nodes have no"
-                                    + " swap, as is usual with Kubernetes; otherwise add the capability"
-                                    + " IPC_LOCK"))
-            .scaleUp("", "Unseal %s.")
-            .scaleDown(ScaleDown.withoutVolumes("Run vault operator raft remove-peer %s."))
-            // Vault documentation: upgrading Vault; OpenBao documentation: upgrading an HA installation.
-            .upgrading(
-                    "Take a snapshot: vault operator raft snapshot save. A rollback needs it.",
-                    "Unseal each pod after its restart, unless auto-unseal is configured.")
-            .downgrading(set ->
-                    Remedy.fix("keep the version: an older one may be unable to read the newer data. To roll back,"
-                            + " restore a snapshot from before the upgrade into a new cluster"))
-            .health(Vault::health)
-            .check(new SealedLivenessProbe());
+final class Vault extends OtherServer {
+    Vault() {
+        super("vault", "vault", "openbao");
+    }
 
-    private Vault() {}
+    // The API, and cluster traffic.
+    @Override
+    public List<Integer> ports() {
+        return List.of(8200, 8201);
+    }
 
-    private static HealthCheck health(Server server) {
-        ImageReference image = Workload.image(server.container());
-        return new HealthCheck(
-                        server.text("name"),
-                        List.of(image != null && image.lastSegment().equals("openbao") ? "bao" : "vault", "status"),
-                        "Sealed\\s+(true|false)",
-                        answer -> answer.matches("(?s).*Initialized\\s+false.*")
-                                ? "it is not initialized: run operator init once, in one pod"
-                                : answer.matches("(?s).*Sealed\\s+true.*") ? "it is sealed: run operator unseal" : "")
-                .unlessToolFails();
+    // hashicorp/vault issues 8162 and 8489; openbao/openbao issue 2275.
+    @Override
+    public List<String> identities() {
+        return List.of("VAULT_CLUSTER_ADDR", "BAO_CLUSTER_ADDR", "VAULT_RAFT_NODE_ID", "BAO_RAFT_NODE_ID");
+    }
+
+    @Override
+    public List<ManifestCheck> checks() {
+        return List.of(new SealedLivenessProbe());
     }
 
     /** Needs all manifests to read the configuration: with auto-unseal, a restart does no harm. */
-    private static final class SealedLivenessProbe implements ManifestCheck {
+    private final class SealedLivenessProbe implements ManifestCheck {
         private static final Pattern OWN_SEAL = Pattern.compile("(?i)\\bseal\\b|seal_type");
 
         /** Source: Vault documentation: HTTP API, sys/health. */
@@ -75,7 +58,7 @@ final class Vault {
 
         @Override
         public void check(Inventory all) {
-            for (Server server : Server.in(all.documents(), SPEC::runs)) {
+            for (Server server : Server.in(all.documents(), Vault.this::runs)) {
                 if (Probes.matches(server, Probes.LIVENESS, OPEN)
                         && !PodConfiguration.mayContain(OWN_SEAL, server.set(), all.documents())) {
                     server.report(
@@ -85,6 +68,58 @@ final class Vault {
                             "probe /v1/sys/health?standbyok=true&sealedcode=204&uninitcode=204 instead");
                 }
             }
+        }
+    }
+
+    record Running(SystemSpec spec) implements PlanAndOps {
+        @Override
+        public Remedy scaleUp(StatefulSetPair set) {
+            return manualSteps(set, "", "Unseal %s.");
+        }
+
+        @Override
+        public Remedy scaleDown(StatefulSetPair set) {
+            return withoutVolumes(set, "Run vault operator raft remove-peer %s.");
+        }
+
+        // Vault documentation: upgrading Vault; OpenBao documentation: upgrading an HA installation.
+        @Override
+        public Remedy upgrade(StatefulSetPair set) {
+            return manualSteps(
+                    set,
+                    "Take a snapshot: vault operator raft snapshot save. A rollback needs it.",
+                    "Unseal each pod after its restart, unless auto-unseal is configured.");
+        }
+
+        @Override
+        public Remedy downgrade(StatefulSetPair set) {
+            return Remedy.fix("keep the version: an older one may be unable to read the newer data. To roll back,"
+                    + " restore a snapshot from before the upgrade into a new cluster");
+        }
+
+        @Override
+        public List<FatalMessage> fatalMessages() {
+            return List.of(
+                    // hashicorp/vault vault/core.go ErrMlockFailedTemplate.
+                    new FatalMessage(
+                            "the mlock syscall is not available",
+                            "the server is not permitted to lock its memory, which would keep secrets out of swap."
+                                    + " Set disable_mlock = true in its configuration if the nodes have no"
+                                    + " swap, as is usual with Kubernetes; otherwise add the capability"
+                                    + " IPC_LOCK"));
+        }
+
+        @Override
+        public HealthCheck health(Server server) {
+            ImageReference image = Workload.image(server.container());
+            return new HealthCheck(
+                            server.text("name"),
+                            List.of(image != null && image.lastSegment().equals("openbao") ? "bao" : "vault", "status"),
+                            "Sealed\\s+(true|false)",
+                            answer -> answer.matches("(?s).*Initialized\\s+false.*")
+                                    ? "it is not initialized: run operator init once, in one pod"
+                                    : answer.matches("(?s).*Sealed\\s+true.*") ? "it is sealed: run operator unseal" : "")
+                    .unlessToolFails();
         }
     }
 }

@@ -18,7 +18,10 @@ import dev.statefulstack.internal.model.manifest.Inventory;
 import dev.statefulstack.internal.model.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.manifest.Server;
 import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.model.stack.Releases;
+import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Version;
+import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,10 +36,12 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class ImageCompatibility implements SystemComparison {
+    private final List<SystemLint> lints;
     private final List<SystemSpec> systems;
 
-    public ImageCompatibility(List<SystemSpec> systems) {
-        this.systems = List.copyOf(systems);
+    public ImageCompatibility(List<SystemLint> lints) {
+        this.lints = List.copyOf(lints);
+        this.systems = lints.stream().map(SystemLint::spec).toList();
     }
 
     @Override
@@ -46,7 +51,7 @@ public final class ImageCompatibility implements SystemComparison {
 
     @Override
     public List<ManifestCheck> checks() {
-        return systems.stream().map(SystemSpec::check).toList();
+        return List.copyOf(lints);
     }
 
     @Override
@@ -54,10 +59,40 @@ public final class ImageCompatibility implements SystemComparison {
         return systems.stream()
                 // A stack's own system comes first, because Kafka Connect has Kafka's image.
                 .sorted(Comparator.comparing(system -> !system.isStackMember(workload)))
-                .map(system -> system.product(workload))
+                .map(system -> product(system, workload))
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** Null if the workload is not of this system, or has a vendor's image, whose tag may be another product's version. */
+    private static @Nullable Product product(SystemSpec system, Workload workload) {
+        List<String> titles = system.titles();
+        for (MapNode container : workload.serverCandidates()) {
+            ImageReference image = system.imageOf(workload, container);
+            if (image == null || titles.isEmpty()) {
+                continue;
+            }
+            Releases known = system.releases(image.lastSegment());
+            String title = titles.stream()
+                    .filter(image.lastSegment()::equalsIgnoreCase)
+                    .findFirst()
+                    .orElse(known == null ? "" : titles.getFirst());
+            Version version = system.version(workload);
+            if (!title.isEmpty() && version != null) {
+                Releases.Series series = known == null ? null : known.of(version);
+                return new Product(title, series == null ? version.text() : series.toString(), version.text());
+            }
+        }
+        Version declared = system.isStackMember(workload) ? system.version(workload) : null;
+        String name = workload.document().system();
+        return declared == null
+                ? null
+                : titles.stream()
+                        .filter(name.replace('-', ' ')::equalsIgnoreCase)
+                        .findFirst()
+                        .map(title -> new Product(title, declared.text(), declared.text()))
+                        .orElse(null);
     }
 
     @Override
@@ -88,7 +123,8 @@ public final class ImageCompatibility implements SystemComparison {
                     && !gone.getFirst().name().equals(come.getFirst().name())) {
                 other(set, gone.getFirst(), come.getFirst(), verdicts);
             }
-            for (SystemSpec system : systems) {
+            for (SystemLint lint : lints) {
+                SystemSpec system = lint.spec();
                 List<Server> old = system.servers(set.before());
                 List<Server> now = system.servers(set.after());
                 if (old.isEmpty() || now.isEmpty()) {
@@ -97,8 +133,8 @@ public final class ImageCompatibility implements SystemComparison {
                 ServerVersion was = ServerVersion.of(system, set.before());
                 ServerVersion is = ServerVersion.of(system, set.after());
                 if (was != null && is != null && !was.number().equals(is.number())) {
-                    settings(set, system, versions, verdicts);
-                } else if (system.administration() != null) {
+                    settings(set, lint, versions, verdicts);
+                } else if (system instanceof StackSpec) {
                     checkVersionIsKnown(set, old.getFirst(), now.getFirst(), was, is, verdicts);
                 }
             }
@@ -163,12 +199,12 @@ public final class ImageCompatibility implements SystemComparison {
         }
     }
 
-    private static void settings(StatefulSetPair set, SystemSpec system, Versions versions, Verdicts verdicts) {
+    private static void settings(StatefulSetPair set, SystemLint lint, Versions versions, Verdicts verdicts) {
         Set<String> known = new TreeSet<>();
-        for (Finding finding : findings(system, set.before(), versions.before())) {
+        for (Finding finding : findings(lint, set.before(), versions.before())) {
             known.add(finding.id());
         }
-        for (Finding finding : findings(system, set.after(), versions.after())) {
+        for (Finding finding : findings(lint, set.after(), versions.after())) {
             // The system's own rules report outdated images.
             if (finding.severity() != Severity.INFO
                     && known.add(finding.id())
@@ -184,11 +220,10 @@ public final class ImageCompatibility implements SystemComparison {
     }
 
     /** The findings of the system's lint rules for a StatefulSet. */
-    private static List<Finding> findings(SystemSpec system, Workload set, Documents all) {
+    private static List<Finding> findings(SystemLint lint, Workload set, Documents all) {
         Report report = new Report();
-        ManifestCheck check = system.check();
         List<Document> documents = Document.reportingTo(report, all.in(set.namespace()));
-        check.check(new Inventory(documents, null, List.of(check)));
+        lint.check(new Inventory(documents, null, List.of(lint)));
         return report.findings().stream()
                 .filter(finding -> (finding.path() + " ").startsWith(set.document() + " "))
                 .toList();

@@ -11,9 +11,9 @@ public final class Lists {
 
     /** Returns a new list with the items of all, in their order. */
     @SafeVarargs
-    public static <T> List<T> concat(List<T>... lists) {
+    public static <T> List<T> concat(List<? extends T>... lists) {
         List<T> all = new ArrayList<>();
-        for (List<T> list : lists) {
+        for (List<? extends T> list : lists) {
             all.addAll(list);
         }
         return all;

@@ -16,6 +16,9 @@ import dev.statefulstack.internal.model.health.Fact;
 import dev.statefulstack.internal.model.health.FatalMessage;
 import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.model.health.LogMessage;
+import dev.statefulstack.internal.model.health.Recovery;
+import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.systems.system.SystemOps;
 import dev.statefulstack.internal.systems.system.SystemSpec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -25,13 +28,33 @@ class EvidenceTest {
     private static final String NO_SPACE = "ERROR cannot write /data/log: No space left on device\n";
     private static final String GATE = "bootstrap gate: this volume is empty; waiting for db-1; has data: db-2\n";
 
-    private static final SystemSpec SYSTEM = SystemSpec.of("x")
-            .fatalMessages(new FatalMessage("file is damaged", "restore it")
-                    .destructive("{copy} has the data: delete {pod} and its PVC"))
-            .logMessages(
+    private record Example(boolean hasCopies) implements SystemOps {
+        @Override
+        public SystemSpec spec() {
+            return () -> "x";
+        }
+
+        @Override
+        public boolean isReplicated(Workload set) {
+            return hasCopies;
+        }
+
+        @Override
+        public List<FatalMessage> fatalMessages() {
+            return List.of(new FatalMessage("file is damaged", "restore it")
+                    .destructive("{copy} has the data: delete {pod} and its PVC"));
+        }
+
+        @Override
+        public List<LogMessage> logMessages() {
+            return List.of(
                     LogMessage.volumeFull("watermark exceeded").until("watermark is fine"),
-                    LogMessage.of("no data yet", Fact.empty()))
-            .healthChecks((set, pod) -> List.of(
+                    LogMessage.of("no data yet", Fact.empty()));
+        }
+
+        @Override
+        public List<HealthCheck> healthChecks(Workload set, String pod) {
+            return List.of(
                     HealthCheck.of(
                             "db",
                             List.of("peers"),
@@ -41,15 +64,21 @@ class EvidenceTest {
                             "db",
                             List.of("position"),
                             "\\d",
-                            n -> List.of(Fact.hasData(Long.parseLong(n), "at " + n)))))
-            .recovery(loss -> loss.ready().contains(loss.survivor())
+                            n -> List.of(Fact.hasData(Long.parseLong(n), "at " + n))));
+        }
+
+        @Override
+        public Recovery recovery() {
+            return loss -> loss.ready().contains(loss.survivor())
                     ? List.of()
                     : List.of(
                             KubectlText.exec(loss.set(), loss.survivor(), "db", "promote"),
-                            "echo " + loss.gated().size()));
+                            "echo " + loss.gated().size());
+        }
+    }
 
     private static SavedState of(String... objects) {
-        return state(objects).systems(SYSTEM.diagnostics());
+        return state(objects).systems(new Example(false).diagnostics());
     }
 
     private static String df(long freeKib) {
@@ -194,10 +223,10 @@ class EvidenceTest {
         assertThat(state.diagnosis())
                 .as("a ready member may hold another shard")
                 .contains(keep);
-        assertThat(state.systems(SYSTEM.replicated(set -> true).diagnostics()).diagnosis())
+        assertThat(state.systems(new Example(true).diagnostics()).diagnosis())
                 .contains("why:   restore it. db-0 has the data: delete db-2 and its PVC\n");
         assertThat(state(onNewVolume(ready(0)), onNewVolume(ready(1)), crashing(2))
-                        .systems(SYSTEM.replicated(set -> true).diagnostics())
+                        .systems(new Example(true).diagnostics())
                         .log("db-2", "file is damaged")
                         .diagnosis())
                 .as("members on new volumes may have started an empty cluster")

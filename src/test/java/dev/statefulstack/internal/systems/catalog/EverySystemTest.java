@@ -62,7 +62,9 @@ class EverySystemTest {
         AnyStack five = three.replicas(5);
         for (Change change : List.of(between(three, five), between(five, three))) {
             assertThat(change.verdicts())
-                    .anyMatch(verdict -> system.servers().changes().rules().stream()
+                    .anyMatch(verdict -> Systems.plans().stream()
+                            .filter(plan -> plan.spec().equals(system.servers()))
+                            .flatMap(plan -> plan.rules().stream())
                             .map(Rule::id)
                             .anyMatch(verdict.id()::equals));
         }
@@ -114,7 +116,7 @@ class EverySystemTest {
             String type = system.stack().apply("x").getClass().getPackageName();
             packages.add(type.substring(type.lastIndexOf('.') + 1));
         }
-        for (ManifestCheck system : Systems.checks()) {
+        for (ManifestCheck system : SystemChecks.all()) {
             system.facts().forEach(facts -> names.addAll(facts.images()));
         }
         String known = String.join("|", names);

@@ -1,0 +1,38 @@
+package dev.statefulstack.internal.systems.catalog;
+
+import dev.statefulstack.change.Remedy;
+import dev.statefulstack.change.RemovedVolumes;
+import dev.statefulstack.change.StatefulSetPair;
+import dev.statefulstack.internal.systems.system.SystemOps;
+import dev.statefulstack.internal.systems.system.SystemPlan;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The steps and the health checks of an {@link OtherServer}. They are a class of their own, because custom stacks load the server's. */
+interface PlanAndOps extends SystemPlan, SystemOps {
+    /** Returns a step before the apply and one after it, unless its sentence is empty. A sentence with {@code %s} is repeated for each pod. */
+    default Remedy manualSteps(StatefulSetPair set, String before, String after) {
+        Remedy remedy = Remedy.steps();
+        lines(before, set).forEach((pod, line) -> remedy.before("runbook-before" + pod, line, List.of()));
+        lines(after, set).forEach((pod, line) -> remedy.after("runbook-after" + pod, line, List.of()));
+        return remedy;
+    }
+
+    /** Returns a step before the apply, and deletes the PVCs afterwards: removed members must not return with their old data. */
+    default Remedy withoutVolumes(StatefulSetPair set, String before) {
+        return RemovedVolumes.manually(manualSteps(set, before, ""), set);
+    }
+
+    /** Returns the sentences by the suffix of their step's key: one for each pod if the line has {@code %s}. */
+    private static Map<String, String> lines(String line, StatefulSetPair set) {
+        Map<String, String> lines = new LinkedHashMap<>();
+        if (line.contains("%s")) {
+            List<String> pods = set.addedPods().isEmpty() ? set.removedPods() : set.addedPods();
+            pods.forEach(pod -> lines.put(":" + pod, line.replace("%s", pod)));
+        } else if (!line.isEmpty()) {
+            lines.put("", line);
+        }
+        return lines;
+    }
+}
