@@ -46,8 +46,7 @@ final class Redpanda extends OtherServer {
     }
 
     record Running(SystemSpec spec) implements PlanAndOps {
-        // Redpanda documentation: decommission brokers in Kubernetes.
-        /** The command runs before the apply, so it is that of the old version. */
+        /** The command runs before the apply, so it is that of the old version. Source: Redpanda documentation: decommission brokers in Kubernetes. */
         @Override
         public Remedy scaleDown(StatefulSetPair set) {
             Version version = spec.version(set.before());
