@@ -16,7 +16,6 @@ import dev.statefulstack.internal.ops.engine.SessionConsole;
 import dev.statefulstack.internal.ops.engine.User;
 import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.StackName;
-import dev.statefulstack.internal.ops.record.Notes;
 import dev.statefulstack.sweep.SimulatedCluster;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -107,7 +106,7 @@ class SecretsInProgressTest {
     void aSystemsProcedureMayQuoteAServerInItsFailure() {
         Session session = session(cluster);
         SessionConsole console = new SessionConsole(
-                session, new Notes(session.records, new StackName("shop", "db"), OperationRecord.Section.REBALANCE));
+                session, new StackName("shop", "db"), OperationRecord.Section.REBALANCE);
 
         assertThat(console.failure(ANSWER, "set --password=NEW")).hasMessage(REDACTED + "\n  fix: set --password=NEW");
     }
