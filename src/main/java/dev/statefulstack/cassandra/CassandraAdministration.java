@@ -39,7 +39,7 @@ final class CassandraAdministration implements Administration {
     }
 
     @Override
-    public Rebuild rebuild() {
+    public Rebuild replacementSteps() {
         return new CassandraRebuild();
     }
 

@@ -134,7 +134,7 @@ public record CassandraChange(SystemSpec spec) implements SystemPlan {
                             ? decommission.skippedIf(console -> !mayDecommission(console, set, pod))
                             : decommission);
         }
-        Remedy remedy = Remedy.steps()
+        Remedy fix = Remedy.steps()
                 .excluding(new Exclusion(
                         ProcedureKind.VOLUME_MOVE, "no node can be rebuilt for three days after one has left the ring"))
                 .before(
@@ -149,7 +149,7 @@ public record CassandraChange(SystemSpec spec) implements SystemPlan {
                 Effect.AT_RISK,
                 DOWN,
                 "no keyspace's replication factor in this datacenter may exceed the number of remaining nodes",
-                remedy.leavingUnready(set)
+                fix.leavingUnready(set)
                         .withoutVolumes(set)
                         .applyRequires(haveLeft(set, versions))
                         .deletionRequires(normalRing(set, set.before().firstPod())));
@@ -159,7 +159,7 @@ public record CassandraChange(SystemSpec spec) implements SystemPlan {
     private static Action decommission(StatefulSetPair set, String pod) {
         return Nodetool.detached(set.after(), pod, "decommission")
                 .disrupting()
-                .confirmedBy((Operation.Exec) nodetool(set, pod, "netstats").operation(), "Mode: DECOMMISSIONED")
+                .confirmedBy((Operation.Exec) nodetool(set, pod, "netstats").kind(), "Mode: DECOMMISSIONED")
                 .repeatedWhile("still decommissioning")
                 .doneIf("already decommissioned|DECOMMISSIONED state");
     }

@@ -18,17 +18,17 @@ final class CassandraRebuild implements Rebuild {
     }
 
     @Override
-    public List<String> unreplicated(Scene scene) {
-        Console console = scene.console();
+    public List<String> unreplicated(Scene context) {
+        Console console = context.console();
         String answer = console.ask(
-                scene.peer()
+                context.peer()
                         .exec(
                                 "sh",
                                 "-c",
                                 "nodetool status && nodetool gossipinfo && nodetool describecluster && echo end"),
                 "(?s)Replication class.*\\nend\\s*$");
         if (answer.lines().filter(line -> line.startsWith("UN ")).count()
-                        < scene.others().size()
+                        < context.others().size()
                 || answer.lines().filter(line -> line.matches("[D?][NLJM] .*")).count() > 1) {
             throw console.failure(
                     "another node of the ring is not up and normal", "run statefulstack doctor --ask-servers");
@@ -38,23 +38,23 @@ final class CassandraRebuild implements Rebuild {
                     "a node has left the ring in the last three days, so an empty node cannot tell which one it replaces",
                     "wait until nodetool gossipinfo no longer lists it, or follow 'A disk is lost' on the manual's Cassandra page");
         }
-        return Nodetool.withoutQuorumCopy(answer, scene.member().set(), 1);
+        return Nodetool.withoutQuorumCopy(answer, context.member().set(), 1);
     }
 
     @Override
-    public void prepare(Scene scene) {
-        if (scene.isUp()) {
-            repair(scene);
+    public void prepare(Scene context) {
+        if (context.isUp()) {
+            repair(context);
         }
     }
 
     @Override
-    public void awaitData(Scene scene) {
-        repair(scene);
+    public void awaitData(Scene context) {
+        repair(context);
     }
 
-    private static void repair(Scene scene) {
-        scene.console()
-                .run(Nodetool.detached(scene.member().set(), scene.member().name(), "repair", "-full"));
+    private static void repair(Scene context) {
+        context.console()
+                .run(Nodetool.detached(context.member().set(), context.member().name(), "repair", "-full"));
     }
 }

@@ -81,7 +81,7 @@ record CassandraUpgrade(StatefulSetPair set, Node before, Node after, Verdicts v
 
     private Remedy steps(Version was, Version is) {
         List<String> pods = set.membersBefore();
-        Remedy remedy = Remedy.steps()
+        Remedy fix = Remedy.steps()
                 .partOf(ProcedureKind.UPGRADE)
                 .excluding(
                         new Exclusion(ProcedureKind.VOLUME_MOVE, "the move would delete the snapshots for a rollback"))
@@ -94,12 +94,12 @@ record CassandraUpgrade(StatefulSetPair set, Node before, Node after, Verdicts v
                                 .toList());
         if (is.major() > was.major()) {
             String why = "Cassandra " + was + " and " + is + " would stream data to each other";
-            remedy.excluding(new Exclusion(ProcedureKind.SCALE_UP, MIXED, why))
+            fix.excluding(new Exclusion(ProcedureKind.SCALE_UP, MIXED, why))
                     .excluding(new Exclusion(ProcedureKind.SCALE_DOWN, MIXED, why));
         }
         // The 5.0 image keeps the SSTable format of 4.x, through storage_compatibility_mode.
         if (is.major() > was.major() && is.major() != FIRST_WITH_MODE.major()) {
-            remedy.after(
+            fix.after(
                     "upgrade-sstables",
                     "When every node runs Cassandra " + is + ", rewrite all SSTables in its format.",
                     pods.stream()
@@ -108,7 +108,7 @@ record CassandraUpgrade(StatefulSetPair set, Node before, Node after, Verdicts v
                                     .pointOfNoReturn())
                             .toList());
         }
-        return remedy;
+        return fix;
     }
 
     private static String downgradeFix(Version was, Version is) {

@@ -57,8 +57,8 @@ public record Applier(Tool tool, boolean prunes) {
     Verdict adapt(Verdict verdict) {
         String fix = verdict.remedy().fixWith(tool);
         if (!fix.isEmpty()) {
-            Remedy remedy = Remedy.fix(fix).sequential(verdict.remedy().sequential());
-            return new Verdict(verdict.effect(), verdict.rule(), verdict.spot(), verdict.what(), remedy, 0);
+            Remedy plannedFix = Remedy.of(fix).sequential(verdict.remedy().sequential());
+            return new Verdict(verdict.effect(), verdict.rule(), verdict.spot(), verdict.what(), plannedFix, 0);
         }
         Document document = verdict.spot().object().document();
         // What a kept ConfigMap no longer declares is in the servers, where no tool prunes.
@@ -76,7 +76,7 @@ public record Applier(Tool tool, boolean prunes) {
                 verdict.spot(),
                 "it was removed from the manifests, so " + tool + " deletes it",
                 isNeeded
-                        ? Remedy.fix(
+                        ? Remedy.of(
                                 "keep it in the manifests or exclude it from pruning. If you want it deleted, accept"
                                         + " the risk with --fail-on")
                         : Remedy.steps(),
@@ -116,7 +116,7 @@ public record Applier(Tool tool, boolean prunes) {
 
     private static boolean applies(Step step) {
         return step.actions().stream()
-                .anyMatch(action -> action.operation() instanceof Operation.Apply apply
+                .anyMatch(action -> action.kind() instanceof Operation.Apply apply
                         && !apply.source().isEmpty());
     }
 
@@ -127,7 +127,7 @@ public record Applier(Tool tool, boolean prunes) {
             boolean applies = applies(step);
             boolean followsManifests = isApplied;
             if ((isApplied && applies)
-                    || !step.actions().stream().allMatch(action -> isHarmless(action.operation(), followsManifests))) {
+                    || !step.actions().stream().allMatch(action -> isHarmless(action.kind(), followsManifests))) {
                 return false;
             }
             isApplied |= applies;

@@ -131,7 +131,7 @@ final class BackupChange {
                     MOVED,
                     spot,
                     "the backups move from " + from.place() + " to " + to.place(),
-                    Remedy.fix("keep the location, unless you mean to move the backups")
+                    Remedy.of("keep the location, unless you mean to move the backups")
                             .partOf(ProcedureKind.BACKUP_LOCATION)
                             .after(
                                     "backup-in-new-location",

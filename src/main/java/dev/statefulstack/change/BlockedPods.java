@@ -49,7 +49,7 @@ public final class BlockedPods {
                     verdict.spot(),
                     verdict.what() + "\n" + found + "\nnot searched: Secrets, images"
                             + (unread.isEmpty() ? "" : ", " + unread),
-                    Remedy.fix(LostClients.fix(
+                    Remedy.of(LostClients.fix(
                             policy,
                             blocked.stream().map(ClientPod::namespace).sorted().toList())),
                     0);

@@ -223,7 +223,7 @@ public final class Change {
                         Invalid.RULE,
                         new Pair(null, document).spot(),
                         "the API server responds: " + Redactor.text(answer),
-                        Remedy.fix("fix the error that the API server reports"),
+                        Remedy.of("fix the error that the API server reports"),
                         0));
             }
         });
@@ -466,27 +466,27 @@ public final class Change {
     /** A GitOps tool applies all stacks together. That is safe if no step has to come before the manifests. */
     private List<Step> inOrder() {
         if (applier.tool() != Applier.Tool.KUBECTL) {
-            List<Step> together = inOneTurn().steps();
+            List<Step> together = inOneGroup().steps();
             if (together.stream()
                             .limit(1)
                             .flatMap(step -> step.actions().stream())
-                            .anyMatch(action -> action.operation() instanceof Operation.Apply)
+                            .anyMatch(action -> action.kind() instanceof Operation.Apply)
                     && Applier.needsNoPause(together)) {
                 return together;
             }
         }
-        return turns().stream().flatMap(turn -> turn.steps().stream()).toList();
+        return stepGroups().stream().flatMap(stepGroup -> stepGroup.steps().stream()).toList();
     }
 
-    /** Returns the steps by turn; none for a change that must not be applied. */
-    List<Turn> turns() {
+    /** Returns the steps by step group; none for a change that must not be applied. */
+    List<Turn> stepGroups() {
         return isApplicable()
                 ? new TurnOrder(verdicts, applied, manifests)
-                        .turns().stream().map(turn -> turn.printedBy(shell)).toList()
+                        .stepGroups().stream().map(stepGroup -> stepGroup.printedBy(shell)).toList()
                 : List.of();
     }
 
-    Turn inOneTurn() {
+    Turn inOneGroup() {
         return new TurnOrder(verdicts, applied, manifests).inOne().printedBy(shell);
     }
 

@@ -31,8 +31,8 @@ record ChangedObject(Pair pair, List<Difference> differences, Versions versions,
         verdicts.add(effect, rule, spot, what, fix);
     }
 
-    void add(Effect effect, Rule rule, Spot spot, String what, Remedy remedy) {
-        verdicts.add(effect, rule, spot, what, remedy);
+    void add(Effect effect, Rule rule, Spot spot, String what, Remedy plannedFix) {
+        verdicts.add(effect, rule, spot, what, plannedFix);
     }
 
     void add(Effect effect, Rule rule, Difference difference, String what) {
@@ -43,8 +43,8 @@ record ChangedObject(Pair pair, List<Difference> differences, Versions versions,
         verdicts.add(effect, rule, pair.spot(difference), what, fix);
     }
 
-    void add(Effect effect, Rule rule, Difference difference, String what, Remedy remedy) {
-        verdicts.add(effect, rule, pair.spot(difference), what, remedy);
+    void add(Effect effect, Rule rule, Difference difference, String what, Remedy plannedFix) {
+        verdicts.add(effect, rule, pair.spot(difference), what, plannedFix);
     }
 
     /** Reports a field that changes without replacing pods. */

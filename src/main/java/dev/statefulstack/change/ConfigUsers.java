@@ -75,22 +75,22 @@ final class ConfigUsers {
     }
 
     /** Adds the steps after which all workloads have read the new values. */
-    Remedy restart(Remedy remedy) {
+    Remedy restart(Remedy fix) {
         List<Action> commands = new ArrayList<>(serverRestarts);
         commands.addAll(restarts);
         if (!commands.isEmpty()) {
-            remedy.after(
+            fix.after(
                     "restart-for-configuration",
                     "Restart the pods that read their configuration only at startup.",
                     commands);
         }
         if (!deletions.isEmpty()) {
-            remedy.after(
+            fix.after(
                     "rerun-jobs-by-hand",
                     "If a Job has to run again with the new data, delete it, and apply the manifests once more.",
                     List.copyOf(deletions));
         }
-        return remedy;
+        return fix;
     }
 
     /** A workload that rolls in the same apply gets the new data from its new pods. */

@@ -37,7 +37,7 @@ public final class ImageChangeRules {
                     IRREVERSIBLE,
                     spot,
                     what,
-                    Remedy.fix("test the new version with your clients first, and keep a backup")
+                    Remedy.of("test the new version with your clients first, and keep a backup")
                             .endingRollback());
         }
     }

@@ -34,7 +34,7 @@ final class LargeObjects {
 
     List<Action> in(List<Action> actions) {
         return actions.stream()
-                .map(action -> action.operation() instanceof Operation.Apply apply
+                .map(action -> action.kind() instanceof Operation.Apply apply
                         ? action.onSide(files.getOrDefault(apply.source(), Side.CLIENT))
                         : action)
                 .toList();

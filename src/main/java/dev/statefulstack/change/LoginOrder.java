@@ -82,10 +82,10 @@ final class LoginOrder {
         if (first.isEmpty()) {
             return;
         }
-        Remedy remedy = Remedy.steps().clientsLast(first, List.of(application.document()));
+        Remedy fix = Remedy.steps().clientsLast(first, List.of(application.document()));
         for (Document job : first) {
             if (job.kind().equals("Job")) {
-                remedy.awaitUsers(job);
+                fix.awaitUsers(job);
             }
         }
         verdicts.add(
@@ -93,6 +93,6 @@ final class LoginOrder {
                 CommonRules.LOGIN_FIRST,
                 application.spot(),
                 "its logins are created or updated in the same change",
-                remedy);
+                fix);
     }
 }

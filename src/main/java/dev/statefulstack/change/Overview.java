@@ -126,7 +126,7 @@ final class Overview {
                 .filter(document -> document.kind().equals("StatefulSet"))
                 .map(Document::key)
                 .collect(Collectors.toSet());
-        return stepsWith(action -> switch (action.operation()) {
+        return stepsWith(action -> switch (action.kind()) {
             case Operation.Apply apply -> apply.documents().stream().anyMatch(each -> sets.contains(each.key()));
             case Operation.MoveVolumes _ -> true;
             default -> action.has(Action.Impact.DISRUPTS);

@@ -28,15 +28,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Orders the remedies of one {@link Turn}: preparations, then the manifests (one at a time for StatefulSets that must not restart
+ * Orders the fixes of one {@link Turn}: preparations, then the manifests (one at a time for StatefulSets that must not restart
  * together), then the clients of rotated passwords, then the rest. A change that must not be applied has no such steps.
  */
 final class Procedure {
     private final List<Verdict> verdicts;
     private final WithheldSettings withheld;
 
-    /** The remedies of each object, by its document in the new version. */
-    private final IdentityHashMap<Document, List<Remedy>> remedies = new IdentityHashMap<>();
+    /** The fixes of each object, by its document in the new version. */
+    private final IdentityHashMap<Document, List<Remedy>> fixes = new IdentityHashMap<>();
 
     private final Map<Heading, List<Action>> first = new LinkedHashMap<>();
     private final Map<Heading, List<Action>> before = new LinkedHashMap<>();
@@ -56,7 +56,7 @@ final class Procedure {
     /** The stacks whose new StatefulSets make a rollback impossible, by {@link Document#stackId}. */
     private final Set<String> withoutRollback = new HashSet<>();
 
-    /** The objects that later turns apply, by file. */
+    /** The objects that later step groups apply, by file. */
     private final Map<String, List<Document>> later;
 
     private final Set<String> filesWithNamesakes;
@@ -101,37 +101,37 @@ final class Procedure {
     }
 
     private List<Step> steps(List<Document> applied) {
-        Map<String, Workload> inTurn = new LinkedHashMap<>();
+        Map<String, Workload> sequential = new LinkedHashMap<>();
         Set<Remedy> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         for (Verdict verdict : verdicts) {
-            Remedy remedy = verdict.remedy();
-            if (!seen.add(remedy)) {
+            Remedy fix = verdict.remedy();
+            if (!seen.add(fix)) {
                 continue;
             }
-            remedies.computeIfAbsent(verdict.spot().object().document(), document -> new ArrayList<>())
-                    .add(remedy);
-            collect(remedy.before(), remedy.isFirst() ? first : remedy.leavesUnready() ? removals : before);
-            collect(remedy.justBefore(), justBefore);
-            collect(remedy.reruns().stream().map(Procedure::rerun).toList(), awaited);
-            collect(remedy.awaited(), awaited);
-            collect(remedy.after(), after);
-            if (remedy.endsRollback()) {
+            fixes.computeIfAbsent(verdict.spot().object().document(), document -> new ArrayList<>())
+                    .add(fix);
+            collect(fix.before(), fix.isFirst() ? first : fix.leavesUnready() ? removals : before);
+            collect(fix.justBefore(), justBefore);
+            collect(fix.reruns().stream().map(Procedure::rerun).toList(), awaited);
+            collect(fix.awaited(), awaited);
+            collect(fix.after(), after);
+            if (fix.endsRollback()) {
                 withoutRollback.add(verdict.stackId());
             }
-            remedy.servers().forEach(server -> servers.add(server.key()));
-            remedy.clients().forEach(client -> clients.add(client.key()));
-            for (Workload set : remedy.sequential()) {
-                inTurn.putIfAbsent(set.document().key(), set);
+            fix.servers().forEach(server -> servers.add(server.key()));
+            fix.clients().forEach(client -> clients.add(client.key()));
+            for (Workload set : fix.sequential()) {
+                sequential.putIfAbsent(set.document().key(), set);
             }
         }
         List<Step> steps = new ArrayList<>(listed(first));
         steps.addAll(listed(before));
         steps.addAll(listed(removals));
-        steps.addAll(scaleDown(inTurn.values()));
+        steps.addAll(scaleDown(sequential.values()));
         steps.addAll(listed(justBefore));
-        servers.addAll(inTurn.keySet());
+        servers.addAll(sequential.keySet());
         Unit last = new Unit();
-        apply(applied, inTurn, steps, last);
+        apply(applied, sequential, steps, last);
         steps.addAll(listed(awaited));
         if (!last.isEmpty()) {
             steps.add(last.step("apply-clients", "Apply the clients, now that the servers accept their credentials."));
@@ -139,16 +139,16 @@ final class Procedure {
         // A member can be rebuilt only when the other steps have put all replicas in place.
         listed(after).stream()
                 .sorted(Comparator.comparing(
-                        step -> step.actions().getFirst().operation() instanceof Operation.MoveVolumes))
+                        step -> step.actions().getFirst().kind() instanceof Operation.MoveVolumes))
                 .forEach(steps::add);
         return steps;
     }
 
-    /** Members that have left are not ready. In the StatefulSets that wait for their turn, they would block the rollout of the first. */
-    private List<Step> scaleDown(Collection<Workload> inTurn) {
-        List<Action> commands = inTurn.stream()
-                .flatMap(set -> remedies.getOrDefault(set.document(), List.of()).stream())
-                .flatMap(remedy -> remedy.scaleDown().stream())
+    /** Members that have left are not ready. In the StatefulSets that roll later, they would block the rollout of the first. */
+    private List<Step> scaleDown(Collection<Workload> sequential) {
+        List<Action> commands = sequential.stream()
+                .flatMap(set -> fixes.getOrDefault(set.document(), List.of()).stream())
+                .flatMap(fix -> fix.scaleDown().stream())
                 .toList();
         return commands.isEmpty()
                 ? List.of()
@@ -192,10 +192,10 @@ final class Procedure {
 
     /** The labels of an {@link #applyAlone} also match the object's namesakes. */
     private Action withoutNamesakes(Action action) {
-        return action.operation() instanceof Operation.Apply apply
+        return action.kind() instanceof Operation.Apply apply
                         && apply.documents().size() == 1
                         && filesWithNamesakes.contains(apply.source())
-                ? action.withOperation(
+                ? action.withKind(
                         apply.inNamespace(apply.documents().getFirst().namespace()))
                 : action;
     }
@@ -210,19 +210,19 @@ final class Procedure {
     }
 
     /** Where steps select parts of a file by their labels, namesakes are taken one namespace at a time. */
-    private Source source(Document document, Map<String, Workload> inTurn) {
+    private Source source(Document document, Map<String, Workload> sequential) {
         String file = file(document);
-        boolean selects = later.containsKey(file) || !inTurn.isEmpty() || !clients.isEmpty() || !withheld.isEmpty();
+        boolean selects = later.containsKey(file) || !sequential.isEmpty() || !clients.isEmpty() || !withheld.isEmpty();
         return new Source(file, selects && filesWithNamesakes.contains(file) ? document.namespace() : null);
     }
 
-    private void apply(List<Document> applied, Map<String, Workload> inTurn, List<Step> steps, Unit last) {
+    private void apply(List<Document> applied, Map<String, Workload> sequential, List<Step> steps, Unit last) {
         Map<Source, List<Document>> files = new LinkedHashMap<>();
         Map<Source, List<Workload>> setsOfFiles = new HashMap<>();
         for (Document document : applied) {
-            Source file = source(document, inTurn);
+            Source file = source(document, sequential);
             files.computeIfAbsent(file, name -> new ArrayList<>()).add(document);
-            if (inTurn.containsKey(document.key())) {
+            if (sequential.containsKey(document.key())) {
                 setsOfFiles.computeIfAbsent(file, name -> new ArrayList<>()).add(new Workload(document));
             }
         }
@@ -249,7 +249,7 @@ final class Procedure {
         if (!common.isEmpty()) {
             steps.add(common.step(
                     "apply",
-                    inTurn.isEmpty()
+                    sequential.isEmpty()
                             ? (last.isEmpty()
                                             ? "Apply the manifests."
                                             : "Apply everything except the clients, whose credentials the servers need first.")
@@ -257,8 +257,8 @@ final class Procedure {
                             : "Apply everything except the StatefulSets that must not restart at the same time."
                                     + unsaved(files.keySet())));
         }
-        for (Workload set : inTurn.values()) {
-            Selection selection = selections.get(source(set.document(), inTurn));
+        for (Workload set : sequential.values()) {
+            Selection selection = selections.get(source(set.document(), sequential));
             if (selection != null) {
                 Unit unit = new Unit();
                 unit.add(selection.of(set));
@@ -293,8 +293,8 @@ final class Procedure {
         return position.equals(Position.NONE) || position.file().equals(Snapshot.STANDARD_INPUT) ? "" : position.file();
     }
 
-    /** Narrows a {@code kubectl apply} to this turn. If labels cannot do that, it has no command, and gets a note. */
-    private Operation.Apply withoutLaterTurns(Operation.Apply file, Set<String> notes) {
+    /** Narrows a {@code kubectl apply} to this step group. If labels cannot do that, it has no command, and gets a note. */
+    private Operation.Apply withoutLaterGroups(Operation.Apply file, Set<String> notes) {
         Set<String> others = later.getOrDefault(file.source(), List.of()).stream()
                 .filter(each -> file.namespace() == null || each.namespace().equals(file.namespace()))
                 .map(TurnOrder::instance)
@@ -335,7 +335,7 @@ final class Procedure {
 
         Step step(String key, String title) {
             Set<String> notes = new LinkedHashSet<>();
-            // Several documents can share a remedy, and so its actions.
+            // Several documents can share a fix, and so its actions.
             Set<Action> stop = new LinkedHashSet<>();
             Set<Action> apply = new LinkedHashSet<>();
             Set<Action> start = new LinkedHashSet<>();
@@ -347,18 +347,18 @@ final class Procedure {
                     if (document.placeholders().needDecryption()) {
                         notes.add("Decrypt " + document + " first: kubectl would store its placeholders.");
                     }
-                    for (Remedy remedy : remedies.getOrDefault(document, List.of())) {
-                        notes.addAll(remedy.notes());
-                        stop.addAll(remedy.stop());
+                    for (Remedy fix : fixes.getOrDefault(document, List.of())) {
+                        notes.addAll(fix.notes());
+                        stop.addAll(fix.stop());
                         // Directly before its own file: if another one fails, the object is still there.
-                        apply.addAll(remedy.replace());
-                        start.addAll(remedy.start());
-                        then.addAll(remedy.then());
-                        deletesData |= remedy.deletesData();
-                        checks.addAll(remedy.preconditions());
+                        apply.addAll(fix.replace());
+                        start.addAll(fix.start());
+                        then.addAll(fix.then());
+                        deletesData |= fix.deletesData();
+                        checks.addAll(fix.preconditions());
                     }
                 }
-                for (Operation.Apply part : withheld.split(withoutLaterTurns(file, notes), notes)) {
+                for (Operation.Apply part : withheld.split(withoutLaterGroups(file, notes), notes)) {
                     Action action = new Action(part, null).requiring(List.copyOf(checks));
                     if (part.documents().stream().anyMatch(Procedure.this::endsRollback)) {
                         action = action.endingRollback();

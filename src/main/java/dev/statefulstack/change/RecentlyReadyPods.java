@@ -32,7 +32,7 @@ final class RecentlyReadyPods {
             return rollout;
         }
         Action wait = new Action(new Wait.Available(Selection.of(stored), ready, seconds + 600L), stored);
-        Remedy remedy = rollout.remedy()
+        Remedy fix = rollout.remedy()
                 .before(
                         "await-available:" + stored.name(),
                         "Wait until the ready pods of " + stored + " have been ready for " + seconds + " s.",
@@ -40,6 +40,6 @@ final class RecentlyReadyPods {
                         ready == set.replicas() ? List.of(wait) : List.of());
         String what = rollout.what() + "\nbut wait first: " + unavailable
                 + " pods are not available yet, and Kubernetes 1.37 and newer replaces all of those at once";
-        return new Verdict(rollout.effect(), rollout.rule(), rollout.spot(), what, remedy, rollout.pods());
+        return new Verdict(rollout.effect(), rollout.rule(), rollout.spot(), what, fix, rollout.pods());
     }
 }

@@ -41,25 +41,25 @@ final class Recreation {
         StatefulSetPair set = new StatefulSetPair(subject.pair(), before, after);
         boolean stops = set.isTakenOverAfterStop();
         boolean service = !stops && !subject.below("spec", "serviceName").isEmpty();
-        Remedy remedy = service
-                ? Remedy.fix(
+        Remedy fix = service
+                ? Remedy.of(
                         "keep the Service " + before.serviceName() + " until no member list uses its pod DNS names")
                 : Remedy.steps();
         if (before.losesVolumesWhenDeleted()) {
-            remedy.keepVolumes(before);
+            fix.keepVolumes(before);
         }
         boolean moves = StorageChange.moves(set, subject.versions());
-        remedy.partOf(moves ? ProcedureKind.VOLUME_MOVE : ProcedureKind.RECREATION);
+        fix.partOf(moves ? ProcedureKind.VOLUME_MOVE : ProcedureKind.RECREATION);
         if (!moves) {
-            grow(remedy);
-            keepClass(remedy);
+            grow(fix);
+            keepClass(fix);
         }
         if (stops) {
-            return remedy.stopFirst(set).recreate(before.document());
+            return fix.stopFirst(set).recreate(before.document());
         }
-        relabel(remedy);
+        relabel(fix);
         boolean restarts = !addedClaims().isEmpty() || service;
-        remedy.replace(
+        fix.replace(
                 before.document() + " is deleted without its pods and volumes, and created again: until then, lost pods"
                         + " are not replaced." + (restarts ? " Then its pods are replaced one at a time." : ""),
                 List.of(Actions.delete(before.document(), Flag.ORPHAN)));
@@ -68,19 +68,19 @@ final class Recreation {
         if (!addedClaims().isEmpty()) {
             // The controller stops at the lowest ordinal whose volumes differ from the templates (FailedUpdate events),
             // which blocks the rollout and all higher pods until that one is replaced. Tested on 1.34.1.
-            remedy.then(Actions.replace(after, pods.reversed()));
+            fix.then(Actions.replace(after, pods.reversed()));
         } else if (service && subject.below("spec", "template").isEmpty()) {
             // Running pods keep their names under the old Service.
-            remedy.then(Actions.replace(after, pods));
+            fix.then(Actions.replace(after, pods));
         } else if (!moves || !subject.below("spec", "template").isEmpty()) {
             // A move does not wait: a member on a class that does not work becomes ready only when it has moved back.
-            remedy.then(Actions.rolled(after));
+            fix.then(Actions.rolled(after));
         }
-        return remedy;
+        return fix;
     }
 
     /** A StatefulSet never resizes existing PVCs, so they are expanded first. */
-    private void grow(Remedy remedy) {
+    private void grow(Remedy fix) {
         Map<String, MapNode> old = claims(before);
         for (Map.Entry<String, MapNode> claim : claims(after).entrySet()) {
             MapNode known = old.get(claim.getKey());
@@ -90,24 +90,24 @@ final class Recreation {
                 continue;
             }
             if (wanted.compareTo(is) > 0) {
-                grow(remedy, claim.getKey(), Claims.size(claim.getValue()));
+                grow(fix, claim.getKey(), Claims.size(claim.getValue()));
             } else {
-                remedy.replace("Volumes cannot shrink, so existing ones stay as they are.", List.of());
+                fix.replace("Volumes cannot shrink, so existing ones stay as they are.", List.of());
             }
         }
     }
 
-    private void keepClass(Remedy remedy) {
+    private void keepClass(Remedy fix) {
         Map<String, MapNode> old = claims(before);
         for (Map.Entry<String, MapNode> claim : claims(after).entrySet()) {
             MapNode known = old.get(claim.getKey());
             if (known != null && !Claims.storageClass(known).equals(Claims.storageClass(claim.getValue()))) {
-                remedy.replace("Existing volumes keep their StorageClass; only new ones get the new class.", List.of());
+                fix.replace("Existing volumes keep their StorageClass; only new ones get the new class.", List.of());
             }
         }
     }
 
-    private void grow(Remedy remedy, String claim, String size) {
+    private void grow(Remedy fix, String claim, String size) {
         StatefulSetPair set = new StatefulSetPair(subject.pair(), before, after);
         List<String> staying = set.keptMembers();
         List<String> claims = staying.stream().map(pod -> claim + "-" + pod).toList();
@@ -133,9 +133,9 @@ final class Recreation {
         if (!claims.isEmpty() && before.replicas() > 0) {
             commands.add(grown(claims, size));
         } else if (!claims.isEmpty() && after.replicas() > 0) {
-            remedy.then(Actions.rolled(after)).then(List.of(grown(claims, size)));
+            fix.then(Actions.rolled(after)).then(List.of(grown(claims, size)));
         }
-        remedy.before(
+        fix.before(
                 "expand-volumes", "Expand the PVCs. Their StorageClass needs allowVolumeExpansion: true.", commands);
     }
 
@@ -144,14 +144,14 @@ final class Recreation {
     }
 
     /** A new selector adopts only pods that have its labels, and old pods keep theirs. */
-    private void relabel(Remedy remedy) {
+    private void relabel(Remedy fix) {
         Map<String, String> missing = new TreeMap<>(after.selector());
         missing.entrySet().removeAll(before.podLabels().entrySet());
         if (subject.below("spec", "selector").isEmpty() || missing.isEmpty()) {
             return;
         }
 
-        remedy.before(
+        fix.before(
                 "relabel-pods",
                 "Add the labels of the new selector to the running pods.",
                 List.of(Actions.of(

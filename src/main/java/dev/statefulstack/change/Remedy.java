@@ -74,7 +74,7 @@ public final class Remedy {
     }
 
     /** A fix that is not a step, in a sentence; empty for none. */
-    public static Remedy fix(String fix) {
+    public static Remedy of(String fix) {
         return new Remedy(fix);
     }
 
@@ -276,7 +276,7 @@ public final class Remedy {
         withheld = off;
         needsPodsAfter = true;
         for (Workload set : sets) {
-            Action apply = Actions.of(set, Procedure.applyAlone(set.document()).operation())
+            Action apply = Actions.of(set, Procedure.applyAlone(set.document()).kind())
                     .endingRollback()
                     .pointOfNoReturn();
             List<Action> rollout = set.isOnDelete() ? Actions.replace(set, set.pods()) : Actions.rolled(set);

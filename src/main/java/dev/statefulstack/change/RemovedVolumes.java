@@ -18,10 +18,10 @@ public final class RemovedVolumes {
     private RemovedVolumes() {}
 
     /** Without commands, for a system whose data is moved manually: pasting the steps must not delete the only copy. */
-    public static Remedy manually(Remedy remedy, StatefulSetPair set) {
+    public static Remedy manually(Remedy fix, StatefulSetPair set) {
         return set.isClaimDeleted() || set.before().claimTemplates().isEmpty()
-                ? remedy
-                : remedy.after(key(set), title(set), List.of());
+                ? fix
+                : fix.after(key(set), title(set), List.of());
     }
 
     static String key(StatefulSetPair set) {
@@ -33,10 +33,10 @@ public final class RemovedVolumes {
     }
 
     /** Deletes the PVCs of a StatefulSet that is removed, after earlier steps have moved its data to the kept pods. */
-    public static Remedy ofRemovedSet(Remedy remedy, Workload removed, List<String> kept) {
+    public static Remedy ofRemovedSet(Remedy fix, Workload removed, List<String> kept) {
         List<Action> commands =
                 removed.losesVolumesWhenDeleted() || kept.isEmpty() ? List.of() : deletions(removed, removed.pods());
-        return commands.isEmpty() ? remedy : remedy.after(key(removed), title(removed.pods(), kept), commands);
+        return commands.isEmpty() ? fix : fix.after(key(removed), title(removed.pods(), kept), commands);
     }
 
     static List<Action> deletions(Workload set, List<String> pods) {

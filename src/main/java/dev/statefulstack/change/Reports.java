@@ -106,8 +106,8 @@ public final class Reports {
 
     private static boolean destroys(Action action) {
         return (action.impact().compareTo(Action.Impact.ENDS_ROLLBACK) >= 0
-                        && !(action.operation() instanceof Operation.RunJob))
-                || action.operation() instanceof Write.Deletion;
+                        && !(action.kind() instanceof Operation.RunJob))
+                || action.kind() instanceof Write.Deletion;
     }
 
     /** Whether the action deletes an earlier run of a Job that the step creates, such as a backup. */
@@ -116,7 +116,7 @@ public final class Reports {
         return job != null
                 && job.kind().equals("Job")
                 && step.actions().stream()
-                        .anyMatch(other -> other.operation() instanceof Write.CreateJob create
+                        .anyMatch(other -> other.kind() instanceof Write.CreateJob create
                                 && create.name().equals(job.name()));
     }
 }

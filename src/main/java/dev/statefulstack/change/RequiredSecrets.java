@@ -22,12 +22,12 @@ public final class RequiredSecrets {
 
     /** Whether the step only confirms that Secrets exist. */
     public static boolean isCheck(Step step) {
-        return step.actions().getFirst().operation() instanceof Operation.CheckSecrets;
+        return step.actions().getFirst().kind() instanceof Operation.CheckSecrets;
     }
 
     /** {@code apply} has created the Secrets before its first step. Journals sign the title of the step, so that one stays. */
     public static String titleInApply(Step step) {
-        if (!(step.actions().getFirst().operation() instanceof Operation.CheckSecrets secrets)) {
+        if (!(step.actions().getFirst().kind() instanceof Operation.CheckSecrets secrets)) {
             return step.title();
         }
         return "Check that "
@@ -41,10 +41,10 @@ public final class RequiredSecrets {
 
     /** The steps that check the Secrets and keys that are new in a workload, unless the manifests provide them. */
     static Remedy check(Pair pair, Rotations rotations) {
-        Remedy remedy = Remedy.steps();
+        Remedy fix = Remedy.steps();
         Workload before = rotations.predecessor(pair);
         if (before == null && rotations.of(pair.document()).isEmpty()) {
-            return remedy;
+            return fix;
         }
         Workload after = new Workload(pair.document());
         Map<String, Set<String>> known = before == null ? Collections.emptyMap() : references(before, rotations);
@@ -70,13 +70,13 @@ public final class RequiredSecrets {
         });
         if (!missing.isEmpty()) {
 
-            remedy.before(
+            fix.before(
                     "check-secrets",
                     CHECK + "these Secrets exist. Create those that are not found.",
                     List.of(Actions.of(after, new Operation.CheckSecrets(missing, List.of()))));
         }
-        keySteps.forEach(step -> remedy.before(step.key(), step.title(), step.actions()));
-        return remedy;
+        keySteps.forEach(step -> fix.before(step.key(), step.title(), step.actions()));
+        return fix;
     }
 
     private static Map<String, Set<String>> references(Workload workload, Rotations rotations) {

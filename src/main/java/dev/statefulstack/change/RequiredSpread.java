@@ -54,7 +54,7 @@ public final class RequiredSpread {
                     TemplateChange.MAY_STAY_PENDING,
                     spot,
                     "the members must now run on different nodes, and it is unknown where they run",
-                    Remedy.fix("plan --live shows whether members share a node. " + keep(set.after())));
+                    Remedy.of("plan --live shows whether members share a node. " + keep(set.after())));
         }
     }
 
@@ -100,7 +100,7 @@ public final class RequiredSpread {
                 verdict.rule(),
                 verdict.spot(),
                 "the members must now run on different nodes, but " + String.join(", and ", facts),
-                Remedy.fix("first move the members apart: restart one, or replace it if its volume is local. "
+                Remedy.of("first move the members apart: restart one, or replace it if its volume is local. "
                         + keep(set)),
                 0));
     }

@@ -62,7 +62,7 @@ public final class RotationVerdicts {
                     + " new CA before the second change.";
 
     /** One verdict, with a line for each credential. */
-    private record Draft(Effect effect, Rule rule, Spot spot, Set<String> lines, Remedy remedy) {}
+    private record Draft(Effect effect, Rule rule, Spot spot, Set<String> lines, Remedy fix) {}
 
     private final Versions versions;
     private final Rotations rotations;
@@ -70,7 +70,7 @@ public final class RotationVerdicts {
     /** By object, then by rule and path. */
     private final Map<String, Map<String, Draft>> drafts = new LinkedHashMap<>();
 
-    /** For each StatefulSet that stops, the remedy that it shares with the rest of its cluster. */
+    /** For each StatefulSet that stops, the fix that it shares with the rest of its cluster. */
     private final Map<String, Remedy> stops = new HashMap<>();
 
     private final Map<NamespacedSource, List<Document>> clients = new HashMap<>();
@@ -105,13 +105,13 @@ public final class RotationVerdicts {
         return drafts.containsKey(object.document().key());
     }
 
-    /** The remedy of a failing verdict about the object, to which more steps can be added; null where there is none. */
+    /** The fix of a failing verdict about the object, to which more steps can be added; null where there is none. */
     @Nullable
     Remedy failing(Pair object) {
         for (Draft draft : drafts.getOrDefault(object.document().key(), Collections.emptyMap())
                 .values()) {
             if (Effect.FAILING.contains(draft.effect())) {
-                return draft.remedy();
+                return draft.fix();
             }
         }
         return null;
@@ -121,7 +121,7 @@ public final class RotationVerdicts {
         for (Map<String, Draft> ofObject : drafts.values()) {
             for (Draft draft : ofObject.values()) {
                 verdicts.add(
-                        draft.effect(), draft.rule(), draft.spot(), String.join("\n", draft.lines()), draft.remedy());
+                        draft.effect(), draft.rule(), draft.spot(), String.join("\n", draft.lines()), draft.fix());
             }
         }
     }
@@ -150,14 +150,14 @@ public final class RotationVerdicts {
         if (sets.values().stream().mapToLong(set -> set.before().replicas()).sum() < 2) {
             return;
         }
-        Remedy remedy = Remedy.steps();
+        Remedy fix = Remedy.steps();
         sets.forEach((key, set) -> {
-            remedy.stopFirst(set);
+            fix.stopFirst(set);
             // The apply restores the replicas only if it includes the StatefulSet, and that has the field.
             if (!moved.contains(key) || Nodes.find(set.after().document().root(), "spec", "replicas") == null) {
-                remedy.startAgain(set.after());
+                fix.startAgain(set.after());
             }
-            stops.putIfAbsent(key, remedy);
+            stops.putIfAbsent(key, fix);
         });
     }
 
@@ -184,19 +184,19 @@ public final class RotationVerdicts {
     private void bootstrap(Rotation rotation) {
         Credential credential = rotation.credential();
         if (credential.command().isEmpty() && !rotation.isMoved()) {
-            draft(Effect.AT_RISK, BOOTSTRAP, rotation, Remedy.fix(credential.instructions()));
+            draft(Effect.AT_RISK, BOOTSTRAP, rotation, Remedy.of(credential.instructions()));
         } else if (credential.isOfClients() || !rotation.isLiteral()) {
             // Where two literals show that a cluster id has changed, the system has a rule of its own.
             changeInServer(rotation, draft(Effect.AT_RISK, BOOTSTRAP, rotation, Remedy.steps()));
         }
     }
 
-    private static void changeInServer(Rotation rotation, Remedy remedy) {
+    private static void changeInServer(Rotation rotation, Remedy fix) {
         Credential credential = rotation.credential();
         Workload workload = rotation.workload();
         Document server = workload.document();
         if (credential.command().isEmpty()) {
-            remedy.before(
+            fix.before(
                     "change-credential:" + credential.name(),
                     "If the " + credential.name() + " has a new value: " + credential.instructions() + ".",
                     List.of());
@@ -207,7 +207,7 @@ public final class RotationVerdicts {
                 : server.kind().toLowerCase(Locale.ROOT) + "/" + server.name();
         Operation.Exec exec =
                 new Operation.Exec(pod, Nodes.text(rotation.container(), "name"), credential.command(), List.of());
-        remedy.before(
+        fix.before(
                 "change-credential:" + server.name() + ":" + credential.name(),
                 "Change the " + credential.name() + " in " + server + " first. " + credential.instructions(),
                 List.of(Actions.of(workload, new Operation.ExecInTerminal(exec)).manual()));
@@ -225,14 +225,14 @@ public final class RotationVerdicts {
                 && clients(rotation).isEmpty()) {
             return;
         }
-        Remedy remedy = hasRun && !rotation.isMoved()
+        Remedy fix = hasRun && !rotation.isMoved()
                 ? draft(Effect.IGNORED, RERUN, rotation, Remedy.steps()).rerun(job)
                 : draft(
                         Effect.IN_PLACE,
                         rotation.old() == null ? CommonRules.IN_PLACE : ROTATED,
                         rotation,
                         Remedy.steps());
-        clientsLast(rotation, remedy.awaitUsers(job));
+        clientsLast(rotation, fix.awaitUsers(job));
     }
 
     /** A server that reads a new value by itself, or when the rollout replaces its pods. */
@@ -257,7 +257,7 @@ public final class RotationVerdicts {
         }
     }
 
-    private void clientsLast(Rotation rotation, Remedy remedy) {
+    private void clientsLast(Rotation rotation, Remedy fix) {
         List<Document> servers = new ArrayList<>(List.of(rotation.pair().document()));
         Document secret = rotations.provider(rotation.pair().namespace(), rotation.now());
         if (secret != null) {
@@ -269,7 +269,7 @@ public final class RotationVerdicts {
         clients.removeIf(client -> rotation.credential().read() == Credential.Read.JOB
                 && client.kind().equals("StatefulSet")
                 && client.stackId().equals(stack));
-        remedy.clientsLast(servers, clients);
+        fix.clientsLast(servers, clients);
     }
 
     /** The other workloads that read the new value, and whose pods the apply replaces. */
@@ -293,18 +293,18 @@ public final class RotationVerdicts {
         });
     }
 
-    /** Adds a line to the verdict of the rule at the rotation's place, and returns its remedy. */
-    private Remedy draft(Effect effect, Rule rule, Rotation rotation, Remedy remedy) {
+    /** Adds a line to the verdict of the rule at the rotation's place, and returns its fix. */
+    private Remedy draft(Effect effect, Rule rule, Rotation rotation, Remedy fix) {
         Spot spot = spot(rotation, rule);
         Draft draft = drafts.computeIfAbsent(spot.object().document().key(), key -> new LinkedHashMap<>())
                 .computeIfAbsent(
-                        rule.id() + " " + spot.path() + " " + remedy.fix(),
-                        key -> new Draft(effect, rule, spot, new LinkedHashSet<>(), remedy));
+                        rule.id() + " " + spot.path() + " " + fix.fix(),
+                        key -> new Draft(effect, rule, spot, new LinkedHashSet<>(), fix));
         boolean reloads = effect == Effect.IN_PLACE
                 && !rotation.isMoved()
                 && !rotation.credential().instructions().isEmpty();
         draft.lines().add(rotation + (reloads ? "; " + rotation.credential().instructions() : ""));
-        return draft.remedy();
+        return draft.fix();
     }
 
     private static Spot spot(Rotation rotation, Rule rule) {

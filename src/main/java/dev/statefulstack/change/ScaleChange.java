@@ -76,10 +76,10 @@ final class ScaleChange {
 
     private static void report(
             ChangedObject subject, Difference difference, StatefulSetPair set, ScaleContract contract) {
-        Remedy remedy = contract.remedy();
+        Remedy fix = contract.fix();
         // Members that join and leave by themselves are a plain change.
-        if (!remedy.before().isEmpty() || !remedy.after().isEmpty()) {
-            remedy.partOf(
+        if (!fix.before().isEmpty() || !fix.after().isEmpty()) {
+            fix.partOf(
                     set.after().replicas() > set.before().replicas()
                             ? ProcedureKind.SCALE_UP
                             : ProcedureKind.SCALE_DOWN);
@@ -91,8 +91,8 @@ final class ScaleChange {
                 difference,
                 contract.what().isEmpty() ? text : text + "\n" + contract.what(),
                 set.isClaimDeleted() && !set.removedPods().isEmpty()
-                        ? contract.remedy().deletingData()
-                        : contract.remedy());
+                        ? contract.fix().deletingData()
+                        : contract.fix());
     }
 
     private static String pods(StatefulSetPair set) {
@@ -125,12 +125,12 @@ final class ScaleChange {
         if (after.replicas() > before.replicas()) {
             return new ScaleContract(Effect.IN_PLACE, UP, "", Remedy.steps().then(Actions.rolled(after)));
         }
-        Remedy remedy = Remedy.steps()
+        Remedy fix = Remedy.steps()
                 .before(
                         "drain-members:" + set.after().name(),
                         "Move data and votes off " + shown(set.removedPods()) + ", with the system's own tools.",
                         List.of());
-        return new ScaleContract(Effect.AT_RISK, DOWN, majority(before, after), RemovedVolumes.manually(remedy, set));
+        return new ScaleContract(Effect.AT_RISK, DOWN, majority(before, after), RemovedVolumes.manually(fix, set));
     }
 
     private static ScaleContract voters(StatefulSetPair set) {
@@ -141,7 +141,7 @@ final class ScaleChange {
                 Effect.AT_RISK,
                 VOTERS,
                 majority(set.before(), set.after()),
-                Remedy.fix("change the number of members first, and everything else when all have joined")
+                Remedy.of("change the number of members first, and everything else when all have joined")
                         .before("change-membership:" + set.after().name(), first, List.of())
                         .then(Actions.rolled(set.after())));
     }

@@ -117,31 +117,31 @@ final class SecurePhaseChange {
                     "remove the options that set these ports; the secure connections keep those of the phases");
             return;
         }
-        Remedy remedy = Remedy.steps();
+        Remedy plannedFix = Remedy.steps();
         if (from.isPhase()) {
-            remedy.before("await-phase", "Wait until " + from.call() + " has reached all members.", finished());
+            plannedFix.before("await-phase", "Wait until " + from.call() + " has reached all members.", finished());
         }
         String stack = sets.getFirst().after().document().stackId();
         switch (to) {
             case PREPARE ->
-                remedy.after(
+                plannedFix.after(
                         "next-phase",
                         "Next for " + stack + ": apply " + to.next().call() + ". " + switching(),
                         List.of(Actions.notice()));
             case SWITCH ->
-                remedy.after(
+                plannedFix.after(
                         "next-phase",
                         "Next for " + stack
                                 + ": switch all other applications to TLS and their logins now, then apply .secure().",
                         List.of(Actions.notice()));
             default ->
-                remedy.before(
+                plannedFix.before(
                         "last-phase",
                         "From now on, " + stack
                                 + " admits only declared clients with TLS and a login. All applications must have switched.",
                         List.of(Actions.notice()));
         }
-        report(to.call(), remedy);
+        report(to.call(), plannedFix);
     }
 
     private String switching() {
@@ -183,8 +183,8 @@ final class SecurePhaseChange {
         return ports;
     }
 
-    private void report(String what, Remedy remedy) {
-        verdicts.add(Effect.IN_PLACE, PHASE, spot(), what, remedy.partOf(ProcedureKind.SECURE_PHASE));
+    private void report(String what, Remedy plannedFix) {
+        verdicts.add(Effect.IN_PLACE, PHASE, spot(), what, plannedFix.partOf(ProcedureKind.SECURE_PHASE));
     }
 
     private void refuse(String what, String fix) {

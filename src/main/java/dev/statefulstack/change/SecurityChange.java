@@ -75,7 +75,7 @@ final class SecurityChange {
                     LOGIN_REMOVED,
                     pair.spot(),
                     "the login " + login + " will be disabled; its data and its Secret stay",
-                    Remedy.fix("if an application still uses it, keep .login(\"" + login + "\")")
+                    Remedy.of("if an application still uses it, keep .login(\"" + login + "\")")
                             .before(
                                     "disable-login:" + login,
                                     "This change disables the login " + login + " of "

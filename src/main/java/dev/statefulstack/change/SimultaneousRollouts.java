@@ -81,10 +81,10 @@ final class SimultaneousRollouts {
             return;
         }
         List<String> names = new ArrayList<>();
-        List<Workload> inTurn = new ArrayList<>();
+        List<Workload> sequential = new ArrayList<>();
         for (StatefulSetPair set : sets) {
             names.add(set.after().name());
-            inTurn.add(set.after());
+            sequential.add(set.after());
         }
         if (reported.add(sets.getFirst().after().namespace() + "/" + names)) {
             verdicts.add(
@@ -92,7 +92,7 @@ final class SimultaneousRollouts {
                     TOGETHER,
                     sets.getFirst().pair().spot("spec", "template"),
                     String.join(", ", names) + " restart at the same time; " + why,
-                    remedy(inTurn));
+                    fix(sequential));
         }
     }
 
@@ -102,15 +102,15 @@ final class SimultaneousRollouts {
      * <p>Source for Flux: fluxcd/kustomize-controller docs/spec/v1/kustomizations.md; its checkDependencies waits for the
      * same revision where both have one source.
      */
-    private Remedy remedy(List<Workload> sets) {
-        Remedy remedy = Remedy.steps()
+    private Remedy fix(List<Workload> sets) {
+        Remedy fix = Remedy.steps()
                 .sequential(sets)
                 .fixWith(
                         Applier.Tool.FLUX,
                         "put each StatefulSet in a separate Flux Kustomization with wait: true, and chain them with dependsOn");
         return areInWaves(sets)
-                ? remedy.preventedBy(Applier.Tool.ARGOCD)
-                : remedy.fixWith(
+                ? fix.preventedBy(Applier.Tool.ARGOCD)
+                : fix.fixWith(
                         Applier.Tool.ARGOCD,
                         "give each StatefulSet a separate sync wave with " + waves(sets)
                                 + "; Argo CD then rolls them one at a time");

@@ -133,11 +133,11 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
     }
 
     /** Helm stores its release records in Secrets, and {@code helm uninstall} deletes all objects of a release. */
-    private Remedy removeHelmRecords(Remedy remedy) {
+    private Remedy removeHelmRecords(Remedy fix) {
         String release = Nodes.text(before.document().root(), "metadata", "labels", Labels.INSTANCE);
         return release.isEmpty() || !new StatefulSetPair(subject.pair(), before, after).leavesHelm()
-                ? remedy
-                : remedy.after(
+                ? fix
+                : fix.after(
                         "delete-helm-records",
                         "When you are sure that you will not roll back, delete Helm's release records. Do not run helm uninstall: it"
                                 + " would delete these objects.",
@@ -167,9 +167,9 @@ record StatefulSetChange(ChangedObject subject, Workload before, Workload after)
         if (rejected.isEmpty()) {
             return false;
         }
-        Remedy remedy = removeHelmRecords(new Recreation(before, after, subject).remedy());
+        Remedy fix = removeHelmRecords(new Recreation(before, after, subject).remedy());
         for (Difference difference : rejected) {
-            subject.add(Effect.REJECTED, IMMUTABLE, difference, difference.values(), remedy);
+            subject.add(Effect.REJECTED, IMMUTABLE, difference, difference.values(), fix);
         }
         return true;
     }

@@ -61,7 +61,7 @@ record StopAndStart(StatefulSetPair set, Versions versions) {
                     Effect.AT_RISK,
                     VOLUMES_DELETED,
                     "whenScaled: Delete, so the stop deletes " + AddedAndRemoved.claims(before),
-                    Remedy.fix(
+                    Remedy.of(
                                     "set spec.persistentVolumeClaimRetentionPolicy.whenScaled to Retain, so that the stop keeps"
                                             + " the data")
                             .withDowntime("all pods stop"));
@@ -75,10 +75,10 @@ record StopAndStart(StatefulSetPair set, Versions versions) {
                     Effect.AT_RISK,
                     VOLUMES_DELETED,
                     "it runs with whenScaled: Delete, so the stop can delete " + AddedAndRemoved.claims(before),
-                    Remedy.fix(
+                    Remedy.of(
                             "make two changes: apply the stack without .stopped(), which sets whenScaled to Retain, and then stop it"));
         }
-        Remedy remedy = Remedy.steps()
+        Remedy fix = Remedy.steps()
                 .partOf(ProcedureKind.STOP)
                 .then(List.of(Actions.gone(before, before.pods())))
                 .withDowntime("all pods stop, until you " + (isDeclared ? "remove .stopped()" : "scale it up again"));
@@ -87,7 +87,7 @@ record StopAndStart(StatefulSetPair set, Versions versions) {
                 + Counts.of(before.replicas(), "replica"));
         if (storesData && !before.hasPersistentVolumes()) {
             lines.add("the pods have no persistent volume, so their data is lost");
-            remedy.deletingData();
+            fix.deletingData();
         }
         List<String> running = siblings().stream()
                 .filter(other -> other.after().replicas() > 0)
@@ -100,7 +100,7 @@ record StopAndStart(StatefulSetPair set, Versions versions) {
         if (versions.after().ofStack(set.after().document().stackId()).stream().anyMatch(this::isActiveCronJob)) {
             lines.add("the stack's CronJobs are not suspended, and can fail meanwhile");
         }
-        return new ScaleContract(Effect.AT_RISK, STOPPED, String.join("\n", lines), remedy);
+        return new ScaleContract(Effect.AT_RISK, STOPPED, String.join("\n", lines), fix);
     }
 
     private boolean isActiveCronJob(Document document) {
@@ -110,21 +110,21 @@ record StopAndStart(StatefulSetPair set, Versions versions) {
 
     ScaleContract start() {
         Workload after = set.after();
-        Remedy remedy = Remedy.steps().partOf(ProcedureKind.START).then(Actions.rolled(after));
+        Remedy fix = Remedy.steps().partOf(ProcedureKind.START).then(Actions.rolled(after));
         if (!set.before().hasPersistentVolumes()) {
-            return new ScaleContract(Effect.IN_PLACE, STARTED, "", remedy);
+            return new ScaleContract(Effect.IN_PLACE, STARTED, "", fix);
         }
         if (set.before().losesVolumesWhenScaled()) {
             return new ScaleContract(
                     Effect.AT_RISK,
                     STARTED_EMPTY,
                     "it stopped with whenScaled: Delete, so the pods start empty",
-                    remedy);
+                    fix);
         }
         int applied = members(set.before());
         if (applied > 0) {
             return applied == after.replicas()
-                    ? new ScaleContract(Effect.IN_PLACE, STARTED, SAME_MEMBERS, remedy)
+                    ? new ScaleContract(Effect.IN_PLACE, STARTED, SAME_MEMBERS, fix)
                     : resized("it was last applied with " + Counts.of(applied, "replica"), "" + applied);
         }
         Set<String> listed = VoterList.named(set.before(), versions.before());
@@ -136,14 +136,14 @@ record StopAndStart(StatefulSetPair set, Versions versions) {
         }
         // A third-party list may be one of seeds, which can prove another size, but not the same one.
         if (set.before().document().isGenerated() && listed.size() == after.replicas()) {
-            return new ScaleContract(Effect.IN_PLACE, STARTED, SAME_MEMBERS, remedy);
+            return new ScaleContract(Effect.IN_PLACE, STARTED, SAME_MEMBERS, fix);
         }
         return new ScaleContract(
                 Effect.IN_PLACE,
                 STARTED,
                 "no member is added, so it must have had " + Counts.of(after.replicas(), "replica")
                         + " when it stopped; if not, start it at that size, and scale afterwards",
-                remedy);
+                fix);
     }
 
     /** Returns the size of a StatefulSet, also if it is stopped; 0 if that is unknown. */
@@ -208,10 +208,10 @@ record StopAndStart(StatefulSetPair set, Versions versions) {
 
     /** Returns the verdict's stack, and those that its steps work on. */
     private static Set<String> stacksOf(Verdict verdict) {
-        Remedy remedy = verdict.remedy();
+        Remedy fix = verdict.remedy();
         Set<String> stacks = new HashSet<>(List.of(verdict.stackId()));
-        remedy.sequential().forEach(each -> stacks.add(each.document().stackId()));
-        Stream.concat(remedy.before().stream(), remedy.after().stream())
+        fix.sequential().forEach(each -> stacks.add(each.document().stackId()));
+        Stream.concat(fix.before().stream(), fix.after().stream())
                 .flatMap(step -> step.actions().stream())
                 .map(Action::target)
                 .filter(Objects::nonNull)
@@ -288,13 +288,13 @@ record StopAndStart(StatefulSetPair set, Versions versions) {
     }
 
     private boolean needsPods(Verdict verdict) {
-        Remedy remedy = verdict.remedy();
+        Remedy fix = verdict.remedy();
         boolean isOfStack = verdict.stackId().equals(set.after().document().stackId());
         // A backup, a StatefulSet that must be ready before the next one starts, or a Job that connects to the servers.
-        boolean needsThemBefore = (isOfStack && remedy.isFirst())
-                || (set.starts() && remedy.sequential().stream().anyMatch(each -> is(each.document())))
-                || needServers(remedy.before());
-        boolean needsThemAfter = (isOfStack && remedy.needsPodsAfter()) || needServers(remedy.after());
+        boolean needsThemBefore = (isOfStack && fix.isFirst())
+                || (set.starts() && fix.sequential().stream().anyMatch(each -> is(each.document())))
+                || needServers(fix.before());
+        boolean needsThemAfter = (isOfStack && fix.needsPodsAfter()) || needServers(fix.after());
         return (needsThemBefore && !set.stops()) || (needsThemAfter && !set.starts());
     }
 
@@ -304,7 +304,7 @@ record StopAndStart(StatefulSetPair set, Versions versions) {
 
     /** Whether it runs in one of the pods, or starts a Job of the stack, such as a backup. */
     private boolean needsServers(Action action) {
-        Operation operation = action.operation();
+        Operation operation = action.kind();
         Document target = action.target();
         if (target == null) {
             return false;

@@ -33,11 +33,11 @@ record StopOrder(Versions versions, List<SystemComparison> systems) {
         List<StatefulSetPair> starting = versions.sets().stream()
                 .filter(set -> set.starts() && StoppedWorkloads.is(set.before().document()))
                 .toList();
-        remedyOf(StopAndStart.STOPPED.id(), stopping, verdicts).forEach(remedy -> stop(stopping, remedy));
-        remedyOf(StopAndStart.STARTED.id(), starting, verdicts).forEach(remedy -> start(starting, remedy));
+        fixOf(StopAndStart.STOPPED.id(), stopping, verdicts).forEach(fix -> stop(stopping, fix));
+        fixOf(StopAndStart.STARTED.id(), starting, verdicts).forEach(fix -> start(starting, fix));
     }
 
-    private static List<Remedy> remedyOf(String rule, List<StatefulSetPair> sets, Verdicts verdicts) {
+    private static List<Remedy> fixOf(String rule, List<StatefulSetPair> sets, Verdicts verdicts) {
         Set<String> keys = sets.stream().map(set -> set.pair().document().key()).collect(Collectors.toSet());
         return verdicts.all().stream()
                 .filter(verdict -> verdict.id().equals(rule)
@@ -47,7 +47,7 @@ record StopOrder(Versions versions, List<SystemComparison> systems) {
                 .toList();
     }
 
-    private void stop(List<StatefulSetPair> sets, Remedy remedy) {
+    private void stop(List<StatefulSetPair> sets, Remedy fix) {
         Set<String> stacks = sets.stream().map(StopOrder::stack).collect(Collectors.toSet());
         List<Action> runs = new ArrayList<>();
         List<Workload> deployments = new ArrayList<>();
@@ -66,8 +66,8 @@ record StopOrder(Versions versions, List<SystemComparison> systems) {
                 deployments.add(new Workload(before));
             }
         }
-        remedy.justBefore("await-cronjobs", "Wait for the running Jobs of the CronJobs, such as a backup.", runs);
-        remedy.justBefore(
+        fix.justBefore("await-cronjobs", "Wait for the running Jobs of the CronJobs, such as a backup.", runs);
+        fix.justBefore(
                 "stop-clients",
                 "Stop the Deployments, which are clients of the servers.",
                 stopDeployments(deployments));
@@ -81,10 +81,10 @@ record StopOrder(Versions versions, List<SystemComparison> systems) {
             int turn = 2 * clientLevels(stack(set), clients, levels) + (shutdown.isEarly() ? 0 : 1);
             turns.computeIfAbsent(turn, key -> new ArrayList<>()).add(set);
         }
-        remedy.justBefore("prepare-stop", "Prepare the servers for the stop.", preparation);
+        fix.justBefore("prepare-stop", "Prepare the servers for the stop.", preparation);
         // The manifests stop the last ones.
         for (List<StatefulSetPair> turn : turns.headMap(turns.lastKey()).values()) {
-            remedy.justBefore(
+            fix.justBefore(
                     "stop-servers:" + turn.getFirst().after().name(),
                     "Stop " + names(turn) + " before the other servers.",
                     stopServers(turn));
@@ -161,7 +161,7 @@ record StopOrder(Versions versions, List<SystemComparison> systems) {
      * Members wait for each other, so all start at once. Clients, CronJobs and alerts follow with the manifests. If these change the
      * servers too, they must start them: the old pod template may be the reason for the stop.
      */
-    private void start(List<StatefulSetPair> sets, Remedy remedy) {
+    private void start(List<StatefulSetPair> sets, Remedy fix) {
         List<StatefulSetPair> servers =
                 sets.stream().filter(set -> isServer(set.after())).toList();
         if (!servers.stream().allMatch(StopOrder::onlyStarts)) {
@@ -171,7 +171,7 @@ record StopOrder(Versions versions, List<SystemComparison> systems) {
         servers.forEach(
                 set -> actions.add(Actions.scale(set.before(), set.after().replicas())));
         servers.forEach(set -> actions.addAll(Actions.rolled(set.after())));
-        remedy.justBefore(
+        fix.justBefore(
                 "start-servers", "Start " + names(servers) + " before the clients, CronJobs and alerts.", actions);
     }
 

@@ -71,7 +71,7 @@ final class StorageChange {
                 .stream()
                 .filter(other -> versions.administration(other) != null)
                 .toList();
-        return Objects.requireNonNull(versions.administration(after)).rebuild().obstacle(after, sets);
+        return Objects.requireNonNull(versions.administration(after)).replacementSteps().obstacle(after, sets);
     }
 
     static void check(ChangedObject subject, StatefulSetPair set, List<SystemComparison> systems) {

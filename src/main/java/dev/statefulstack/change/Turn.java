@@ -12,22 +12,22 @@ import java.util.List;
  */
 @Internal
 public record Turn(List<Document> objects, List<Step> steps, boolean isProcedure) {
-    /** Returns the steps of a change, divided into turns. */
+    /** Returns the steps of a change, divided into step groups. */
     public static List<Turn> in(Change change) {
-        return change.turns();
+        return change.stepGroups();
     }
 
-    /** Returns all steps as one turn: by phase, across all stacks. Operation records count their position in this order. */
+    /** Returns all steps as one step group: by phase, across all stacks. Operation records count their position in this order. */
     public static Turn whole(Change change) {
-        return change.inOneTurn();
+        return change.inOneGroup();
     }
 
-    /** Whether a procedure gets a turn of its own. Stacks stop and start together. */
+    /** Whether a procedure gets a step group of its own. Stacks stop and start together. */
     public static boolean isExclusive(ProcedureKind kind) {
         return kind != ProcedureKind.START && kind != ProcedureKind.STOP;
     }
 
-    /** Returns a copy whose titles start with its stacks, for a change with several turns. */
+    /** Returns a copy whose titles start with its stacks, for a change with several step groups. */
     Turn named(String stacks) {
         return new Turn(
                 objects,

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  *   <li>On each level, all plain changes come first, and then each procedure alone.
  * </ol>
  *
- * Objects of no stack are applied in the first turn, and deleted in the last.
+ * Objects of no stack are applied in the first step group, and deleted in the last.
  */
 final class TurnOrder {
     private static final String STOPS_OR_STARTS = "";
@@ -50,7 +50,7 @@ final class TurnOrder {
     private final Map<String, Set<String>> needs = new HashMap<>();
     private final Map<String, Integer> levels = new HashMap<>();
 
-    /** Sorts the turns. The group is empty for the plain changes of a level. */
+    /** Sorts the step groups. The group is empty for the plain changes of a level. */
     private record Place(int level, boolean isProcedure, String group) {
         static final Comparator<Place> ORDER = Comparator.comparingInt(Place::level)
                 .thenComparing(Place::isProcedure)
@@ -69,10 +69,10 @@ final class TurnOrder {
     }
 
     Turn inOne() {
-        return turn(verdicts, applied, Collections.emptyMap());
+        return stepGroup(verdicts, applied, Collections.emptyMap());
     }
 
-    List<Turn> turns() {
+    List<Turn> stepGroups() {
         if (verdicts.stream().noneMatch(TurnOrder::isProcedure)) {
             return List.of(inOne());
         }
@@ -89,41 +89,41 @@ final class TurnOrder {
         if (documents.size() < 2) {
             return List.of(inOne());
         }
-        Function<Document, Place> turnOf =
+        Function<Document, Place> placeOf =
                 each -> parents.containsKey(each.stackId()) && documents.containsKey(place(each))
                         ? place(each)
                         : documents.firstKey();
-        Map<Place, List<Verdict>> remedies = new HashMap<>();
+        Map<Place, List<Verdict>> fixes = new HashMap<>();
         for (Verdict verdict : verdicts) {
             boolean isLast = verdict.spot().object().after() == null
                     && !parents.containsKey(object(verdict).stackId());
-            Groups.add(remedies, isLast ? documents.lastKey() : turnOf.apply(object(verdict)), verdict);
+            Groups.add(fixes, isLast ? documents.lastKey() : placeOf.apply(object(verdict)), verdict);
         }
-        applied.forEach(each -> Groups.add(documents, turnOf.apply(each), each));
+        applied.forEach(each -> Groups.add(documents, placeOf.apply(each), each));
         boolean hasSeveralNamespaces = Workload.in(manifests).stream()
                         .map(Workload::namespace)
                         .filter(namespace -> !namespace.isEmpty())
                         .distinct()
                         .count()
                 > 1;
-        // Backwards, because a turn's kubectl apply must leave out the stacks of later turns.
-        List<Turn> turns = new ArrayList<>();
+        // Backwards, because a step group's kubectl apply must leave out the stacks of later step groups.
+        List<Turn> stepGroups = new ArrayList<>();
         Map<String, List<Document>> later = new HashMap<>();
         documents.descendingMap().forEach((place, own) -> {
-            Turn turn = turn(remedies.getOrDefault(place, List.of()), own, later);
-            turns.add(turn.named(Counts.first(
+            Turn stepGroup = stepGroup(fixes.getOrDefault(place, List.of()), own, later);
+            stepGroups.add(stepGroup.named(Counts.first(
                     ShortList.MAX_ITEMS,
-                    turn.objects().stream()
+                    stepGroup.objects().stream()
                             .filter(each -> parents.containsKey(each.stackId()))
                             .map(hasSeveralNamespaces ? Document::stackId : Document::stack)
                             .distinct()
                             .toList())));
             own.forEach(each -> Groups.add(later, Procedure.file(each), each));
         });
-        return List.copyOf(turns.reversed());
+        return List.copyOf(stepGroups.reversed());
     }
 
-    private Turn turn(List<Verdict> verdicts, List<Document> applied, Map<String, List<Document>> later) {
+    private Turn stepGroup(List<Verdict> verdicts, List<Document> applied, Map<String, List<Document>> later) {
         List<Step> steps = Procedure.steps(verdicts, applied, manifests, later);
         List<Document> objects = new ArrayList<>(applied);
         verdicts.stream().filter(each -> each.remedy().hasSteps()).forEach(each -> objects.add(object(each)));
@@ -204,7 +204,7 @@ final class TurnOrder {
     private static List<Document> changedBy(List<Action> actions) {
         return actions.stream()
                 .filter(action ->
-                        !(action.operation() instanceof Wait || action.operation() instanceof Operation.CheckSecrets))
+                        !(action.kind() instanceof Wait || action.kind() instanceof Operation.CheckSecrets))
                 .map(Action::target)
                 .filter(Objects::nonNull)
                 .toList();

@@ -28,11 +28,11 @@ public final class Verdicts {
      * @param fix what to change instead, in a sentence
      */
     public void add(Effect effect, Rule rule, Spot spot, String what, String fix) {
-        add(effect, rule, spot, what, Remedy.fix(fix));
+        add(effect, rule, spot, what, Remedy.of(fix));
     }
 
-    public void add(Effect effect, Rule rule, Spot spot, String what, Remedy remedy) {
-        add(new Verdict(effect, rule, spot, what, remedy, 0));
+    public void add(Effect effect, Rule rule, Spot spot, String what, Remedy plannedFix) {
+        add(new Verdict(effect, rule, spot, what, plannedFix, 0));
     }
 
     /**
@@ -40,7 +40,7 @@ public final class Verdicts {
      * Service without pods, and their fixes mislead. So it is that stack's only finding.
      */
     public void addReplacement(Rule rule, Workload replaced, Spot spot, String what, String fix) {
-        Verdict verdict = new Verdict(Effect.AT_RISK, rule, spot, what, Remedy.fix(fix), 0);
+        Verdict verdict = new Verdict(Effect.AT_RISK, rule, spot, what, Remedy.of(fix), 0);
         add(verdict);
         if (verdict.blocksApply()
                 && verdict.stackId().equals(replaced.document().stackId())) {

@@ -40,7 +40,7 @@ final class ElasticsearchAdministration implements Administration {
     }
 
     @Override
-    public Rebuild rebuild() {
+    public Rebuild replacementSteps() {
         return new ElasticsearchRebuild();
     }
 

@@ -290,9 +290,9 @@ public final class ElasticsearchChange implements SystemPlan {
             if (what.isEmpty()) {
                 return;
             }
-            Remedy remedy = Remedy.steps().stopFirst(set);
+            Remedy plannedFix = Remedy.steps().stopFirst(set);
             if (!before.isHttps() && after.isHttps() && !set.leadsToPhase()) {
-                remedy.before(
+                plannedFix.before(
                         "prepare-clients",
                         "Prepare the clients: after this change, they need https"
                                 + (before.requiresAuthentication() ? "." : " and a password."),
@@ -307,7 +307,7 @@ public final class ElasticsearchChange implements SystemPlan {
                             before,
                             after),
                     what,
-                    remedy);
+                    plannedFix);
         }
 
         /** Why old and new nodes reject each other; empty if they do not. */

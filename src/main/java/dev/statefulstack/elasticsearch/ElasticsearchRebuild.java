@@ -32,11 +32,11 @@ final class ElasticsearchRebuild implements Rebuild {
     }
 
     @Override
-    public List<String> unreplicated(Scene scene) {
-        List<Copy> copies = copies(scene);
+    public List<String> unreplicated(Scene context) {
+        List<Copy> copies = copies(context);
         Set<String> elsewhere = copies.stream()
                 .filter(copy -> copy.state().matches("STARTED|RELOCATING")
-                        && !copy.node().equals(scene.member().name()))
+                        && !copy.node().equals(context.member().name()))
                 .map(Copy::shard)
                 .collect(Collectors.toSet());
         return copies.stream()
@@ -47,14 +47,14 @@ final class ElasticsearchRebuild implements Rebuild {
 
     /** A shard that moves to the member leaves its source node when it arrives. */
     @Override
-    public void prepare(Scene scene) {
-        awaitData(scene);
+    public void prepare(Scene context) {
+        awaitData(context);
     }
 
     @Override
-    public void awaitData(Scene scene) {
-        scene.console().await(() -> {
-            List<String> moving = copies(scene).stream()
+    public void awaitData(Scene context) {
+        context.console().await(() -> {
+            List<String> moving = copies(context).stream()
                     .filter(copy -> copy.state().matches("INITIALIZING|RELOCATING"))
                     .map(Copy::shard)
                     .sorted()
@@ -66,14 +66,14 @@ final class ElasticsearchRebuild implements Rebuild {
     }
 
     /** The list may be empty, so a second request marks its end. */
-    private static List<Copy> copies(Scene scene) {
+    private static List<Copy> copies(Scene context) {
         String complete = "^[^{]*\\{\"cluster_name\"";
         HealthCheck shards = ElasticsearchDiagnosis.ask(
-                ElasticsearchAdministration.server(scene.peer().set()),
+                ElasticsearchAdministration.server(context.peer().set()),
                 List.of("_cat/shards?h=index,shard,state,node", "_cluster/health"),
                 complete,
                 answer -> List.of());
-        return ROW.matcher(scene.console().ask(scene.peer().exec(shards), complete))
+        return ROW.matcher(context.console().ask(context.peer().exec(shards), complete))
                 .results()
                 .map(row -> new Copy(row.group(1), row.group(1) + "/" + row.group(2), row.group(3), row.group(4)))
                 .filter(copy -> !copy.index().equals(ElasticsearchBackup.SCRATCH_INDEX))

@@ -55,12 +55,12 @@ final class Scaling {
         }
         String removed = String.join(",", set.removedPods());
         // Wait until the pods are gone, or shards would return to a node that is about to stop.
-        Remedy remedy = Remedy.steps().then(List.of(Actions.gone(set.before(), set.removedPods())));
+        Remedy fix = Remedy.steps().then(List.of(Actions.gone(set.before(), set.removedPods())));
         String password = needsPassword(server)
                 ? " First set PASSWORD to the password of " + server.product().admin() + "."
                 : "";
         if (server.isData()) {
-            remedy.before(
+            fix.before(
                     "relocate-shards:" + set.after().name(),
                     "Relocate the shards from " + removed + ", and continue when the allocation shows none left there."
                             + password,
@@ -68,13 +68,13 @@ final class Scaling {
                             curl(server, "PUT", "_cluster/settings", allocation("\"" + removed + "\""))
                                     .undoneBy(curl(server, "PUT", "_cluster/settings", allocation("null"))),
                             curl(server, "GET", "_cat/allocation?v", "").repeatedWhile(withShards(set.removedPods()))));
-            remedy.after(
+            fix.after(
                     "clear-allocation-filter",
                     "Remove the shard allocation filter.",
                     List.of(curl(server, "PUT", "_cluster/settings", allocation("null"))));
         }
         if (server.isMasterEligible()) {
-            remedy.before(
+            fix.before(
                     "exclude-voters:" + set.after().name(),
                     "Exclude " + removed + " from the voting configuration." + password,
                     List.of(curl(server, "POST", "_cluster/voting_config_exclusions?node_names=" + removed, "")
@@ -84,20 +84,20 @@ final class Scaling {
                                     "DELETE",
                                     "_cluster/voting_config_exclusions?wait_for_removal=false",
                                     ""))));
-            remedy.after(
+            fix.after(
                     "clear-voting-exclusions",
                     "Clear the voting exclusions after the pods have terminated.",
                     List.of(curl(server, "DELETE", "_cluster/voting_config_exclusions", "")));
         }
-        remedy.withoutVolumes(set);
+        fix.withoutVolumes(set);
         if (!needsPassword(server)) {
             // Somebody may have reset the exclusions, and they are safe to repeat.
-            List<Action> exclusions = remedy.before().stream()
+            List<Action> exclusions = fix.before().stream()
                     .flatMap(step -> step.actions().stream())
                     .toList();
             Action hasAllPrimaries =
                     curl(server, "GET", "_cat/health?h=status", "").repeatedWhile("(?m)^red");
-            remedy.applyRequires(Preconditions.beforeStop(
+            fix.applyRequires(Preconditions.beforeStop(
                             set.before(), set.removedPods(), console -> exclusions.forEach(console::run)))
                     .deletionRequires(Preconditions.ofServers(set.before(), console -> console.run(hasAllPrimaries)));
         }
@@ -110,7 +110,7 @@ final class Scaling {
                         ? is + " " + server.product().master() + (is == 1 ? " tolerates" : "s tolerate")
                                 + " the loss of " + (is - 1) / 2
                         : "",
-                remedy);
+                fix);
     }
 
     private static String growing(Server server, boolean ofStack) {

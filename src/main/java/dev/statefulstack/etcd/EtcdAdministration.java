@@ -75,7 +75,7 @@ final class EtcdAdministration implements Administration {
     }
 
     @Override
-    public Rebuild rebuild() {
+    public Rebuild replacementSteps() {
         return new EtcdRebuild();
     }
 

@@ -44,11 +44,11 @@ public record EtcdPlan(SystemSpec spec) implements SystemPlan {
     public Remedy scaleUp(StatefulSetPair set) {
         Server now = spec.servers(set.after()).getFirst();
         if (set.addedPods().size() > 1) {
-            return Remedy.fix("add one member at a time: apply " + (set.before().replicas() + 1)
+            return Remedy.of("add one member at a time: apply " + (set.before().replicas() + 1)
                     + " replicas, and the next one when all members are healthy");
         }
         if (!EtcdGate.joins(now)) {
-            return Remedy.fix(
+            return Remedy.of(
                     "set --initial-cluster-state=existing, so that the new member joins the cluster instead of"
                             + " bootstrapping a new one");
         }
@@ -63,7 +63,7 @@ public record EtcdPlan(SystemSpec spec) implements SystemPlan {
     @Override
     public Remedy scaleDown(StatefulSetPair set) {
         if (set.removedPods().size() > 1) {
-            return Remedy.fix("remove one member at a time: apply "
+            return Remedy.of("remove one member at a time: apply "
                     + (set.before().replicas() - 1) + " replicas, and the next number when all members are healthy");
         }
         Server now = spec.servers(set.after()).getFirst();
@@ -104,7 +104,7 @@ public record EtcdPlan(SystemSpec spec) implements SystemPlan {
         Version was = Objects.requireNonNull(spec.version(set.before()));
         Version is = Objects.requireNonNull(spec.version(set.after()));
         if (!was.isAtLeast(Version.of(3, 6, 0)) || was.major() != is.major() || was.minor() > is.minor() + 1) {
-            return Remedy.fix("keep the version, or restore a snapshot of " + series(is)
+            return Remedy.of("keep the version, or restore a snapshot of " + series(is)
                     + " into a new cluster: etcd downgrades one minor version at a time, and not below 3.5");
         }
         Server now = spec.servers(set.after()).getFirst();

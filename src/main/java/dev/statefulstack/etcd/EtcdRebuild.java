@@ -25,9 +25,9 @@ final class EtcdRebuild implements Rebuild {
 
     /** The image has no du. */
     @Override
-    public long usedBytes(Scene scene, String path) {
-        Pod member = scene.member();
-        String status = scene.console().ask(member.exec(EtcdHealth.statusCheck(Server.of(member.set()))), SIZE);
+    public long usedBytes(Scene context, String path) {
+        Pod member = context.member();
+        String status = context.console().ask(member.exec(EtcdHealth.statusCheck(Server.of(member.set()))), SIZE);
         return WAL_BYTES + Long.parseLong(status.replaceFirst("(?s).*" + SIZE + ".*", "$1"));
     }
 
@@ -38,10 +38,10 @@ final class EtcdRebuild implements Rebuild {
 
     /** A member that was added and has not started has no name in the list, so a second run removes nothing. */
     @Override
-    public void whileHeld(Scene scene) {
-        Workload set = scene.member().set();
-        String pod = scene.member().name();
-        scene.console().run(EtcdPlan.removal(set, Server.of(set), scene.peer().name(), pod));
-        EtcdPlan.addition(set, Server.of(set), scene.peer().name(), pod).forEach(scene.console()::run);
+    public void whileHeld(Scene context) {
+        Workload set = context.member().set();
+        String pod = context.member().name();
+        context.console().run(EtcdPlan.removal(set, Server.of(set), context.peer().name(), pod));
+        EtcdPlan.addition(set, Server.of(set), context.peer().name(), pod).forEach(context.console()::run);
     }
 }

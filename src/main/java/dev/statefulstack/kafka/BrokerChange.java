@@ -49,9 +49,9 @@ final class BrokerChange {
 
     /** The steps that reassign existing partitions, so that the new brokers get some. */
     private static Remedy rebalance(Server server, Versions versions) {
-        Remedy remedy = Remedy.steps().partOf(ProcedureKind.SCALE_UP).then(Actions.rolled(server.set()));
-        reassign(server, versions, versions.after(), "spread-partitions", List.of(), remedy::after);
-        return remedy;
+        Remedy fix = Remedy.steps().partOf(ProcedureKind.SCALE_UP).then(Actions.rolled(server.set()));
+        reassign(server, versions, versions.after(), "spread-partitions", List.of(), fix::after);
+        return fix;
     }
 
     /** Third-party manifests get the commands of Kafka's own tool, because {@code rebalance} finds only stacks. */
@@ -107,7 +107,7 @@ final class BrokerChange {
 
     /** Partitions are reassigned before their brokers stop, and a broker can be unregistered only after it has stopped. */
     private static Remedy decommission(
-            Remedy remedy, Server leaving, List<String> pods, Server staying, Versions versions) {
+            Remedy fix, Server leaving, List<String> pods, Server staying, Versions versions) {
         AdminCommands tools = new AdminCommands(staying);
         reassign(
                 staying,
@@ -115,7 +115,7 @@ final class BrokerChange {
                 versions.before(),
                 "drain-brokers:" + leaving.set().name(),
                 pods,
-                remedy::before);
+                fix::before);
         List<Action> unregister = new ArrayList<>();
         for (String pod : pods) {
             unregister.add(tools.call("kafka-cluster", "--id", Integer.toString(leaving.idOfPod(pod)))
@@ -125,7 +125,7 @@ final class BrokerChange {
         }
         List<Action> commands = new ArrayList<>(List.of(Actions.gone(leaving.set(), pods)));
         commands.addAll(tools.loggedIn(unregister));
-        return remedy.partOf(ProcedureKind.SCALE_DOWN)
+        return fix.partOf(ProcedureKind.SCALE_DOWN)
                 .after("unregister-brokers", "Unregister the removed brokers." + tools.manualLoginHint(), commands);
     }
 

@@ -30,7 +30,7 @@ record EmptyBrokers(Server staying, List<Integer> ids, Operation.@Nullable Routi
                                 pods.stream().map(leaving::idOfPod).toList(),
                                 BrokerChange.areOfStack(brokers, versions)
                                         ? (Operation.Routine) Reassignment.action(brokers, pods, Collections.emptyMap())
-                                                .operation()
+                                                .kind()
                                         : null)
                         .precondition().stream())
                 .toList();

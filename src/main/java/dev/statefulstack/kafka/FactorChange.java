@@ -66,10 +66,10 @@ record FactorChange(Spot spot, Server broker, Versions versions, Verdicts verdic
                 || !BrokerChange.areOfStack(brokers, versions)
                 || !topics.stream()
                         .allMatch(topic -> Names.isDecimal(topic.before(), 9) && Names.isDecimal(topic.after(), 9))) {
-            Remedy remedy = Remedy.fix(
+            Remedy fix = Remedy.of(
                     "keep the factor, or also run statefulstack rebalance with --factor while the brokers run");
             verdicts.add(
-                    Effect.IGNORED, FACTOR, spot, what, broker.replicas() == 0 ? remedy.needingPodsAfter() : remedy);
+                    Effect.IGNORED, FACTOR, spot, what, broker.replicas() == 0 ? fix.needingPodsAfter() : fix);
             return;
         }
         int remaining = brokers.stream().mapToInt(Server::replicas).sum();
@@ -85,7 +85,7 @@ record FactorChange(Spot spot, Server broker, Versions versions, Verdicts verdic
                 FACTOR,
                 spot,
                 what,
-                obstacle.isEmpty() ? steps(topics, former, brokers) : Remedy.fix(obstacle));
+                obstacle.isEmpty() ? steps(topics, former, brokers) : Remedy.of(obstacle));
     }
 
     private Remedy steps(List<Topic> topics, List<Server> former, List<Server> brokers) {
@@ -101,17 +101,17 @@ record FactorChange(Spot spot, Server broker, Versions versions, Verdicts verdic
         List<String> leaving = new ArrayList<>();
         former.forEach(each -> leaving.addAll(each.set().pods()));
         brokers.forEach(each -> leaving.removeAll(each.set().pods()));
-        Remedy remedy = Remedy.steps().partOf(ProcedureKind.REPLICATION_FACTOR);
+        Remedy fix = Remedy.steps().partOf(ProcedureKind.REPLICATION_FACTOR);
         // Dedicated controllers can move, because they have no partitions.
         if (brokers.stream().anyMatch(each -> versions.movesVolumes(each.set()))) {
             topics.stream()
                     .filter(Topic::losesSpareReplica)
-                    .forEach(topic -> remedy.excluding(new Exclusion(
+                    .forEach(topic -> fix.excluding(new Exclusion(
                             ProcedureKind.VOLUME_MOVE,
                             "the topic " + topic.name() + " would reject writes while a broker is rebuilt")));
         }
         if (!early.isEmpty()) {
-            remedy.before(
+            fix.before(
                     "add-replicas",
                     "Add replicas to the topics, in throttled batches.",
                     List.of(Reassignment.action(former, leaving, early)));
@@ -123,11 +123,11 @@ record FactorChange(Spot spot, Server broker, Versions versions, Verdicts verdic
                             && job.name().startsWith(spot.object().name() + "-"))
                     .forEach(job -> actions.add(Actions.completed(job)));
             actions.add(Reassignment.action(brokers, List.of(), late));
-            remedy.after(
+            fix.after(
                     "change-factors",
                     "Change the replication factors when the Job has applied the topics' settings.",
                     actions);
         }
-        return remedy;
+        return fix;
     }
 }

@@ -102,7 +102,7 @@ final class KafkaAdministration implements Administration {
     }
 
     @Override
-    public Rebuild rebuild() {
+    public Rebuild replacementSteps() {
         return new KafkaRebuild();
     }
 

@@ -357,7 +357,7 @@ public record KafkaChange(SystemSpec spec) implements SystemPlan {
                             KafkaModeler.CONTAINER, after.variableOf(ConfigKey.INTER_BROKER_LISTENER), before, after),
                     old + " -> " + now + ", but "
                             + (isNew ? "the running brokers lack " + now : "the restarted brokers lack " + old),
-                    Remedy.fix("make " + (changes.size() == 2 ? "two" : "three")
+                    Remedy.of("make " + (changes.size() == 2 ? "two" : "three")
                                     + " changes, and let each rollout finish: " + String.join("; ", changes))
                             .withDowntime("writes can fail during the rollout"));
         }
@@ -395,9 +395,9 @@ public record KafkaChange(SystemSpec spec) implements SystemPlan {
             if (changes.length() == 0) {
                 return false;
             }
-            Remedy remedy = Remedy.steps();
+            Remedy fix = Remedy.steps();
             if (clients) {
-                remedy.before(
+                fix.before(
                         "prepare-clients",
                         "Prepare the clients: the protocol changes for all of them at once. To migrate them one by one, add another"
                                 + " listener before this change"
@@ -406,14 +406,14 @@ public record KafkaChange(SystemSpec spec) implements SystemPlan {
                         List.of());
             }
             if (members) {
-                remedy.stopFirst(set);
+                fix.stopFirst(set);
             }
             verdicts.add(
                     Effect.AT_RISK,
                     PROTOCOL,
                     set.variable(KafkaModeler.CONTAINER, after.variableOf(ConfigKey.PROTOCOLS), before, after),
                     changes.toString(),
-                    remedy);
+                    fix);
             return members;
         }
 

@@ -22,9 +22,9 @@ final class KafkaRebuild implements Rebuild {
     }
 
     @Override
-    public List<String> unreplicated(Scene scene) {
-        BrokerTools.Topics topics = BrokerTools.in(scene.console(), scene.peer()).topics();
-        int id = id(scene.member());
+    public List<String> unreplicated(Scene context) {
+        BrokerTools.Topics topics = BrokerTools.in(context.console(), context.peer()).topics();
+        int id = id(context.member());
         List<String> sole = new ArrayList<>();
         for (Partition partition : topics.partitions()) {
             if (!partition.replicas().contains(id)) {
@@ -32,8 +32,8 @@ final class KafkaRebuild implements Rebuild {
             }
             long others =
                     partition.inSync().stream().filter(other -> other != id).count();
-            if (others == 0 && partition.replicas().size() > 1 && !scene.isUp()) {
-                throw scene.console()
+            if (others == 0 && partition.replicas().size() > 1 && !context.isUp()) {
+                throw context.console()
                         .failure(
                                 partition.name()
                                         + " has no other replica in sync, so Kafka could elect the empty broker, and the others would truncate their logs",
@@ -41,22 +41,22 @@ final class KafkaRebuild implements Rebuild {
             } else if (others == 0) {
                 sole.add("the topic " + partition.topic());
             } else if (partition.isMoving()) {
-                throw scene.console()
+                throw context.console()
                         .failure(
                                 partition.name() + " is being reassigned",
                                 "wait until that has finished, or cancel it with kafka-reassign-partitions.sh --cancel");
             } else if (others < partition.replicas().size() - 1) {
-                throw scene.console()
+                throw context.console()
                         .failure(
                                 partition.name() + " is out of sync on another broker too",
                                 "wait until that broker has caught up");
-            } else if (scene.isUp()
+            } else if (context.isUp()
                     && partition.inSync().contains(id)
                     && others < topics.minInSync(partition.topic())) {
-                throw scene.console()
+                throw context.console()
                         .failure(
                                 "the topic " + partition.topic() + " would reject writes without "
-                                        + scene.member().name(),
+                                        + context.member().name(),
                                 "raise its replication factor above its " + TopicKeys.MIN_IN_SYNC + " of "
                                         + topics.minInSync(partition.topic()));
             }
@@ -70,13 +70,13 @@ final class KafkaRebuild implements Rebuild {
     }
 
     @Override
-    public void awaitData(Scene scene) {
-        if (isHeld(scene.member().set())) {
-            scene.console().await(new VoterSwap(scene)::advance);
+    public void awaitData(Scene context) {
+        if (isHeld(context.member().set())) {
+            context.console().await(new VoterSwap(context)::advance);
         }
-        int id = id(scene.member());
-        scene.console().await(() -> {
-            long behind = BrokerTools.in(scene.console(), scene.peer()).topics().partitions().stream()
+        int id = id(context.member());
+        context.console().await(() -> {
+            long behind = BrokerTools.in(context.console(), context.peer()).topics().partitions().stream()
                     .filter(partition -> partition.replicas().size() > 1
                             && partition.replicas().contains(id)
                             && !partition.inSync().contains(id))

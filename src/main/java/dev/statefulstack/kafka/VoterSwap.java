@@ -15,16 +15,16 @@ import java.util.regex.Pattern;
  *
  * <p>Each step follows from the quorum's present state, so an interrupted swap continues.
  */
-record VoterSwap(Rebuild.Scene scene) {
+record VoterSwap(Rebuild.Scene context) {
     private static final String TOOL = "kafka-metadata-quorum";
     private static final Pattern DIRECTORY = Pattern.compile("(?m)^directory\\.id=([\\w-]{22})$");
 
     /** Takes the next step, and returns the status; empty when the member votes. */
     String advance() {
-        Server member = KafkaAdministration.server(scene.member().set());
-        String pod = scene.member().name();
+        Server member = KafkaAdministration.server(context.member().set());
+        String pod = context.member().name();
         String id = Integer.toString(member.idOfPod(pod));
-        BrokerTools tools = BrokerTools.in(scene.console(), scene.peer());
+        BrokerTools tools = BrokerTools.in(context.console(), context.peer());
         QuorumState quorum = QuorumState.parse(tools.run(TOOL, "describe", "--replication"));
         if (quorum.rows().stream().noneMatch(QuorumState.Row::isLeader)) {
             return "the KRaft quorum shows no leader";
@@ -32,9 +32,9 @@ record VoterSwap(Rebuild.Scene scene) {
         if (!quorum.isDynamic()) {
             return "";
         }
-        String meta = scene.console()
+        String meta = context.console()
                 .ask(
-                        scene.member()
+                        context.member()
                                 .exec("sh", "-c", "cat \"${KAFKA_METADATA_LOG_DIR:-$KAFKA_LOG_DIRS}/meta.properties\""),
                         DIRECTORY.pattern());
         String directory =
@@ -72,7 +72,7 @@ record VoterSwap(Rebuild.Scene scene) {
                         + voter.substring(id.length() + 1))
                 .findFirst()
                 .orElseThrow(
-                        () -> scene.console()
+                        () -> context.console()
                                 .failure(
                                         "controller.quorum.voters lacks the node " + id,
                                         "add it with kafka-metadata-quorum.sh add-controller, and run this command again with --finish"));

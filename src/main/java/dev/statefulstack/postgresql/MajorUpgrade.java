@@ -132,7 +132,7 @@ final class MajorUpgrade {
     }
 
     private Remedy steps() {
-        Remedy remedy = Remedy.steps()
+        Remedy fix = Remedy.steps()
                 .partOf(ProcedureKind.UPGRADE)
                 .excluding(new Exclusion(
                         ProcedureKind.BACKUP_LOCATION,
@@ -147,28 +147,28 @@ final class MajorUpgrade {
                         List.of())
                 .withDowntime("about a minute plus the time of pg_upgrade, which the rehearsal prints"
                         + (isStrict() ? "; writes also wait until a replica has copied the data" : ""));
-        remedy.justBefore(
+        fix.justBefore(
                 "upgrade-stop",
                 "Switch over to " + set.firstPod() + ", and stop " + name + ". The downtime begins.",
                 stop());
-        remedy.justBefore(
+        fix.justBefore(
                 "upgrade-link",
                 "Run pg_upgrade for " + name + ". The old manifests still roll back.",
                 List.of(jobs.onVolume("upgrade").undoneBy(exec("sh", "-c", REMOVE_RESULT))));
-        remedy.justBefore(
+        fix.justBefore(
                 "upgrade-cut-over",
                 "Start PostgreSQL " + major + " on the data of " + name + " for the first time.",
                 cutOver());
-        remedy.justBefore(
+        fix.justBefore(
                 "upgrade-start",
                 "Start " + name + (replicas.isEmpty() ? "" : " without " + replicas.getFirst())
                         + ". The downtime ends.",
                 start());
-        remedy.justBefore("upgrade-analyze", "Refresh the statistics of " + name + ".", refresh());
-        remedy.justBefore(
+        fix.justBefore("upgrade-analyze", "Refresh the statistics of " + name + ".", refresh());
+        fix.justBefore(
                 "upgrade-backup", "Take the first backup of " + name + " with PostgreSQL " + major + ".", backUp());
         for (String last : replicas.stream().limit(1).toList()) {
-            remedy.justBefore(
+            fix.justBefore(
                     "upgrade-last-volume",
                     "Delete the last old volume of " + name + ", now that the new backup has its data.",
                     List.of(deleteVolume(last).requiring(Preconditions.ofServers(set, console -> {
@@ -177,7 +177,7 @@ final class MajorUpgrade {
                     }))));
         }
         // These can fail for good, which must not hold back the backup or the last member.
-        return remedy.after(
+        return fix.after(
                 "upgrade-extensions",
                 "Check the collations of " + name + ", and update its extensions.",
                 List.of(
@@ -340,7 +340,7 @@ final class MajorUpgrade {
     }
 
     private static void checkNoObstacles(Console console, String member, Action query) {
-        String found = console.ask((Operation.Exec) query.operation(), END_OF_OBSTACLES)
+        String found = console.ask((Operation.Exec) query.kind(), END_OF_OBSTACLES)
                 .replace(END_OF_OBSTACLES, "")
                 .strip();
         if (!found.isEmpty()) {
@@ -353,7 +353,7 @@ final class MajorUpgrade {
     private void checkPrimaryIsUpgraded(Console console) {
         Operation.Exec query =
                 (Operation.Exec) atPrimary("psql", "-d", "target_session_attrs=primary", "-XAtc", "SHOW server_version")
-                        .operation();
+                        .kind();
         console.await(() -> console.ask(query, "^\\d").matches("(?s)" + major + "\\D.*")
                 ? ""
                 : "the primary does not run PostgreSQL " + major);
@@ -363,7 +363,7 @@ final class MajorUpgrade {
     private Gauge gauge(String view, String counter) {
         String query = "SELECT 'table ' || relid || ': ' || " + counter + " FROM pg_stat_progress_" + view
                 + " JOIN pg_stat_activity USING (pid) WHERE backend_type = 'client backend' LIMIT 1";
-        return new Gauge(((Operation.Exec) atPrimary("psql", "-XAtc", query).operation()).program(), String::strip);
+        return new Gauge(((Operation.Exec) atPrimary("psql", "-XAtc", query).kind()).program(), String::strip);
     }
 
     private Action atPrimary(String... program) {

@@ -145,8 +145,8 @@ final class PatroniChange {
         }
     }
 
-    private void add(Effect effect, Rule rule, String what, Remedy remedy) {
-        verdicts.add(effect, rule, set.pair().spot("spec", "template"), what, remedy);
+    private void add(Effect effect, Rule rule, String what, Remedy fix) {
+        verdicts.add(effect, rule, set.pair().spot("spec", "template"), what, fix);
     }
 
     /** Also covers an old image without Patroni. Third-party tags may be Patroni versions, which are below 10. */
@@ -173,7 +173,7 @@ final class PatroniChange {
                 SharedVerdicts.VERSION_REFUSED,
                 "postgresql " + was + " -> " + is,
                 // After pg_upgrade, Patroni's DCS and the standbys would still belong to the old cluster.
-                Remedy.fix("keep the version: PostgreSQL " + is + " does not start on a data directory of " + was
+                Remedy.of("keep the version: PostgreSQL " + is + " does not start on a data directory of " + was
                         + ". Create a new StatefulSet with another name and " + is
                         + ", and copy each database into it with pg_dump and pg_restore"
                         + (old == null ? "" : ". If the data was never upgraded, roll back with kubectl apply")));
@@ -253,7 +253,7 @@ final class PatroniChange {
                         Effect.AT_RISK,
                         ETCD,
                         old.document() + " holds the leader lock, and is removed",
-                        Remedy.fix("keep it, or pass another etcd to .leaderIn(...)"));
+                        Remedy.of("keep it, or pass another etcd to .leaderIn(...)"));
             } else if (Collections.disjoint(claims(old), claims(now.getFirst()))
                     && !claims(old).isEmpty()) {
                 String restart = KubectlText.call(set.after().document(), "delete", "pod", "-l", selector(server));
@@ -329,7 +329,7 @@ final class PatroniChange {
                     Effect.AT_RISK,
                     ONLY_AT_BOOTSTRAP,
                     what,
-                    Remedy.fix(
+                    Remedy.of(
                             "keep .database, and give the application another login with a grant. Or run the statement"
                                     + " in the log of the failing Job, and then REASSIGN OWNED in that database"));
             return;

@@ -48,7 +48,7 @@ public record PostgreSqlPlan(SystemSpec spec) implements SystemPlan {
         Version is = Objects.requireNonNull(spec.version(set.after()));
         return was.major() == is.major() && was.major() >= 10
                 ? Remedy.steps()
-                : Remedy.fix("keep the version: PostgreSQL " + is + " does not start on a data directory of " + was
+                : Remedy.of("keep the version: PostgreSQL " + is + " does not start on a data directory of " + was
                         + ". Create a new StatefulSet with " + is
                         + " and restore the output of pg_dumpall into it, or run pg_upgrade with the"
                         + " binaries of both versions while the server is stopped");

@@ -46,7 +46,7 @@ final class RabbitMqAdministration implements Administration {
     }
 
     @Override
-    public Rebuild rebuild() {
+    public Rebuild replacementSteps() {
         return new RabbitMqRebuild();
     }
 

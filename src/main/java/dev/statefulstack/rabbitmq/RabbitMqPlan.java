@@ -101,7 +101,7 @@ public record RabbitMqPlan(SystemSpec spec) implements SystemPlan {
 
     @Override
     public Remedy downgrade(StatefulSetPair set) {
-        return Remedy.fix("keep the version: RabbitMQ does not support downgrades");
+        return Remedy.of("keep the version: RabbitMQ does not support downgrades");
     }
 
     @Override

@@ -23,48 +23,48 @@ final class RabbitMqRebuild implements Rebuild {
     }
 
     @Override
-    public List<String> unreplicated(Scene scene) {
-        String replicas = replicas(scene);
+    public List<String> unreplicated(Scene context) {
+        String replicas = replicas(context);
         List<String> critical = QueueReplicas.queues(replicas, "critical");
-        if (scene.isUp() && !critical.isEmpty()) {
-            throw scene.console()
+        if (context.isUp() && !critical.isEmpty()) {
+            throw context.console()
                     .failure(
                             critical.getFirst() + " has no majority without "
-                                    + scene.member().name(),
+                                    + context.member().name(),
                             "give it three running replicas, with rabbitmq-queues add_member or rabbitmq-streams add_replica");
         }
         return QueueReplicas.queues(replicas, "only|critical");
     }
 
     @Override
-    public void awaitData(Scene scene) {
-        scene.console()
+    public void awaitData(Scene context) {
+        context.console()
                 .await(() -> eval(
-                                        scene,
+                                        context,
                                         Template.load("rabbitmq/coordinator.erl")
-                                                .fill("node", node(scene)),
+                                                .fill("node", node(context)),
                                         "joined|waiting")
                                 .contains("joined")
                         ? ""
                         : "joining the stream coordinator");
-        scene.console().await(() -> {
-            List<String> behind = QueueReplicas.queues(replicas(scene), "behind");
+        context.console().await(() -> {
+            List<String> behind = QueueReplicas.queues(replicas(context), "behind");
             return behind.isEmpty()
                     ? ""
                     : "copying " + Counts.of(behind.size(), "queue") + ", such as " + behind.getFirst();
         });
     }
 
-    private static String replicas(Scene scene) {
-        return eval(scene, QueueReplicas.list(node(scene)), "listed");
+    private static String replicas(Scene context) {
+        return eval(context, QueueReplicas.list(node(context)), "listed");
     }
 
-    private static String node(Scene scene) {
+    private static String node(Scene context) {
         return RabbitMqPlan.knownNode(
-                scene.console(), scene.member().set(), scene.member().name());
+                context.console(), context.member().set(), context.member().name());
     }
 
-    private static String eval(Scene scene, String script, String results) {
-        return scene.console().ask(scene.peer().exec("rabbitmqctl", "eval", script), "(?m)^(" + results + ")$");
+    private static String eval(Scene context, String script, String results) {
+        return context.console().ask(context.peer().exec("rabbitmqctl", "eval", script), "(?m)^(" + results + ")$");
     }
 }

@@ -37,7 +37,7 @@ final class ValkeyAdministration implements Administration {
     }
 
     @Override
-    public Rebuild rebuild() {
+    public Rebuild replacementSteps() {
         return new ValkeyRebuild();
     }
 

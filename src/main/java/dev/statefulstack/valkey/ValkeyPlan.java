@@ -34,7 +34,7 @@ public record ValkeyPlan(SystemSpec spec) implements SystemPlan {
     @Override
     public Remedy scaleDown(StatefulSetPair set) {
         return set.after().replicas() == 1
-                ? Remedy.fix(
+                ? Remedy.of(
                         "create a new stack with one server, and replicate the data to it: the first server may lack the newest writes")
                 : Remedy.steps();
     }
@@ -65,14 +65,14 @@ public record ValkeyPlan(SystemSpec spec) implements SystemPlan {
         boolean isOther = spec.officialName(set.before()).equals("redis")
                 && spec.officialName(set.after()).equals("valkey");
         return isOther && was != null && was.isAtLeast(Version.of(7, 4, 0))
-                ? Remedy.fix("keep Redis: Valkey cannot read the files of Redis " + was
+                ? Remedy.of("keep Redis: Valkey cannot read the files of Redis " + was
                         + ". Create a new StatefulSet with Valkey, and copy the keys")
                 : Remedy.steps();
     }
 
     @Override
     public Remedy downgrade(StatefulSetPair set) {
-        return Remedy.fix("keep the version: an older server cannot read the files of a newer one");
+        return Remedy.of("keep the version: an older server cannot read the files of a newer one");
     }
 
     @Override

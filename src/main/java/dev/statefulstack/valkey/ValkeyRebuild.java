@@ -14,11 +14,11 @@ final class ValkeyRebuild implements Rebuild {
     }
 
     @Override
-    public void awaitData(Scene scene) {
-        Workload set = scene.member().set();
+    public void awaitData(Scene context) {
+        Workload set = context.member().set();
         if (isSentinel(set)) {
-            scene.console().await(() -> {
-                String info = scene.console().ask(scene.member().exec(ValkeyHealth.question(Server.of(set))), "sentinels=\\d");
+            context.console().await(() -> {
+                String info = context.console().ask(context.member().exec(ValkeyHealth.question(Server.of(set))), "sentinels=\\d");
                 int known = Integer.parseInt(info.replaceFirst("(?s).*sentinels=(\\d{1,9}).*", "$1"));
                 return known < set.replicas() ? "it knows " + known + " of " + set.replicas() + " Sentinels" : "";
             });

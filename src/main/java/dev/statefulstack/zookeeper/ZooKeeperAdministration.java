@@ -68,7 +68,7 @@ final class ZooKeeperAdministration implements Administration {
     }
 
     @Override
-    public Rebuild rebuild() {
+    public Rebuild replacementSteps() {
         return Rebuild.OF_VOTERS;
     }
 

@@ -90,7 +90,7 @@ public record ZooKeeperPlan(SystemSpec spec) implements SystemPlan {
         }
         int next = is > was ? was + 1 : was - 1;
         if (is != next) {
-            return Remedy.fix("scale one server at a time: apply " + next + " replicas"
+            return Remedy.of("scale one server at a time: apply " + next + " replicas"
                     + (set.after().document().isGenerated()
                             ? ", with .allow(\"quorum-too-small\", reason) for two"
                             : ", and as many servers in ZOO_SERVERS")

@@ -133,7 +133,7 @@ class CombinationsTest {
         assertThat(change.steps()).flatExtracting(Step::actions).noneMatch(Action::isManual);
         assertThat(change.steps().stream()
                         .filter(step -> step.actions().stream()
-                                .anyMatch(action -> action.operation() instanceof Operation.AwaitCapacity))
+                                .anyMatch(action -> action.kind() instanceof Operation.AwaitCapacity))
                         .map(Step::key)
                         .collect(Collectors.joining()))
                 .isEqualTo(awaitedIn);

@@ -93,7 +93,7 @@ class ServerVersionsTest {
         return change.steps().stream()
                 .map(step -> step.key()
                         + step.actions().stream()
-                                .filter(action -> action.operation() instanceof Operation.Exec)
+                                .filter(action -> action.kind() instanceof Operation.Exec)
                                 .map(step::command)
                                 .toList())
                 .toList();

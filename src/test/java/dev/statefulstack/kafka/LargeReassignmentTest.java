@@ -52,7 +52,7 @@ class LargeReassignmentTest {
                 .toList();
 
         Action drain = Reassignment.action(sets, List.of("kafka-99"), Map.of());
-        ((Operation.Routine) drain.operation()).body().accept(console());
+        ((Operation.Routine) drain.kind()).body().accept(console());
 
         assertThat(replicas.stream()
                         .filter(each -> each.contains(99) || Set.copyOf(each).size() != 3)

@@ -157,8 +157,8 @@ final class Leaders {
         }
 
         @Override
-        public Rebuild rebuild() {
-            return real.rebuild();
+        public Rebuild replacementSteps() {
+            return real.replacementSteps();
         }
 
         @Override

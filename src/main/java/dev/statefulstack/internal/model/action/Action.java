@@ -35,7 +35,7 @@ public final class Action {
     /** A read-only command whose output matches once the action has taken effect. */
     public record Confirmation(Operation.Exec query, String regex) {}
 
-    private final Operation operation;
+    private final Operation kind;
     private final @Nullable Document target;
     private Impact impact;
     private boolean endsRollback;
@@ -53,15 +53,15 @@ public final class Action {
     private @Nullable Predicate<Console> skip;
     private @Nullable Gauge gauge;
 
-    public Action(Operation operation, @Nullable Document target) {
-        this.operation = operation;
+    public Action(Operation kind, @Nullable Document target) {
+        this.kind = kind;
         this.target = target;
-        impact = operation.impact();
+        impact = kind.impact();
     }
 
     /** Returns a copy of an apply whose printed command works on this side. */
     public Action onSide(Operation.Apply.Side side) {
-        Operation.Apply apply = (Operation.Apply) operation;
+        Operation.Apply apply = (Operation.Apply) kind;
         return with(
                 new Operation.Apply(
                         apply.source(),
@@ -95,48 +95,48 @@ public final class Action {
     }
 
     /** Returns a copy that does this instead, with the same impact and conditions. */
-    public Action withOperation(Operation other) {
+    public Action withKind(Operation other) {
         return with(other, _ -> {});
     }
 
     public Action disrupting() {
-        return with(operation, copy -> copy.impact = Impact.DISRUPTS);
+        return with(kind, copy -> copy.impact = Impact.DISRUPTS);
     }
 
     public Action endingRollback() {
-        return with(operation, copy -> {
+        return with(kind, copy -> {
             copy.impact = impact == Impact.DELETES_DATA ? impact : Impact.ENDS_ROLLBACK;
             copy.endsRollback = true;
         });
     }
 
     public Action deletingData() {
-        return with(operation, copy -> copy.impact = Impact.DELETES_DATA);
+        return with(kind, copy -> copy.impact = Impact.DELETES_DATA);
     }
 
     /** Once it may have begun, its procedure can only finish: the former manifests no longer describe the servers. */
     public Action pointOfNoReturn() {
-        return with(operation, copy -> copy.isPointOfNoReturn = true);
+        return with(kind, copy -> copy.isPointOfNoReturn = true);
     }
 
     /** Sets what takes it back if its procedure is abandoned. That must also succeed if the action has had no effect. */
     public Action undoneBy(Action other) {
-        return with(operation, copy -> copy.undo = List.of(other));
+        return with(kind, copy -> copy.undo = List.of(other));
     }
 
     /** It deletes pods because they are not ready. {@code apply} skips it if they have recovered since the plan. */
     public Action forUnreadyPods() {
-        return with(operation, copy -> copy.isForUnreadyPods = true);
+        return with(kind, copy -> copy.isForUnreadyPods = true);
     }
 
     /** A person has to run it: it prompts, or needs a decision. */
     public Action manual() {
-        return with(operation, copy -> copy.isManual = true);
+        return with(kind, copy -> copy.isManual = true);
     }
 
     /** It reads a temporary file that the previous action wrote, so a resumed procedure repeats that action too. */
     public Action needingPrevious() {
-        return with(operation, copy -> copy.needsPrevious = true);
+        return with(kind, copy -> copy.needsPrevious = true);
     }
 
     /**
@@ -144,42 +144,42 @@ public final class Action {
      * that those steps need.
      */
     public Action beginningDowntime() {
-        return with(operation, copy -> copy.beginsDowntime = true);
+        return with(kind, copy -> copy.beginsDowntime = true);
     }
 
     /** Output that matches means that an earlier run has done the work, whatever the exit code is. */
     public Action doneIf(String regex) {
-        return with(operation, copy -> copy.done = regex);
+        return with(kind, copy -> copy.done = regex);
     }
 
     /** It runs only until the query shows its effect. {@code plan} does not print the query. */
     public Action confirmedBy(Operation.Exec query, String regex) {
-        return with(operation, copy -> copy.confirmation = new Confirmation(query, regex));
+        return with(kind, copy -> copy.confirmation = new Confirmation(query, regex));
     }
 
     /** It is repeated while its output matches, whatever the exit code is. */
     public Action repeatedWhile(String regex) {
-        return with(operation, copy -> copy.pending = regex);
+        return with(kind, copy -> copy.pending = regex);
     }
 
     /** Output that matches is a failure, even with exit code 0. */
     public Action failedIf(String regex) {
-        return with(operation, copy -> copy.failed = regex);
+        return with(kind, copy -> copy.failed = regex);
     }
 
     /** Adds {@link Preconditions} that run immediately before it, also after an interruption. {@code plan} does not print them. */
     public Action requiring(List<Action> checks) {
-        return with(operation, copy -> copy.preconditions = List.copyOf(Lists.concat(preconditions, checks)));
+        return with(kind, copy -> copy.preconditions = List.copyOf(Lists.concat(preconditions, checks)));
     }
 
     /** Sets when {@code apply} skips it, as for a command in a member that is down. It asks after the preconditions. */
     public Action skippedIf(Predicate<Console> test) {
-        return with(operation, copy -> copy.skip = test);
+        return with(kind, copy -> copy.skip = test);
     }
 
     /** Marks a program without input that may take hours. It runs in the background of its pod, and survives a dropped connection. */
     public Action detached(Gauge progress) {
-        return with(operation, copy -> copy.gauge = progress);
+        return with(kind, copy -> copy.gauge = progress);
     }
 
     public List<Action> preconditions() {
@@ -196,8 +196,8 @@ public final class Action {
         return gauge;
     }
 
-    public Operation operation() {
-        return operation;
+    public Operation kind() {
+        return kind;
     }
 
     /** The object that it is about; null for manifests, and for what happens outside the cluster. */
@@ -218,7 +218,7 @@ public final class Action {
     public List<Permission> permissions() {
         return isManual
                 ? List.of()
-                : Permission.neededBy(operation, namespace()).stream().distinct().toList();
+                : Permission.neededBy(kind, namespace()).stream().distinct().toList();
     }
 
     /** Returns whether it has this cost. {@link #impact} is only the highest, and each flag of {@code apply} permits one. */
@@ -228,7 +228,7 @@ public final class Action {
 
     /** See {@link #pointOfNoReturn}. The deletion of a PVC always is one. */
     public boolean isPointOfNoReturn() {
-        return isPointOfNoReturn || (operation instanceof Write.Delete && operation.impact() == Impact.DELETES_DATA);
+        return isPointOfNoReturn || (kind instanceof Write.Delete && kind.impact() == Impact.DELETES_DATA);
     }
 
     /** See {@link #undoneBy}. */

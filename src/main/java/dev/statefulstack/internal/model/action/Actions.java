@@ -29,8 +29,8 @@ public final class Actions {
         return of(set, new Operation.Exec(pod, container, List.of(program), List.of()));
     }
 
-    public static Action of(Workload set, Operation operation) {
-        return new Action(operation, set.document());
+    public static Action of(Workload set, Operation kind) {
+        return new Action(kind, set.document());
     }
 
     public static Action sleep(int seconds) {
@@ -152,7 +152,7 @@ public final class Actions {
     public static List<Document> applied(List<Action> actions) {
         List<Document> documents = new ArrayList<>();
         for (Action action : actions) {
-            if (action.operation() instanceof Operation.Apply apply) {
+            if (action.kind() instanceof Operation.Apply apply) {
                 documents.addAll(apply.documents());
             }
         }

@@ -15,7 +15,7 @@ import java.util.List;
 @Internal
 public record Permission(String namespace, String verb, String group, String resource) {
     /** Returns what {@code apply} must be allowed to do to run an action in a namespace, and to confirm its effect. */
-    static List<Permission> neededBy(Operation operation, String namespace) {
+    static List<Permission> neededBy(Operation kind, String namespace) {
         List<Permission> toExec = concat(
                 ResourceType.POD.permissions(namespace, "get"),
                 ResourceType.POD.subresource("exec").permissions(namespace, "create"));
@@ -25,7 +25,7 @@ public record Permission(String namespace, String verb, String group, String res
                 ResourceType.STATEFUL_SET.permissions(namespace, "list"),
                 ResourceType.PVC.permissions(namespace, "get"),
                 ResourceType.STORAGE_CLASS.permissions("", "list"));
-        return switch (operation) {
+        return switch (kind) {
             case Operation.Call call -> call.permissions(namespace);
             // An object that exists needs only patch, and a new one only create. The manifests do not show which it is.
             case Operation.Apply apply ->

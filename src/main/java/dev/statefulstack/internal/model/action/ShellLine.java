@@ -27,9 +27,9 @@ public record ShellLine(String context, UnaryOperator<String> redaction) {
     /** Empty for an action without a command. */
     public String of(Action action) {
         // A file's name is not a secret, even if a password is spelled the same.
-        return action.operation() instanceof Operation.Apply apply
+        return action.kind() instanceof Operation.Apply apply
                 ? apply(apply)
-                : redaction.apply(line(action.operation(), action.namespace()));
+                : redaction.apply(line(action.kind(), action.namespace()));
     }
 
     /** {@code kubectl} with the context. */
@@ -38,8 +38,8 @@ public record ShellLine(String context, UnaryOperator<String> redaction) {
     }
 
     @SuppressWarnings("OrphanedFormatString") // It is for the shell.
-    private String line(Operation operation, String namespace) {
-        return switch (operation) {
+    private String line(Operation kind, String namespace) {
+        return switch (kind) {
             case Wait.PodReady wait -> "until " + kubectl(namespace, wait.arguments()) + "; do sleep 1; done";
             case Operation.Call call ->
                 kubectl(namespace, call.arguments()).replace(Actions.NOW, "'\"$(date -u +%FT%TZ)\"'");
@@ -81,7 +81,7 @@ public record ShellLine(String context, UnaryOperator<String> redaction) {
                 "(echo "
                         + KubectlText.word(
                                 "only statefulstack apply runs job/" + run.job().name()) + "; false)";
-            case Operation.Routine routine -> statefulstack(namespace, routine.command());
+            case Operation.Routine procedure -> statefulstack(namespace, procedure.command());
             case Operation.CheckVolumes _ -> kubectl("", List.of("get", "storageclasses"));
             case Operation.MoveVolumes move ->
                 move.pods().stream()

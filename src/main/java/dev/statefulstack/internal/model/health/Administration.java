@@ -95,7 +95,7 @@ public interface Administration {
     }
 
     /** Returns how a member is rebuilt from the others. */
-    default Rebuild rebuild() {
+    default Rebuild replacementSteps() {
         return new Rebuild() {};
     }
 
@@ -115,7 +115,7 @@ public interface Administration {
     }
 
     /**
-     * Undoes the temporary settings of an interrupted routine, according to the console's notes. It is safe to run twice, and asks no
+     * Undoes the temporary settings of an interrupted procedure, according to the console's notes. It is safe to run twice, and asks no
      * server if nothing is owed.
      *
      * @param sets all live StatefulSets with members of the stack

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param onceRunning what to change in such a StatefulSet after its cluster has bootstrapped; empty for nothing
  * @param clientServices the names of the client Services that a stack generates with such a StatefulSet
  * @param isReplaceable whether {@code replace} works on such a StatefulSet
- * @param rebuild how that command rebuilds its members; null where it never works
+ * @param replacementSteps how that command rebuilds its members; null where it never works
  * @param failedWork see {@link Administration#failedWork}; null for the StatefulSets of other systems
  */
 @Internal
@@ -34,5 +34,5 @@ public record Diagnostics(
         Function<Workload, String> onceRunning,
         Function<Workload, List<String>> clientServices,
         Predicate<Workload> isReplaceable,
-        @Nullable Rebuild rebuild,
+        @Nullable Rebuild replacementSteps,
         Function<Workload, @Nullable HealthCheck> failedWork) {}

@@ -78,20 +78,20 @@ public interface Rebuild {
     }
 
     /** Returns the size of the data on one of the member's volumes, in bytes. */
-    default long usedBytes(Scene scene, String path) {
+    default long usedBytes(Scene context, String path) {
         // du prints the total, but fails, if it cannot enter lost+found or if a file disappears.
         String total =
-                scene.console().ask(scene.member().exec("sh", "-c", "du -sk \"$0\" || true", path), "^\\d{1,15}\\s");
+                context.console().ask(context.member().exec("sh", "-c", "du -sk \"$0\" || true", path), "^\\d{1,15}\\s");
         return Long.parseLong(total.split("\\s", 2)[0]) * 1024;
     }
 
     /** Returns the data that no other member has, such as {@code the topic logs}. Fails if the others cannot do without the member. */
-    default List<String> unreplicated(Scene scene) {
+    default List<String> unreplicated(Scene context) {
         return List.of();
     }
 
     /** Runs before the member stops. */
-    default void prepare(Scene scene) {}
+    default void prepare(Scene context) {}
 
     /**
      * Whether the new pod waits until all others have the leader's log. An empty voter has forgotten what it acknowledged, and could
@@ -102,10 +102,10 @@ public interface Rebuild {
     }
 
     /** Runs while a member that {@link #isHeld} has no pod. */
-    default void whileHeld(Scene scene) {}
+    default void whileHeld(Scene context) {}
 
     /** Returns when the ready member has its data, as far as roles and health checks do not show that. */
-    default void awaitData(Scene scene) {}
+    default void awaitData(Scene context) {}
 
     /** Returns the obstacle for this number of members with data. */
     static @Nullable Obstacle withoutCopy(int members) {

@@ -80,13 +80,13 @@ public record Apply(Snapshot manifests, List<SystemComparison> systems, boolean 
         Set<StackName> locked = proposal.firstStacks();
         locked.addAll(renewed);
         Consumer<Session> steps = session -> {
-            Rounds rounds = new Rounds(session, planner, systems, proposal, renewed, next -> confirm(runner, next));
+            Rounds loop = new Rounds(session, planner, systems, proposal, renewed, next -> confirm(runner, next));
             // A GitOps tool can change the objects until it is suspended, so the plan's premises are checked only now.
-            rounds.lock(locked);
+            loop.lock(locked);
             secrets.create(message -> message.lines().forEach(session.log::heading));
             certificates.around(session, () -> {
                 if (hasSteps) {
-                    rounds.run(lacksSecrets);
+                    loop.run(lacksSecrets);
                 }
             });
         };

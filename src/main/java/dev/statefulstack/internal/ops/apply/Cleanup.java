@@ -28,22 +28,22 @@ record Cleanup(Session session, StackName stack, List<SystemComparison> systems)
 
     /** Takes back the steps of an abandoned operation. A Job that it has left may still work on a volume, so that ends first. */
     void undo(Resolution resolution, ActionRunner runner) {
-        Journal journal = new Journal(session.records);
+        Journal writer = new Journal(session.records);
         session.log.heading("abandoning the unfinished apply of " + stack);
-        journal.abandon(resolution.operation());
+        writer.abandon(resolution.operation());
         for (Action action : resolution.undo()) {
             session.lock.check();
-            if (action.operation() instanceof Operation.RunJob job) {
+            if (action.kind() instanceof Operation.RunJob job) {
                 runner.jobs().end(job.job());
             } else if (session.options.isRepair()
-                    && (action.operation() instanceof Wait || action.operation() instanceof Operation.InPod)) {
+                    && (action.kind() instanceof Wait || action.kind() instanceof Operation.InPod)) {
                 session.log.line("warning: --repair does not wait for the servers, so run this when they are ready: "
                         + RunningStack.line(session.cluster.context(), action));
             } else {
                 runner.run(action, RunningStack.line(session.cluster.context(), action));
             }
         }
-        journal.delete(List.of(stack));
+        writer.delete(List.of(stack));
     }
 
     /** Ends a replacement and a reassignment that no step is going to continue. */

@@ -20,7 +20,7 @@ import java.util.TreeSet;
 /** Plans changes for one cluster, without reading it. */
 record Comparer(List<SystemComparison> systems, KubernetesVersion version, String context) {
     /** The plan of one stack by itself. */
-    record Alone(Change change, Track track) {
+    record Alone(Change change, Track stackActions) {
         Set<ProcedureKind> procedures() {
             Set<ProcedureKind> all = new TreeSet<>();
             change.procedures().values().forEach(all::addAll);
@@ -35,7 +35,7 @@ record Comparer(List<SystemComparison> systems, KubernetesVersion version, Strin
                 .inContext(context);
     }
 
-    /** Returns one that gives a goal its steps. */
+    /** Returns one that gives a stored target its steps. */
     Comparer of(boolean hasFormerSteps) {
         return hasFormerSteps
                 ? new Comparer(
@@ -47,19 +47,19 @@ record Comparer(List<SystemComparison> systems, KubernetesVersion version, Strin
                 : this;
     }
 
-    Alone plan(StackName stack, Goal goal) {
-        Snapshot manifests = Snapshot.of(stack.toString(), goal.manifests()).withWholeStacks(file -> goal.isWhole());
+    Alone plan(StackName stack, Goal storedTarget) {
+        Snapshot manifests = Snapshot.of(stack.toString(), storedTarget.manifests()).withWholeStacks(file -> storedTarget.isWhole());
         Change change =
-                of(goal.hasFormerSteps()).change(Snapshots.ofCluster(goal.baseline()), manifests, answers(goal));
-        Schedule schedule = new Schedule(Turn.whole(change), Collections.singleton(stack), "", 0);
-        return new Alone(change, new Track(schedule, schedule.positions()));
+                of(storedTarget.hasFormerSteps()).change(Snapshots.ofCluster(storedTarget.baseline()), manifests, answers(storedTarget));
+        Schedule group = new Schedule(Turn.whole(change), Collections.singleton(stack), "", 0);
+        return new Alone(change, new Track(group, group.positions()));
     }
 
     /** Returns the dry run's answers as they were when the operation began. */
-    static Map<Document, String> answers(Goal goal) {
+    static Map<Document, String> answers(Goal storedTarget) {
         Map<Document, String> answers = new LinkedHashMap<>();
-        goal.manifests().stream()
-                .filter(each -> goal.accepted().contains(each.toString()))
+        storedTarget.manifests().stream()
+                .filter(each -> storedTarget.accepted().contains(each.toString()))
                 .forEach(each -> answers.put(each, ""));
         return answers;
     }

@@ -45,18 +45,18 @@ final class Disruptions {
     /** Whether an earlier step has begun to stop the stacks that call {@code stopped()}. */
     private boolean hasStopBegun;
 
-    Disruptions(Proposal proposal, Schedule schedule) {
+    Disruptions(Proposal proposal, Schedule group) {
         Change change = proposal.change();
         namespaces = proposal.survey().target().namespaces();
-        steps = schedule.steps();
+        steps = group.steps();
         index(proposal.manifests(), systems);
         index(change.leftAlone(), systems);
         index(proposal.baseline(), former);
         change.verdicts().stream()
                 .filter(verdict ->
-                        proposal.owners().isIn(verdict.spot().object().document(), schedule.stacks()))
+                        proposal.owners().isIn(verdict.spot().object().document(), group.stacks()))
                 .forEach(this::classify);
-        int firstApply = schedule.firstApply();
+        int firstApply = group.firstApply();
         for (Step step : steps) {
             guards.add(guards(step, guards.size() > firstApply));
         }
@@ -74,7 +74,7 @@ final class Disruptions {
         return withDowntime.contains(manifest.toString());
     }
 
-    /** Whether the turn restarts the pods of this StatefulSet. */
+    /** Whether the step group restarts the pods of this StatefulSet. */
     boolean rolls(Document manifest) {
         return rolling.contains(manifest.toString());
     }
@@ -134,11 +134,11 @@ final class Disruptions {
 
     /** Returns the pod that an action replaces; empty for none. */
     static String deletedPod(Action action) {
-        return action.operation() instanceof Write.DeletePod deletion ? deletion.pod() : "";
+        return action.kind() instanceof Write.DeletePod deletion ? deletion.pod() : "";
     }
 
     private static boolean stops(Action action) {
-        return action.operation() instanceof Write.Scale scale && scale.replicas() == 0;
+        return action.kind() instanceof Write.Scale scale && scale.replicas() == 0;
     }
 
     private static boolean affects(Action action, Guard guard) {
@@ -187,7 +187,7 @@ final class Disruptions {
             if (object == null
                     || !object.kind().equals("StatefulSet")
                     || action.impact() == Action.Impact.NONE
-                    || action.operation() instanceof Operation.MoveVolumes) {
+                    || action.kind() instanceof Operation.MoveVolumes) {
                 continue;
             }
             if (action.impact() == Action.Impact.DISRUPTS) {

@@ -38,12 +38,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one turn: it cleans up what its stacks abandon, runs the steps, waits for the pods, and deletes the records. It saves each stack's
+ * Runs one step group: it cleans up what its stacks abandon, runs the steps, waits for the pods, and deletes the records. It saves each stack's
  * progress before each action, and skips what an earlier run has finished.
  */
 final class Execution {
     private final Proposal proposal;
-    private final Schedule schedule;
+    private final Schedule group;
     private final Session session;
     private final List<SystemComparison> systems;
     private final Options options;
@@ -54,9 +54,9 @@ final class Execution {
     private final TurnProgress progress;
     private final Rollouts rollouts;
 
-    Execution(Proposal proposal, Schedule schedule, Session session, List<SystemComparison> systems) {
+    Execution(Proposal proposal, Schedule group, Session session, List<SystemComparison> systems) {
         this.proposal = proposal;
-        this.schedule = schedule;
+        this.group = group;
         this.session = session;
         this.systems = systems;
         options = session.options;
@@ -65,16 +65,16 @@ final class Execution {
         log.hideSecretsOf(proposal.manifests());
         log.hideSecretsOf(proposal.baseline());
         runner = session.runner();
-        disruptions = new Disruptions(proposal, schedule);
-        progress = new TurnProgress(proposal, schedule, session);
-        rollouts = new Rollouts(proposal, schedule, session, systems, disruptions, progress.unapplied());
+        disruptions = new Disruptions(proposal, group);
+        progress = new TurnProgress(proposal, group, session);
+        rollouts = new Rollouts(proposal, group, session, systems, disruptions, progress.unapplied());
     }
 
-    /** @param awaitsAll whether the last turn also awaits unchanged workloads */
+    /** @param awaitsAll whether the last step group also awaits unchanged workloads */
     void run(boolean awaitsAll) {
-        boolean isLast = schedule.equals(proposal.schedules().getLast());
+        boolean isLast = group.equals(proposal.groups().getLast());
         List<Document> awaited = awaited(isLast && awaitsAll);
-        int last = schedule.steps().size();
+        int last = group.steps().size();
         runner.keepServerSide(LastApplied.record(
                 session.cluster,
                 proposal.survey().managedObjects().stream()
@@ -94,7 +94,7 @@ final class Execution {
         StoppedException.within(
                 "the workloads are not ready: ", "\nRun the same command to keep waiting, or apply a fix.", () -> {
                     progress.save(Position.before(last));
-                    if (schedule.firstApply() == last) {
+                    if (group.firstApply() == last) {
                         runner.apply(unplanned());
                     }
                     rollouts.finishAll();
@@ -110,9 +110,9 @@ final class Execution {
     }
 
     private void prepare() {
-        boolean movesVolumes = schedule.positions().stream()
-                .anyMatch(each -> schedule.action(each).operation() instanceof Operation.MoveVolumes);
-        for (StackName stack : schedule.stacks()) {
+        boolean movesVolumes = group.positions().stream()
+                .anyMatch(each -> group.action(each).kind() instanceof Operation.MoveVolumes);
+        for (StackName stack : group.stacks()) {
             Resolution resolution = proposal.resolutions().get(stack);
             if (resolution != null && !resolution.undo().isEmpty()) {
                 cleanup(stack).undo(resolution, runner);
@@ -136,9 +136,9 @@ final class Execution {
                                                 .isPresent())))
                 .toList());
         for (int index = 0; index < progress.start().step(); index++) {
-            Step step = schedule.steps().get(index);
-            if (!schedule.isDone(index, options) && lacksCapacity(step)) {
-                log.line("expanding again, because a PVC was replaced since step " + schedule.number(index));
+            Step step = group.steps().get(index);
+            if (!group.isDone(index, options) && lacksCapacity(step)) {
+                log.line("expanding again, because a PVC was replaced since step " + group.number(index));
                 step.actions().forEach(action -> perform(step, action));
             }
         }
@@ -148,7 +148,7 @@ final class Execution {
     private boolean lacksCapacity(Step step) {
         return Schedule.applied(step).isEmpty()
                 && step.actions().stream()
-                        .anyMatch(action -> action.operation() instanceof Operation.AwaitCapacity capacity
+                        .anyMatch(action -> action.kind() instanceof Operation.AwaitCapacity capacity
                                 && !runner.capacity(action, capacity).isDone());
     }
 
@@ -160,7 +160,7 @@ final class Execution {
         return owners.of(object).map(proposal.resolutions()::get);
     }
 
-    /** Whether the object's stack finishes with older manifests, which the next round replaces. */
+    /** Whether the object's stack finishes with older manifests, which the next plan replaces. */
     private boolean isOutdated(@Nullable Document object) {
         return resolution(object)
                 .filter(each -> each.kind() == Kind.CONTINUE && !each.isScript())
@@ -168,7 +168,7 @@ final class Execution {
     }
 
     private boolean isOwnOrShared(Document object) {
-        return owners.of(object).map(schedule.stacks()::contains).orElse(true);
+        return owners.of(object).map(group.stacks()::contains).orElse(true);
     }
 
     /**
@@ -185,15 +185,15 @@ final class Execution {
 
     /** Returns the workloads to wait for. A system that the change does not touch cannot fail it. */
     private List<Document> awaited(boolean awaitsAll) {
-        Set<String> changed = Schedule.names(schedule.applied());
+        Set<String> changed = Schedule.names(group.applied());
         return proposal.manifests().stream()
                 .filter(WorkloadStatus::exists)
                 .filter(each -> each.kind().equals("StatefulSet") || !isOutdated(each))
                 .filter(each -> awaitsAll
                         || changed.contains(each.toString())
-                        || initializesFrom(each, schedule.applied())
-                        || (changed.isEmpty() && schedule.stacks().isEmpty())
-                        || (owners.isIn(each, schedule.stacks())
+                        || initializesFrom(each, group.applied())
+                        || (changed.isEmpty() && group.stacks().isEmpty())
+                        || (owners.isIn(each, group.stacks())
                                 && (changed.isEmpty()
                                         || resolution(each)
                                                 .filter(earlier -> earlier.kind() == Kind.ABANDON)
@@ -226,13 +226,13 @@ final class Execution {
     }
 
     private void run(int index) {
-        Step step = schedule.steps().get(index);
-        int number = schedule.number(index);
+        Step step = group.steps().get(index);
+        int number = group.number(index);
         log.heading("step " + number + "/" + (proposal.steps() + 1) + ": " + RequiredSecrets.titleInApply(step));
         List<Position> pending = progress.pending(index);
-        if (schedule.isDone(index, options) || pending.isEmpty()) {
+        if (group.isDone(index, options) || pending.isEmpty()) {
             log.line("skipped: "
-                    + (pending.isEmpty() ? "an earlier run has finished it" : "--done " + schedule.id(index)));
+                    + (pending.isEmpty() ? "an earlier run has finished it" : "--done " + group.id(index)));
             return;
         }
         String advice = advice(index, step);
@@ -243,18 +243,18 @@ final class Execution {
         }
         pauseIfNeeded(index, step);
         StoppedException.within("stopped at step " + number + ": ", () -> rollouts.rollbackFirst() + advice, () -> {
-            List<Position> all = schedule.positions().stream()
+            List<Position> all = group.positions().stream()
                     .filter(each -> each.step() == index)
                     .toList();
             List<Position> deletions = earlierOrphanings(all);
-            OrphanedPods orphans = new OrphanedPods(schedule, session, runner);
+            OrphanedPods orphans = new OrphanedPods(group, session, runner);
             deletions.forEach(orphans::bringBackLost);
             passGates(index);
             deletions.stream()
                     .filter(each -> !pending.contains(each) && orphans.mustRepeat(each))
-                    .forEach(each -> perform(step, schedule.action(each)));
+                    .forEach(each -> perform(step, group.action(each)));
             for (Position position : !all.equals(pending) && lacksCapacity(step) ? all : pending) {
-                Action action = schedule.action(position);
+                Action action = group.action(position);
                 Guard guard = disruptions.beforePodDeletion(index, action);
                 if (guard != null) {
                     session.gate.pass(guard, Disruptions.deletedPod(action));
@@ -262,17 +262,17 @@ final class Execution {
                 // Before the save, so that a failed precondition does not count as the point of no return.
                 action.preconditions().forEach(check -> perform(step, check));
                 // A change that is refused at once leaves nothing to continue.
-                if (index > 0 || !(action.operation() instanceof Operation.CheckVolumes)) {
+                if (index > 0 || !(action.kind() instanceof Operation.CheckVolumes)) {
                     progress.save(position);
                 }
-                if (index == schedule.firstApply() && position.equals(pending.getFirst())) {
+                if (index == group.firstApply() && position.equals(pending.getFirst())) {
                     runner.apply(unplanned());
                 }
                 if (SessionConsole.isNeedless(session, action)) {
                     log.line("not needed: " + step.command(action));
                 } else if (!prunesWanted(step, action) && !deletesRecoveredPods(action)) {
                     deleteStuckPods(action);
-                    perform(step, rollouts.prepare(action, index >= schedule.firstApply()));
+                    perform(step, rollouts.prepare(action, index >= group.firstApply()));
                 }
             }
         });
@@ -281,9 +281,9 @@ final class Execution {
     /** Returns those positions at which an earlier run may have deleted a StatefulSet without its pods. */
     private List<Position> earlierOrphanings(List<Position> positions) {
         return positions.stream()
-                .filter(each -> OrphanedPods.areLeftBy(schedule.action(each)))
+                .filter(each -> OrphanedPods.areLeftBy(group.action(each)))
                 .filter(each ->
-                        !each.isPast(progress.start(schedule.action(each).target())))
+                        !each.isPast(progress.start(group.action(each).target())))
                 .toList();
     }
 
@@ -291,7 +291,7 @@ final class Execution {
     private String advice(int index, Step step) {
         boolean checksRevert = index == 0
                 && step.actions().stream()
-                        .anyMatch(action -> action.operation() instanceof Operation.CheckVolumes
+                        .anyMatch(action -> action.kind() instanceof Operation.CheckVolumes
                                 && resolution(action.target())
                                         .filter(each -> each.kind() == Kind.ABANDON
                                                 && each.undo().isEmpty())
@@ -299,7 +299,7 @@ final class Execution {
         return checksRevert
                 ? "\nRun the same command to check again, or finish the earlier apply with the manifests that began it."
                 : "\nRun the same command to continue from there. If you do the step by hand, add --done "
-                        + schedule.id(index) + ".";
+                        + group.id(index) + ".";
     }
 
     private void passGates(int index) {
@@ -323,7 +323,7 @@ final class Execution {
     private boolean prunesWanted(Step step, Action action) {
         Document object = action.target();
         return object != null
-                && action.operation() instanceof Write.Delete delete
+                && action.kind() instanceof Write.Delete delete
                 && delete.objects().equals(Selection.of(object))
                 && isOutdated(object)
                 && !object.kind().equals("StatefulSet")
@@ -335,7 +335,7 @@ final class Execution {
     /** Whether pods that the plan has found stuck are ready by now. The rollout then replaces them, one at a time. */
     private boolean deletesRecoveredPods(Action action) {
         return action.isForUnreadyPods()
-                && action.operation() instanceof Write.Delete delete
+                && action.kind() instanceof Write.Delete delete
                 && session.kube.get(action.namespace(), delete.objects().query().toArray(String[]::new)).stream()
                         .allMatch(pod -> WorkloadStatus.hasCondition(pod, "Ready"));
     }
@@ -345,8 +345,8 @@ final class Execution {
         Document manifest = action.target();
         if (manifest != null
                 && manifest.kind().equals("StatefulSet")
-                && ((action.operation() instanceof Wait.RolledOut && !rollouts.holds(manifest))
-                        || action.operation() instanceof Wait.PodReady)
+                && ((action.kind() instanceof Wait.RolledOut && !rollouts.holds(manifest))
+                        || action.kind() instanceof Wait.PodReady)
                 && resolution(manifest).filter(Resolution::rewritesTemplate).isPresent()) {
             RunningStack.stuckPods(session, new Workload(manifest))
                     .forEach(pod -> session.run(Actions.deletePod(new Workload(manifest), pod)));
@@ -358,7 +358,7 @@ final class Execution {
             runner.check(action);
             return;
         }
-        switch (action.operation()) {
+        switch (action.kind()) {
             case Operation.Routine _ -> SessionConsole.run(session, action);
             case Operation.CheckVolumes(var set) -> volumeMove(set).check();
             case Operation.MoveVolumes move -> volumeMove(move.set()).run();
@@ -371,11 +371,11 @@ final class Execution {
     }
 
     private void pauseIfNeeded(int index, Step step) {
-        String obstacle = schedule.obstacle(index, options);
+        String obstacle = group.obstacle(index, options);
         if (obstacle.isEmpty()) {
             return;
         }
-        StringBuilder text = new StringBuilder("paused before step " + schedule.number(index) + ": " + obstacle);
+        StringBuilder text = new StringBuilder("paused before step " + group.number(index) + ": " + obstacle);
         text.append("\n  ").append(step.title());
         step.commands().forEach(command -> text.append("\n    ").append(command));
         throw StoppedException.paused(text.toString());

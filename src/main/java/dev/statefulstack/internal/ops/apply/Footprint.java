@@ -21,20 +21,20 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** What the actions of an unfinished {@code apply} have done to a stack's StatefulSets, and how to take that back. */
-record Footprint(Goal goal, Track track, Position position, List<Document> live) {
+record Footprint(Goal storedTarget, Track stackActions, Position position, List<Document> live) {
     /**
      * Returns what somebody else has changed since; empty for nothing. The remaining steps could then delete the PVC of a member that is
      * back, or remove a member that was never drained.
      */
     String foreignChange() {
-        for (Workload set : Workload.statefulSetsIn(goal.manifests())) {
+        for (Workload set : Workload.statefulSetsIn(storedTarget.manifests())) {
             Document manifest = set.document();
             Integer found = find(live, manifest).map(Footprint::replicas).orElse(-1);
             if (!possibleReplicas(manifest).contains(found)) {
                 return "somebody has " + (found < 0 ? "deleted " + manifest : "scaled " + manifest + " to " + found);
             }
             boolean hasNewImages = finished().stream().anyMatch(action -> writes(action, manifest));
-            Optional<String> former = find(goal.baseline(), manifest).map(Footprint::image);
+            Optional<String> former = find(storedTarget.baseline(), manifest).map(Footprint::image);
             if (hasNewImages
                     && former.filter(image -> !image.equals(image(manifest))).isPresent()
                     && former.equals(find(live, manifest).map(Footprint::image))) {
@@ -47,13 +47,13 @@ record Footprint(Goal goal, Track track, Position position, List<Document> live)
     /** Returns the numbers of replicas that a StatefulSet can have now, with -1 for none at all. A step may be partly repeated. */
     private Set<Integer> possibleReplicas(Document set) {
         Set<Integer> possible = new HashSet<>();
-        possible.add(find(goal.baseline(), set).map(Footprint::replicas).orElse(-1));
-        for (Position each : track.own()) {
-            Optional<Integer> replicas = replicasAfter(track.schedule().action(each), set);
+        possible.add(find(storedTarget.baseline(), set).map(Footprint::replicas).orElse(-1));
+        for (Position each : stackActions.own()) {
+            Optional<Integer> replicas = replicasAfter(stackActions.group().action(each), set);
             // Until its successor exists, a StatefulSet may return for its orphaned pods.
             if (replicas.isPresent()
                     && position.isPast(each)
-                    && !OrphanedPods.areLeftBy(track.schedule().action(each))) {
+                    && !OrphanedPods.areLeftBy(stackActions.group().action(each))) {
                 possible.clear();
             }
             if (each.step() <= position.step()) {
@@ -64,10 +64,10 @@ record Footprint(Goal goal, Track track, Position position, List<Document> live)
     }
 
     private static Optional<Integer> replicasAfter(Action action, Document set) {
-        if (action.operation() instanceof Write.Scale scale && isAbout(action, set)) {
+        if (action.kind() instanceof Write.Scale scale && isAbout(action, set)) {
             return Optional.of(scale.replicas());
         }
-        if (action.operation() instanceof Write.Delete && isAbout(action, set)) {
+        if (action.kind() instanceof Write.Delete && isAbout(action, set)) {
             return Optional.of(-1);
         }
         return find(Actions.applied(List.of(action)), set).map(Footprint::replicas);
@@ -76,27 +76,27 @@ record Footprint(Goal goal, Track track, Position position, List<Document> live)
     /** Whether the action gives the StatefulSet a pod template. */
     static boolean writes(Action action, Document set) {
         return find(Actions.applied(List.of(action)), set).isPresent()
-                || (action.operation() instanceof Write.Patch patch
+                || (action.kind() instanceof Write.Patch patch
                         && isAbout(action, set)
                         && patch.fields().stream()
                                 .anyMatch(field -> field.path().contains("template")));
     }
 
     static boolean isAbout(Action action, Document set) {
-        return action.operation() instanceof Write write && write.objects().equals(Selection.of(set));
+        return action.kind() instanceof Write write && write.objects().equals(Selection.of(set));
     }
 
     /** Whether a StatefulSet may have its new manifest. */
     boolean hasAppliedAny() {
-        return !Workload.statefulSetsIn(Actions.applied(track.begun(position))).isEmpty();
+        return !Workload.statefulSetsIn(Actions.applied(stackActions.begun(position))).isEmpty();
     }
 
     /** Returns the commands that give the StatefulSets the state in which the operation has left them. */
     List<Action> redo() {
         Map<List<Object>, Action> last = new LinkedHashMap<>();
-        for (Workload set : Workload.statefulSetsIn(goal.manifests())) {
+        for (Workload set : Workload.statefulSetsIn(storedTarget.manifests())) {
             for (Action action : finished()) {
-                if (action.operation() instanceof Write.Patch && writes(action, set.document())) {
+                if (action.kind() instanceof Write.Patch && writes(action, set.document())) {
                     last.put(List.of(set.name(), "template"), action);
                 }
             }
@@ -112,9 +112,9 @@ record Footprint(Goal goal, Track track, Position position, List<Document> live)
     /** Returns the actions that end the operation's Jobs, bring back the StatefulSets, and undo the servers' commands. */
     List<Action> undo() {
         List<Action> undo = new ArrayList<>();
-        List<Action> begun = track.begun(position);
+        List<Action> begun = stackActions.begun(position);
         begun.stream()
-                .filter(action -> action.operation() instanceof Operation.RunJob)
+                .filter(action -> action.kind() instanceof Operation.RunJob)
                 .forEach(undo::add);
         for (Workload set : displaced()) {
             undo.add(
@@ -143,8 +143,8 @@ record Footprint(Goal goal, Track track, Position position, List<Document> live)
 
     /** Returns the StatefulSets of the baseline that the operation has scaled or deleted, and that lack their new manifests. */
     private List<Workload> displaced() {
-        return Workload.statefulSetsIn(goal.baseline()).stream()
-                .filter(set -> find(goal.manifests(), set.document()).isPresent())
+        return Workload.statefulSetsIn(storedTarget.baseline()).stream()
+                .filter(set -> find(storedTarget.manifests(), set.document()).isPresent())
                 .filter(set -> find(live, set.document())
                         .map(now -> wasScaled(set)
                                 && AppliedManifest.areEqual(
@@ -154,17 +154,17 @@ record Footprint(Goal goal, Track track, Position position, List<Document> live)
     }
 
     private boolean wasScaled(Workload set) {
-        return track.own().stream()
+        return stackActions.own().stream()
                 .filter(each ->
                         each.step() < position.step() || (each.step() == position.step() && position.action() >= 0))
-                .map(track.schedule()::action)
-                .anyMatch(action -> action.operation() instanceof Write.Scale && isAbout(action, set.document()));
+                .map(stackActions.group()::action)
+                .anyMatch(action -> action.kind() instanceof Write.Scale && isAbout(action, set.document()));
     }
 
     private List<Action> finished() {
-        return track.own().stream()
+        return stackActions.own().stream()
                 .filter(position::isPast)
-                .map(track.schedule()::action)
+                .map(stackActions.group()::action)
                 .toList();
     }
 

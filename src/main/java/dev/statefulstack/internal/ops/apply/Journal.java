@@ -26,17 +26,17 @@ record Journal(RecordStore store) {
     /** An operation, with the keys that describe it to people. */
     record Entry(UnfinishedApply operation, Map<String, String> description) {
         /** Returns the operation at a position. One that repeats a step stays past its point of no return. */
-        static Entry at(Position position, Track track, UnfinishedApply operation) {
-            StackProgress progress = track.progress(position);
+        static Entry at(Position position, Track stackActions, UnfinishedApply operation) {
+            StackProgress progress = stackActions.progress(position);
             Map<String, String> description = new TreeMap<>();
-            description.put(OperationRecord.TARGET, describe(operation.goal().manifests()));
-            String title = track.from(position).stream()
+            description.put(OperationRecord.TARGET, describe(operation.storedTarget().manifests()));
+            String title = stackActions.from(position).stream()
                     .findFirst()
                     .map(next -> RequiredSecrets.titleInApply(
-                            track.schedule().steps().get(next.step())))
+                            stackActions.group().steps().get(next.step())))
                     .orElse(Schedule.FINAL_WAIT);
             description.put(OperationRecord.PHASE, "at the step \"" + title + "\"");
-            description.put(OperationRecord.ARGUMENTS, String.join("\n", flags(track.remaining(position))));
+            description.put(OperationRecord.ARGUMENTS, String.join("\n", flags(stackActions.remaining(position))));
             return new Entry(
                     operation.with(operation.progress().is(Mark.COMMITTED) ? progress.with(Mark.COMMITTED) : progress),
                     description);

@@ -115,18 +115,18 @@ final class JournalConversion {
         boolean prunes = manifests.stream().allMatch(each -> Snapshots.isWhole(target.manifests(), each));
         for (boolean hasFormerSteps : List.of(false, true)) {
             for (boolean isWhole : List.of(prunes, !prunes)) {
-                Goal goal = new Goal(objects.documents(), manifests, accepted, isWhole, hasFormerSteps);
+                Goal storedTarget = new Goal(objects.documents(), manifests, accepted, isWhole, hasFormerSteps);
                 Change change = comparer.of(hasFormerSteps)
                         .change(
                                 objects,
                                 Snapshots.with(target.manifests(), manifests, each -> isWhole),
-                                Comparer.answers(goal));
-                Turn turn = Turn.whole(change);
-                Schedule schedule = new Schedule(turn, owners.of(turn.objects()), "", 0);
+                                Comparer.answers(storedTarget));
+                Turn stepGroup = Turn.whole(change);
+                Schedule group = new Schedule(stepGroup, owners.of(stepGroup.objects()), "", 0);
                 signatures = 0;
-                Position position = change.isApplicable() ? search(key, turn.steps(), new ArrayList<>()) : null;
-                if (position != null && isInCluster(schedule, position)) {
-                    return Optional.of(entries(change, schedule, position, goal));
+                Position position = change.isApplicable() ? search(key, stepGroup.steps(), new ArrayList<>()) : null;
+                if (position != null && isInCluster(group, position)) {
+                    return Optional.of(entries(change, group, position, storedTarget));
                 }
             }
         }
@@ -182,50 +182,50 @@ final class JournalConversion {
     private static boolean dependsOnBytes(Step step) {
         return !Schedule.applied(step).isEmpty()
                 || step.actions().stream()
-                        .allMatch(action -> action.operation() instanceof Operation.Call
+                        .allMatch(action -> action.kind() instanceof Operation.Call
                                 && action.impact() == Action.Impact.NONE
-                                && !(action.operation() instanceof Write.Update));
+                                && !(action.kind() instanceof Write.Update));
     }
 
-    private boolean isInCluster(Schedule schedule, Position position) {
+    private boolean isInCluster(Schedule group, Position position) {
         for (Position each :
-                schedule.positions().stream().filter(position::isPast).toList()) {
-            Action action = schedule.action(each);
-            boolean namesTarget = action.operation() instanceof Write.Patch patch
+                group.positions().stream().filter(position::isPast).toList()) {
+            Action action = group.action(each);
+            boolean namesTarget = action.kind() instanceof Write.Patch patch
                     && (patch.isJsonPatch() || patch.objects().types().contains(ResourceType.PVC));
             if (namesTarget
-                    && action.operation() instanceof Write.Patch patch
+                    && action.kind() instanceof Write.Patch patch
                     && !kube.get(action.namespace(), patch.objects().query().toArray(String[]::new)).stream()
                             .allMatch(patch::isShownBy)) {
                 return false;
             }
         }
-        List<Document> applied = Workload.statefulSetsIn(schedule.appliedBefore(position)).stream()
+        List<Document> applied = Workload.statefulSetsIn(group.appliedBefore(position)).stream()
                 .map(Workload::document)
                 .toList();
         List<Document> live = applied.stream()
                 .flatMap(set ->
                         AppliedManifest.find(survey.objects().documents(), set).map(AppliedManifest::asManifest).stream())
                 .toList();
-        return !schedule.isProcedure() || Journal.describe(applied).equals(Journal.describe(live));
+        return !group.isProcedure() || Journal.describe(applied).equals(Journal.describe(live));
     }
 
-    private List<Journal.Entry> entries(Change change, Schedule schedule, Position position, Goal all) {
+    private List<Journal.Entry> entries(Change change, Schedule group, Position position, Goal all) {
         Set<StackName> procedures = owners.of(Turn.in(change).stream()
                 .filter(Turn::isProcedure)
-                .flatMap(turn -> turn.objects().stream())
+                .flatMap(stepGroup -> stepGroup.objects().stream())
                 .toList());
         Map<StackName, List<Document>> baseline = owners.group(all.baseline());
         Map<StackName, List<Document>> manifests = owners.group(all.manifests());
         List<Journal.Entry> entries = new ArrayList<>();
-        Track.all(schedule, owners).forEach((stack, track) -> {
-            Goal goal = new Goal(
+        Track.all(group, owners).forEach((stack, stackActions) -> {
+            Goal storedTarget = new Goal(
                     baseline.getOrDefault(stack, List.of()),
                     manifests.getOrDefault(stack, List.of()),
                     all.accepted(),
                     all.isWhole(),
                     all.hasFormerSteps());
-            Journal.Entry converted = Journal.Entry.at(position, track, UnfinishedApply.begin(stack, goal));
+            Journal.Entry converted = Journal.Entry.at(position, stackActions, UnfinishedApply.begin(stack, storedTarget));
             StackProgress progress = converted.operation().progress();
             entries.add(
                     procedures.contains(stack)

@@ -17,13 +17,13 @@ import java.util.Objects;
  * Continues a step that has deleted a StatefulSet without its pods, and stopped before creating the new one. A pod that is lost meanwhile
  * does not return, so the health gate would wait forever. The former StatefulSet brings it back, and is then deleted again.
  */
-record OrphanedPods(Schedule schedule, Session session, ActionRunner runner) {
+record OrphanedPods(Schedule group, Session session, ActionRunner runner) {
     /** Whether the action deletes a StatefulSet, and leaves its pods. */
     static boolean areLeftBy(Action action) {
         Document set = action.target();
         return set != null
                 && set.kind().equals("StatefulSet")
-                && action.operation() instanceof Write.Delete delete
+                && action.kind() instanceof Write.Delete delete
                 && delete.flags().contains(Write.Deletion.Flag.ORPHAN);
     }
 
@@ -31,7 +31,7 @@ record OrphanedPods(Schedule schedule, Session session, ActionRunner runner) {
     void bringBackLost(Position deletion) {
         Workload former = before(deletion);
         // With another selector, the pods have been relabeled for the new StatefulSet.
-        boolean adoptsPods = AppliedManifest.find(schedule.applied(), former.document())
+        boolean adoptsPods = AppliedManifest.find(group.applied(), former.document())
                 .filter(set -> new Workload(set).selector().equals(former.selector()))
                 .isPresent();
         if (adoptsPods && former.replicas() > 0 && isAbsent(former.document()) && lacksPod(former)) {
@@ -49,9 +49,9 @@ record OrphanedPods(Schedule schedule, Session session, ActionRunner runner) {
     private Workload before(Position deletion) {
         Document set = AppliedManifest.asManifest(target(deletion));
         for (Position earlier :
-                schedule.positions().stream().filter(deletion::isPast).toList()) {
-            Action action = schedule.action(earlier);
-            if (action.operation() instanceof Write.Scale scale && Footprint.isAbout(action, set)) {
+                group.positions().stream().filter(deletion::isPast).toList()) {
+            Action action = group.action(earlier);
+            if (action.kind() instanceof Write.Scale scale && Footprint.isAbout(action, set)) {
                 set = new Document(
                         set.root().withAt(ScalarNode.integer(scale.replicas()), "spec", "replicas"),
                         "",
@@ -62,7 +62,7 @@ record OrphanedPods(Schedule schedule, Session session, ActionRunner runner) {
     }
 
     private Document target(Position deletion) {
-        return Objects.requireNonNull(schedule.action(deletion).target());
+        return Objects.requireNonNull(group.action(deletion).target());
     }
 
     private boolean isAbsent(Document set) {

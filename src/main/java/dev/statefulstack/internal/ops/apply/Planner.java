@@ -38,10 +38,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Plans one round of an {@code apply}. It only reads the cluster.
+ * Makes one plan of an {@code apply}. It only reads the cluster.
  *
  * <p>A stack whose operation continues is planned from the baseline in its record, and any other from the cluster. Unfinished procedures
- * get a round of their own, so nothing else in the script can hold them up.
+ * get a plan of their own, so nothing else in the script can hold them up.
  */
 final class Planner {
     private final Cluster cluster;
@@ -61,7 +61,7 @@ final class Planner {
     }
 
     /**
-     * Returns the next round.
+     * Returns the next plan.
      *
      * @param halted the stacks that this run leaves as they are
      * @param corrected those whose correction it has tried
@@ -93,7 +93,7 @@ final class Planner {
                 && stacks.removeIf(
                         stack -> !first.contains(stack) && (changed.contains(stack) || resolutions.containsKey(stack)));
         resolutions.keySet().retainAll(stacks);
-        Map<StackName, Goal> goals = new TreeMap<>();
+        Map<StackName, Goal> storedTargets = new TreeMap<>();
         // A dry run would accept any change of the immutable fields of what a cleanup restores, and misjudge a dropped
         // move.
         List<Document> recreated = new ArrayList<>();
@@ -108,32 +108,32 @@ final class Planner {
                 unmoved.stream().filter(not(objects::contains)).forEach(recreated::add);
                 objects = unmoved;
             }
-            goals.put(
+            storedTargets.put(
                     stack,
                     resolution != null && resolution.kind() == Kind.CONTINUE
-                            ? resolution.goal()
+                            ? resolution.storedTarget()
                             : new Goal(objects, script(stack), Collections.emptySet(), isWhole(stack), false));
         }
-        return propose(survey, earlier, resolutions, goals, recreated, defers);
+        return propose(survey, earlier, resolutions, storedTargets, recreated, defers);
     }
 
     private Proposal propose(
             Survey survey,
             EarlierRuns earlier,
             Map<StackName, Resolution> resolutions,
-            Map<StackName, Goal> goals,
+            Map<StackName, Goal> storedTargets,
             List<Document> recreated,
             boolean defers) {
         Set<StackName> continued = Proposal.with(Kind.CONTINUE, resolutions);
-        List<Document> baseline = combined(survey.objects().documents(), goals, Goal::baseline);
-        List<Document> documents = combined(target.documents(), goals, Goal::manifests);
+        List<Document> baseline = combined(survey.objects().documents(), storedTargets, Goal::baseline);
+        List<Document> documents = combined(target.documents(), storedTargets, Goal::manifests);
         Snapshot manifests = documents.equals(target.documents()) && continued.isEmpty()
                 ? target.manifests()
                 : Snapshots.with(
                         target.manifests(),
                         documents,
                         each -> owners.of(each)
-                                .map(goals::get)
+                                .map(storedTargets::get)
                                 .filter(Goal::isWhole)
                                 .isPresent());
         // The API server rejects everything in a namespace that does not exist: see checkNewNamespaces.
@@ -142,9 +142,9 @@ final class Planner {
                 each -> !survey.missingNamespaces().contains(each.namespace())
                         && !owners.isIn(each, continued)
                         && AppliedManifest.find(recreated, each).isEmpty()));
-        goals.replaceAll((stack, goal) -> continued.contains(stack) ? goal : goal.withAnswers(answers));
-        goals.values().forEach(goal -> answers.putAll(Comparer.answers(goal)));
-        Change change = comparer.of(goals.values().stream().anyMatch(Goal::hasFormerSteps))
+        storedTargets.replaceAll((stack, storedTarget) -> continued.contains(stack) ? storedTarget : storedTarget.withAnswers(answers));
+        storedTargets.values().forEach(storedTarget -> answers.putAll(Comparer.answers(storedTarget)));
+        Change change = comparer.of(storedTargets.values().stream().anyMatch(Goal::hasFormerSteps))
                 .change(Snapshots.ofCluster(baseline), manifests, answers);
         change = ClientPods.addTo(change, documents, cluster.kube());
         return new Proposal(
@@ -153,17 +153,17 @@ final class Planner {
                 baseline,
                 documents,
                 change,
-                schedules(change, survey, goals.keySet(), resolutions),
-                goals,
+                groups(change, survey, storedTargets.keySet(), resolutions),
+                storedTargets,
                 resolutions,
                 defers);
     }
 
-    /** Returns the goals' documents and those of no stack, as far as possible in the given order. */
+    /** Returns the stored targets' documents and those of no stack, as far as possible in the given order. */
     private List<Document> combined(
-            List<Document> given, Map<StackName, Goal> goals, Function<Goal, List<Document>> part) {
+            List<Document> given, Map<StackName, Goal> storedTargets, Function<Goal, List<Document>> part) {
         Set<Document> own = new LinkedHashSet<>();
-        goals.values().forEach(goal -> own.addAll(part.apply(goal)));
+        storedTargets.values().forEach(storedTarget -> own.addAll(part.apply(storedTarget)));
         List<Document> all = new ArrayList<>();
         for (Document each : given) {
             if (own.remove(each) || owners.of(each).isEmpty() || each.kind().equals("Secret")) {
@@ -174,10 +174,10 @@ final class Planner {
         return all;
     }
 
-    /** Stacks with a record and no steps get schedules too. A rollback comes first, because its stack may be down. */
-    private List<Schedule> schedules(
+    /** Stacks with a record and no steps get step groups too. A rollback comes first, because its stack may be down. */
+    private List<Schedule> groups(
             Change change, Survey survey, Set<StackName> stacks, Map<StackName, Resolution> resolutions) {
-        List<Schedule> schedules = new ArrayList<>();
+        List<Schedule> groups = new ArrayList<>();
         Set<StackName> idle = new TreeSet<>(stacks);
         Set<StackName> held = owners.of(
                 survey.managedObjects().stream().filter(RolloutHold::isMarked).toList());
@@ -186,25 +186,25 @@ final class Planner {
                 && !survey.records().of(stack).has(Section.APPLY)
                 && !Cleanup.isOwed(survey.records().of(stack)));
         int offset = 0;
-        for (Turn turn : Turn.in(change)) {
-            if (!turn.steps().isEmpty()) {
-                Set<StackName> own = new TreeSet<>(owners.of(turn.objects()));
+        for (Turn stepGroup : Turn.in(change)) {
+            if (!stepGroup.steps().isEmpty()) {
+                Set<StackName> own = new TreeSet<>(owners.of(stepGroup.objects()));
                 own.retainAll(stacks);
-                schedules.add(new Schedule(turn, own, target.digest(), offset));
-                offset += turn.steps().size();
+                groups.add(new Schedule(stepGroup, own, target.digest(), offset));
+                offset += stepGroup.steps().size();
                 idle.removeAll(own);
             }
         }
         Turn nothing = new Turn(List.of(), List.of(), false);
         for (StackName stack : idle) {
             Resolution resolution = resolutions.get(stack);
-            schedules.add(
-                    resolution != null && !resolution.undo().isEmpty() ? 0 : schedules.size(),
+            groups.add(
+                    resolution != null && !resolution.undo().isEmpty() ? 0 : groups.size(),
                     new Schedule(nothing, Collections.singleton(stack), target.digest(), offset));
         }
-        return schedules.isEmpty()
+        return groups.isEmpty()
                 ? List.of(new Schedule(nothing, Collections.emptySet(), target.digest(), 0))
-                : schedules;
+                : groups;
     }
 
     private Set<StackName> changed(Survey survey) {
@@ -219,7 +219,7 @@ final class Planner {
     /** Throws if another environment's script would continue an operation, which needs nothing from that script. */
     private void checkEnvironment(Survey survey, EarlierRuns earlier) {
         earlier.operations().forEach((stack, operation) -> {
-            if (!EnvironmentChange.mismatches(operation.goal().manifests(), script(stack))
+            if (!EnvironmentChange.mismatches(operation.storedTarget().manifests(), script(stack))
                     .isEmpty()) {
                 for (EnvironmentChange.Mismatch mismatch :
                         EnvironmentChange.mismatches(survey.objects().documents(), script(stack))) {

@@ -37,7 +37,7 @@ record Preview(Proposal proposal, SecretPlan secrets, Certificates certificates,
         Set<StackName> continued = proposal.with(Resolution.Kind.CONTINUE);
         boolean onlyContinues = isApplicable
                 && !continued.isEmpty()
-                && proposal.schedules().stream().allMatch(each -> continued.containsAll(each.stacks()));
+                && proposal.groups().stream().allMatch(each -> continued.containsAll(each.stacks()));
         String text = onlyContinues
                 ? preparation + plan.stepsOfApply(lastSteps) + notes
                 : hints() + plan.forApply(preparation, lastSteps, notes);
@@ -67,11 +67,11 @@ record Preview(Proposal proposal, SecretPlan secrets, Certificates certificates,
     /** Says what becomes of each unfinished operation. */
     private String operations() {
         List<String> lines = new ArrayList<>();
-        for (Schedule schedule : proposal.schedules()) {
+        for (Schedule group : proposal.groups()) {
             Set<StackName> continued = proposal.with(Resolution.Kind.CONTINUE);
-            continued.retainAll(schedule.stacks());
+            continued.retainAll(group.stacks());
             if (!continued.isEmpty()) {
-                int step = proposal.starts(schedule, options).entrySet().stream()
+                int step = proposal.starts(group, options).entrySet().stream()
                         .filter(start -> continued.contains(start.getKey()))
                         .mapToInt(start -> start.getValue().step())
                         .min()
@@ -80,9 +80,9 @@ record Preview(Proposal proposal, SecretPlan secrets, Certificates certificates,
                         + Counts.first(
                                 5, continued.stream().map(StackName::toString).toList()) + " stopped.");
                 lines.add("This one continues at step "
-                        + (step < schedule.steps().size() ? schedule.number(step) : proposal.steps() + 1) + ".");
+                        + (step < group.steps().size() ? group.number(step) : proposal.steps() + 1) + ".");
             }
-            for (StackName stack : schedule.stacks()) {
+            for (StackName stack : group.stacks()) {
                 OperationRecord record = proposal.survey().records().of(stack);
                 Resolution resolution = proposal.resolutions().get(stack);
                 if (resolution != null && resolution.kind() == Resolution.Kind.CORRECT) {
@@ -91,10 +91,10 @@ record Preview(Proposal proposal, SecretPlan secrets, Certificates certificates,
                     lines.add("This abandons the unfinished apply of " + stack + ", and replaces its remaining steps."
                             + (record.cleanup().isEmpty() ? "" : " It cleans up " + record.cleanup() + "."));
                     resolution.undo().stream()
-                            .filter(action -> !(action.operation() instanceof Wait
-                                    || action.operation() instanceof Operation.RunJob))
+                            .filter(action -> !(action.kind() instanceof Wait
+                                    || action.kind() instanceof Operation.RunJob))
                             .forEach(action -> lines.add("     "
-                                    + (action.operation() instanceof Operation.Apply apply
+                                    + (action.kind() instanceof Operation.Apply apply
                                             ? "# create " + apply.documents().getFirst() + " again"
                                             : RunningStack.line(context, action))));
                 } else if (resolution == null && Cleanup.isOwed(record)) {
@@ -114,20 +114,20 @@ record Preview(Proposal proposal, SecretPlan secrets, Certificates certificates,
 
     /** The steps before which the run would stop. */
     private String obstacles() {
-        return proposal.schedules().stream().map(this::obstacles).collect(Collectors.joining());
+        return proposal.groups().stream().map(this::obstacles).collect(Collectors.joining());
     }
 
-    private String obstacles(Schedule schedule) {
+    private String obstacles(Schedule group) {
         StringBuilder text = new StringBuilder();
-        for (int step = proposal.start(schedule, options).step();
-                step < schedule.steps().size();
+        for (int step = proposal.start(group, options).step();
+                step < group.steps().size();
                 step++) {
-            String obstacle = schedule.obstacle(step, options);
+            String obstacle = group.obstacle(step, options);
             // The step that begins a downtime has named the flags of the later ones.
             if (!obstacle.isEmpty()
-                    && (text.length() == 0 || schedule.isManual(step) || !schedule.followsDowntime(step))) {
+                    && (text.length() == 0 || group.isManual(step) || !group.followsDowntime(step))) {
                 text.append(
-                        Wrapping.lines("", 2, "apply stops before step " + schedule.number(step) + ": " + obstacle));
+                        Wrapping.lines("", 2, "apply stops before step " + group.number(step) + ": " + obstacle));
             }
         }
         return text.toString();

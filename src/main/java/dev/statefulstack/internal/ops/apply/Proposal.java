@@ -25,13 +25,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What one round of a run is going to do.
+ * What one plan of a run is going to do.
  *
  * @param baseline the objects that the change starts from
  * @param manifests those that it leads to
- * @param schedules one for each turn; never empty
- * @param goals those two for each stack of the round
- * @param defers whether changes of other stacks wait for the next round
+ * @param groups never empty
+ * @param storedTargets those two for each stack of the plan
+ * @param defers whether changes of other stacks wait for the next plan
  */
 record Proposal(
         Survey survey,
@@ -39,8 +39,8 @@ record Proposal(
         List<Document> baseline,
         List<Document> manifests,
         Change change,
-        List<Schedule> schedules,
-        Map<StackName, Goal> goals,
+        List<Schedule> groups,
+        Map<StackName, Goal> storedTargets,
         Map<StackName, Resolution> resolutions,
         boolean defers) {
     Owners owners() {
@@ -65,67 +65,67 @@ record Proposal(
 
     /** Returns the number of steps, without the wait for ready pods. */
     int steps() {
-        return schedules.stream().mapToInt(schedule -> schedule.steps().size()).sum();
+        return groups.stream().mapToInt(group -> group.steps().size()).sum();
     }
 
     /** Returns the manifests that are new or differ. */
     List<Document> applied() {
-        return schedules.stream()
-                .flatMap(schedule -> schedule.applied().stream())
+        return groups.stream()
+                .flatMap(group -> group.applied().stream())
                 .toList();
     }
 
-    /** Returns where each stack of a schedule starts. A corrected one gives its StatefulSet the pod template again. */
-    Map<StackName, Position> starts(Schedule schedule, Options options) {
+    /** Returns where each stack of a step group starts. A corrected one gives its StatefulSet the pod template again. */
+    Map<StackName, Position> starts(Schedule group, Options options) {
         Map<StackName, Position> starts = new TreeMap<>();
-        Track.all(schedule, owners()).forEach((stack, track) -> {
+        Track.all(group, owners()).forEach((stack, stackActions) -> {
             Resolution resolution = resolutions.get(stack);
             if (resolution == null || resolution.kind() != Kind.CONTINUE) {
                 starts.put(stack, Position.START);
                 return;
             }
             Position start =
-                    schedule.resume(track.position(resolution.operation().progress()), options);
+                    group.resume(stackActions.position(resolution.operation().progress()), options);
             List<Workload> sets = resolution.rewritesTemplate()
-                    ? Workload.statefulSetsIn(resolution.goal().manifests())
+                    ? Workload.statefulSetsIn(resolution.storedTarget().manifests())
                     : List.of();
             starts.put(
                     stack,
-                    track.own().stream()
+                    stackActions.own().stream()
                             .filter(each -> each.step() == start.step() && start.isPast(each))
                             .filter(each -> sets.stream()
-                                    .anyMatch(set -> Footprint.writes(schedule.action(each), set.document())))
+                                    .anyMatch(set -> Footprint.writes(group.action(each), set.document())))
                             .findFirst()
                             .orElse(start));
         });
         return starts;
     }
 
-    Position start(Schedule schedule, Options options) {
-        return starts(schedule, options).values().stream().min(Position.ORDER).orElse(Position.START);
+    Position start(Schedule group, Options options) {
+        return starts(group, options).values().stream().min(Position.ORDER).orElse(Position.START);
     }
 
-    /** Whether it has only one turn, which the runner can then lock and check before anything is written. */
-    boolean isSingleTurn() {
-        return schedules.size() == 1 && !defers;
+    /** Whether it has only one step group, which the runner can then lock and check before anything is written. */
+    boolean isSingleGroup() {
+        return groups.size() == 1 && !defers;
     }
 
     /** Returns the stacks without whose locks the run can do nothing. */
     Set<StackName> firstStacks() {
         Set<StackName> stacks = new TreeSet<>(earlier.convertedStacks());
-        if (isSingleTurn()) {
-            stacks.addAll(schedules.getFirst().stacks());
+        if (isSingleGroup()) {
+            stacks.addAll(groups.getFirst().stacks());
         }
         return stacks;
     }
 
-    /** Returns the actions for the runner's preflight checks. Of several turns, each is checked when it begins. */
+    /** Returns the actions for the runner's preflight checks. Of several step groups, each is checked when it begins. */
     List<Action> firstActions(Options options) {
-        return isSingleTurn() ? remaining(schedules.getFirst(), options) : List.of();
+        return isSingleGroup() ? remaining(groups.getFirst(), options) : List.of();
     }
 
-    List<Action> remaining(Schedule schedule, Options options) {
-        return schedule.actionsFrom(start(schedule, options), options);
+    List<Action> remaining(Schedule group, Options options) {
+        return group.actionsFrom(start(group, options), options);
     }
 
     /** Whether an object or a record needs a change, even one that is refused. */
@@ -133,7 +133,7 @@ record Proposal(
         return !change.isApplicable()
                 || steps() > 0
                 || !earlier.converted().isEmpty()
-                || schedules.stream().anyMatch(each -> !each.stacks().isEmpty());
+                || groups.stream().anyMatch(each -> !each.stacks().isEmpty());
     }
 
     /** Whether there is nothing to do. Secrets are not compared, so they always count. */
@@ -142,7 +142,7 @@ record Proposal(
                 && manifests.stream().noneMatch(document -> document.kind().equals("Secret"));
     }
 
-    /** Throws if the round must not start. */
+    /** Throws if the plan must not start. */
     void check(Options options) {
         if (!change.isApplicable()) {
             throw StoppedException.failed("nothing was changed, because this change must not be applied; see above");
@@ -185,23 +185,23 @@ record Proposal(
                 .toList();
     }
 
-    /** Within a stage, a restarted member may have a value that the others reject. During a pause, both values work. */
+    /** Within a step of a rotation, a restarted member may have a value that the others reject. During a pause, both values work. */
     private void checkRotations(Options options) {
-        for (Schedule schedule :
-                options.isRepair() || UnfinishedApply.mayDrop(options) ? List.<Schedule>of() : schedules) {
-            for (StackName stack : schedule.stacks()) {
+        for (Schedule group :
+                options.isRepair() || UnfinishedApply.mayDrop(options) ? List.<Schedule>of() : groups) {
+            for (StackName stack : group.stacks()) {
                 OperationRecord record = survey.records().of(stack);
                 boolean isPaused = record.get(Section.ROTATE, Rotate.PAUSED).equals("true");
                 if (record.operation().equals(Optional.of(Section.ROTATE))
-                        && !schedule.steps().isEmpty()
-                        && (schedule.isProcedure() || !isPaused)) {
+                        && !group.steps().isEmpty()
+                        && (group.isProcedure() || !isPaused)) {
                     throw RunningStack.unfinished(record);
                 }
             }
         }
     }
 
-    /** An id may belong to a stack that has finished, or to a later round, so only its part for the manifests is checked. */
+    /** An id may belong to a stack that has finished, or to a later plan, so only its part for the manifests is checked. */
     private void checkDone(Options options) {
         for (String id : options.done()) {
             if (!Schedule.isIdFor(survey.target().digest(), id)) {

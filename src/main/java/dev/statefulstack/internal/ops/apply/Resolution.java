@@ -7,13 +7,13 @@ import java.util.List;
 /**
  * What a run does about a stack's unfinished {@code apply}.
  *
- * @param goal the operation's, with the manifests that it continues with
+ * @param storedTarget the operation's, with the manifests that it continues with
  * @param isScript whether those are the manifests that the run was given
  * @param undo the actions that take the stack back, if it is abandoned
  * @param objects the stack's objects after those
  */
 record Resolution(
-        Kind kind, UnfinishedApply operation, Goal goal, boolean isScript, List<Action> undo, List<Document> objects) {
+        Kind kind, UnfinishedApply operation, Goal storedTarget, boolean isScript, List<Action> undo, List<Document> objects) {
     enum Kind {
         CONTINUE,
         /** The run first applies a plain change, and then continues. */
@@ -30,6 +30,6 @@ record Resolution(
     boolean rewritesTemplate() {
         return kind == Kind.CONTINUE
                 && !operation.progress().is(StackProgress.Mark.APPLIED)
-                && !operation.goal().has(goal.manifests());
+                && !operation.storedTarget().has(storedTarget.manifests());
     }
 }

@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
 final class Resolver {
     private final Comparer comparer;
     private final UnfinishedApply operation;
-    private final Goal goal;
+    private final Goal storedTarget;
     private final StackProgress progress;
     private final List<Document> live;
     private final Options options;
@@ -47,11 +47,11 @@ final class Resolver {
         this.operation = operation;
         this.live = live;
         this.options = options;
-        goal = operation.goal();
+        storedTarget = operation.storedTarget();
         progress = operation.progress();
-        plan = comparer.plan(operation.stack(), goal);
-        position = plan.track().position(progress);
-        footprint = new Footprint(goal, plan.track(), position, live);
+        plan = comparer.plan(operation.stack(), storedTarget);
+        position = plan.stackActions().position(progress);
+        footprint = new Footprint(storedTarget, plan.stackActions(), position, live);
     }
 
     /**
@@ -61,25 +61,25 @@ final class Resolver {
      * @param mayCorrectFirst whether a rollout may come before the remaining steps
      */
     Resolution resolve(List<Document> given, boolean isWhole, boolean mayCorrectFirst) {
-        List<Document> script = isWhole ? given : Corrections.over(goal.manifests(), given);
-        boolean isSame = goal.has(script);
+        List<Document> script = isWhole ? given : Corrections.over(storedTarget.manifests(), given);
+        boolean isSame = storedTarget.has(script);
         if (progress.is(Mark.ABANDONED) || (!isSame && !owesSteps() && !progress.is(Mark.PROCEDURE))) {
             return abandon();
         }
         boolean isLost = progress.is(Mark.COMMITTED)
                 && !progress.is(Mark.APPLIED)
-                && !plan.track().knows(progress);
+                && !plan.stackActions().knows(progress);
         if (!footprint.foreignChange().isEmpty() || !plan.change().isApplicable() || isLost) {
             return afterForeignChange();
         }
         if (isSame) {
-            return continueWith(isWhole == goal.isWhole() ? script : goal.manifests(), script, mayCorrectFirst);
+            return continueWith(isWhole == storedTarget.isWhole() ? script : storedTarget.manifests(), script, mayCorrectFirst);
         }
         if (UnfinishedApply.mayDrop(options)) {
             return abandon();
         }
-        Alone wanted = comparer.plan(operation.stack(), goal.with(script));
-        Alone next = from(goal.manifests(), script);
+        Alone wanted = comparer.plan(operation.stack(), storedTarget.with(script));
+        Alone next = from(storedTarget.manifests(), script);
         Set<ProcedureKind> reverted = plan.procedures();
         reverted.removeIf(
                 kind -> !wanted.change().isApplicable() || wanted.procedures().contains(kind));
@@ -94,7 +94,7 @@ final class Resolver {
             return abandon();
         }
         if (reverted.isEmpty() && !owesSteps()) {
-            return new Resolution(Kind.ABANDON, operation, goal, false, List.of(), live);
+            return new Resolution(Kind.ABANDON, operation, storedTarget, false, List.of(), live);
         }
         Set<ProcedureKind> following = next.procedures();
         if (addsReplicas(script)) {
@@ -108,7 +108,7 @@ final class Resolver {
     /** Whether the script adds replicas. That is no correction: the record keeps its target, so it would look like a foreign change. */
     private boolean addsReplicas(List<Document> script) {
         return Workload.statefulSetsIn(script).stream()
-                .anyMatch(set -> AppliedManifest.find(goal.manifests(), set.document())
+                .anyMatch(set -> AppliedManifest.find(storedTarget.manifests(), set.document())
                         .filter(target ->
                                 new Workload(target).replicas() > 0 && new Workload(target).replicas() < set.replicas())
                         .isPresent());
@@ -117,7 +117,7 @@ final class Resolver {
     /** Whether a new plan would miss something. It finds manifests that are not applied, and waits for rollouts. */
     private boolean owesSteps() {
         boolean hasWork =
-                plan.track().remaining(position).stream().anyMatch(action -> !(action.operation() instanceof Wait));
+                plan.stackActions().remaining(position).stream().anyMatch(action -> !(action.kind() instanceof Wait));
         return progress.is(Mark.APPLIED) ? hasWork : progress.is(Mark.PROCEDURE);
     }
 
@@ -146,13 +146,13 @@ final class Resolver {
         // Other images have passed neither the rehearsal nor the checks before the first step.
         if (!progress.is(Mark.COMMITTED)
                 && !footprint.hasAppliedAny()
-                && Corrections.changeImages(goal.manifests(), script)) {
+                && Corrections.changeImages(storedTarget.manifests(), script)) {
             return abandon();
         }
         if (wanted.change().isApplicable()
                 && (isApplied
                         ? mayCorrectFirst || from(live, script).change().steps().isEmpty()
-                        : wanted.track().knows(progress))) {
+                        : wanted.stackActions().knows(progress))) {
             return continueWith(script, script, mayCorrectFirst);
         }
         return correctContainers(script, mayCorrectFirst);
@@ -160,23 +160,23 @@ final class Resolver {
 
     /** Continues with the script's images and higher limits, which the operation may need to finish. The rest follows it. */
     private Resolution correctContainers(List<Document> script, boolean mayCorrectFirst) {
-        List<Document> corrected = Corrections.ofContainers(goal.manifests(), script);
-        Alone steps = comparer.plan(operation.stack(), goal.with(corrected));
+        List<Document> corrected = Corrections.ofContainers(storedTarget.manifests(), script);
+        Alone steps = comparer.plan(operation.stack(), storedTarget.with(corrected));
         boolean fits = !progress.is(Mark.APPLIED)
-                && isPlain(from(goal.manifests(), corrected))
+                && isPlain(from(storedTarget.manifests(), corrected))
                 && steps.change().isApplicable()
                 && steps.procedures().equals(plan.procedures())
-                && steps.track().knows(progress);
-        return continueWith(fits ? corrected : goal.manifests(), script, mayCorrectFirst);
+                && steps.stackActions().knows(progress);
+        return continueWith(fits ? corrected : storedTarget.manifests(), script, mayCorrectFirst);
     }
 
     private Resolution continueWith(List<Document> manifests, List<Document> script, boolean mayCorrectFirst) {
-        Goal continued = goal.with(manifests);
+        Goal continued = storedTarget.with(manifests);
         Kind kind = Kind.CONTINUE;
         if (progress.is(Mark.APPLIED) && mayCorrectFirst) {
             Alone rollout = from(live, script);
-            boolean isCorrection = rollout.track().schedule().applied().stream()
-                    .anyMatch(each -> !each.kind().equals("Job") || !goal.has(script));
+            boolean isCorrection = rollout.stackActions().group().applied().stream()
+                    .anyMatch(each -> !each.kind().equals("Job") || !storedTarget.has(script));
             kind = isCorrection && isPlain(rollout) ? Kind.CORRECT : Kind.CONTINUE;
         }
         return new Resolution(kind, operation, continued, continued.has(script), List.of(), live);
@@ -184,14 +184,14 @@ final class Resolver {
 
     private Alone from(List<Document> objects, List<Document> manifests) {
         return comparer.plan(
-                operation.stack(), new Goal(objects, manifests, Collections.emptySet(), goal.isWhole(), false));
+                operation.stack(), new Goal(objects, manifests, Collections.emptySet(), storedTarget.isWhole(), false));
     }
 
     /** Whether a change needs no procedure and no flag. A new patch release may have a backup as its only step. */
     private boolean isPlain(Alone change) {
         return change.change().isApplicable()
                 && change.procedures().stream().allMatch(kind -> kind == ProcedureKind.UPGRADE)
-                && change.track().remaining(Position.START).stream().noneMatch(Action::isPointOfNoReturn)
+                && change.stackActions().remaining(Position.START).stream().noneMatch(Action::isPointOfNoReturn)
                 && Proposal.risks(change.change().of(List.of(Effect.AT_RISK)), options)
                         .isEmpty();
     }
@@ -226,10 +226,10 @@ final class Resolver {
         return UnfinishedApply.refusal(
                 committed() + ", and these manifests contradict it: " + why,
                 "run statefulstack apply"
-                        + Journal.flags(plan.track().remaining(position)).stream()
+                        + Journal.flags(plan.stackActions().remaining(position)).stream()
                                 .map(" "::concat)
                                 .collect(Collectors.joining())
-                        + " with the manifests that began it: " + Journal.describe(goal.manifests()));
+                        + " with the manifests that began it: " + Journal.describe(storedTarget.manifests()));
     }
 
     private String committed() {
@@ -242,7 +242,7 @@ final class Resolver {
         return new Resolution(
                 Kind.ABANDON,
                 operation,
-                goal,
+                storedTarget,
                 false,
                 undoes ? footprint.undo() : List.of(),
                 undoes ? footprint.afterUndo() : live);

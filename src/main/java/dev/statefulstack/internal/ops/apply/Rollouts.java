@@ -38,7 +38,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The rollouts of one turn. A plan only applies manifests and waits, as a person with kubectl would. This adds the {@link RolloutHold} to
+ * The rollouts of one step group. A plan only applies manifests and waits, as a person with kubectl would. This adds the {@link RolloutHold} to
  * those manifests, and runs a {@link Roller} for each held stack before the wait.
  */
 final class Rollouts {
@@ -59,7 +59,7 @@ final class Rollouts {
 
     Rollouts(
             Proposal proposal,
-            Schedule schedule,
+            Schedule group,
             Session session,
             List<SystemComparison> systems,
             Disruptions disruptions,
@@ -79,7 +79,7 @@ final class Rollouts {
         evictions = new Evictions(session);
         stacks = LiveStacks.in(proposal.manifests(), StackSystems.among(systems));
         for (Document live : proposal.survey().objects().documents()) {
-            if (RolloutHold.isMarked(live) && proposal.owners().isIn(live, schedule.stacks())) {
+            if (RolloutHold.isMarked(live) && proposal.owners().isIn(live, group.stacks())) {
                 AppliedManifest.find(proposal.manifests(), live).ifPresent(set -> held.put(set.toString(), set));
             }
         }
@@ -121,20 +121,20 @@ final class Rollouts {
 
     /** Does what must precede the action, and returns the action to run in its place. */
     Action prepare(Action action, boolean followsManifests) {
-        Operation operation = action.operation();
+        Operation kind = action.kind();
         Document target = action.target();
-        if (operation instanceof Operation.Apply apply) {
+        if (kind instanceof Operation.Apply apply) {
             unapplied.removeAll(Schedule.names(apply.documents()));
             return Actions.apply(
                     apply.source(),
                     apply.selector(),
                     apply.documents().stream().map(this::withHold).toList());
         }
-        if (operation instanceof Write.RolloutRestart && target != null && canHold(target)) {
+        if (kind instanceof Write.RolloutRestart && target != null && canHold(target)) {
             session.runner()
                     .run(RolloutHold.hold(target), "holding the rollout of " + WorkloadStatus.resource(target));
             held.put(target.toString(), target);
-        } else if (target != null && (operation instanceof Wait.RolledOut || operation instanceof Wait.JobComplete)) {
+        } else if (target != null && (kind instanceof Wait.RolledOut || kind instanceof Wait.JobComplete)) {
 
             // A client or a Job may become ready only when its servers have rolled.
             finish(set ->
@@ -202,7 +202,7 @@ final class Rollouts {
         finish(set -> !unapplied.contains(set.toString()));
     }
 
-    /** The same at the end of the turn, also for those whose step the user has skipped. */
+    /** The same at the end of the step group, also for those whose step the user has skipped. */
     void finishAll() {
         finish(set -> true);
     }

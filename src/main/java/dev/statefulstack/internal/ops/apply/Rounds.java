@@ -24,7 +24,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Runs the turns of a proposal, each under the locks of its own stacks. If it has continued an operation, it plans the rest of the script
+ * Runs the step groups of a proposal, each under the locks of its own stacks. If it has continued an operation, it plans the rest of the script
  * from what the cluster has then, asks again, and runs that.
  *
  * <p>A stack that pauses, is locked, or fails in an earlier run's operation holds up only its clients. Any other failure ends the run.
@@ -34,10 +34,10 @@ final class Rounds {
     private final Planner planner;
     private final List<SystemComparison> systems;
 
-    /** Prints a later round's plan, and throws unless it may run. */
+    /** Prints a later plan, and throws unless it may run. */
     private final Consumer<Proposal> approval;
 
-    /** The stacks that stay locked from the first turn to the last. */
+    /** The stacks that stay locked from the first step group to the last. */
     private final Set<StackName> alwaysLocked;
 
     private final Set<StackName> checked = new HashSet<>();
@@ -49,10 +49,10 @@ final class Rounds {
     /** Whether the runner has run the preflight checks of the whole proposal. */
     private boolean isPreflighted;
 
-    /** Whether the objects of no stack were compared with the plan. Any turn may write them, so only the first can. */
+    /** Whether the objects of no stack were compared with the plan. Any step group may write them, so only the first can. */
     private boolean hasCheckedShared;
 
-    /** Whether a turn was left out that also has stacks which need not wait. */
+    /** Whether a step group was left out that also has stacks which need not wait. */
     private boolean hasSkippedOthers;
 
     Rounds(
@@ -68,7 +68,7 @@ final class Rounds {
         this.approval = approval;
         this.alwaysLocked = alwaysLocked;
         proposal = first;
-        isPreflighted = first.isSingleTurn();
+        isPreflighted = first.isSingleGroup();
     }
 
     /** @param awaitsAll whether unchanged workloads are awaited too, because they may have lacked a Secret */
@@ -76,7 +76,7 @@ final class Rounds {
         try {
             do {
                 proposal.earlier().convert(session);
-                proposal.schedules().forEach(schedule -> run(schedule, awaitsAll && stops.isEmpty()));
+                proposal.groups().forEach(group -> run(group, awaitsAll && stops.isEmpty()));
             } while ((proposal.continues() || hasSkippedOthers) && planNext());
         } catch (StoppedException last) {
             stops.add(last);
@@ -105,8 +105,8 @@ final class Rounds {
         return proposal.hasWork();
     }
 
-    private void run(Schedule schedule, boolean awaitsAll) {
-        Set<StackName> stacks = schedule.stacks();
+    private void run(Schedule group, boolean awaitsAll) {
+        Set<StackName> stacks = group.stacks();
         if (!Collections.disjoint(stacks, halted)) {
             session.log.heading("not applied yet, because a server that they use has not finished: "
                     + Counts.first(
@@ -122,9 +122,9 @@ final class Rounds {
             lock(stacks);
             if (!isPreflighted) {
                 Preflight.check(
-                        session, proposal.remaining(schedule, session.options), proposal.baseline(), proposal.manifests());
+                        session, proposal.remaining(group, session.options), proposal.baseline(), proposal.manifests());
             }
-            new Execution(proposal, schedule, session, systems).run(awaitsAll);
+            new Execution(proposal, group, session, systems).run(awaitsAll);
         } catch (Lock.BusyException busy) {
             halt(stacks, busy.asFailure());
         } catch (StoppedException stop) {

@@ -16,17 +16,17 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The steps of one turn, and what each needs from the user. The wait for ready pods follows them.
+ * The steps of one step group, and what each needs from the user. The wait for ready pods follows them.
  *
  * @param stacks those that the steps change
  * @param digest that of the script
- * @param offset the number of steps in earlier turns
+ * @param offset the number of steps in earlier step groups
  */
 record Schedule(List<Step> steps, boolean isProcedure, Set<StackName> stacks, String digest, int offset) {
     static final String FINAL_WAIT = "Wait until the workloads are ready.";
 
-    Schedule(Turn turn, Set<StackName> stacks, String digest, int offset) {
-        this(turn.steps(), turn.isProcedure(), stacks, digest, offset);
+    Schedule(Turn stepGroup, Set<StackName> stacks, String digest, int offset) {
+        this(stepGroup.steps(), stepGroup.isProcedure(), stacks, digest, offset);
     }
 
     /** Returns a step's number in the printed plan. */

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 record StackProgress(List<String> steps, int action, int actions, Set<Mark> marks) {
     /** What is true of the operation. Records store the names. */
     enum Mark {
-        /** It has a turn of its own. */
+        /** It has a step group of its own. */
         PROCEDURE,
         /** All its manifests are in the cluster. */
         APPLIED,

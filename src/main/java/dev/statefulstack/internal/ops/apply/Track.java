@@ -16,25 +16,25 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * One stack's way through a schedule. It translates between a {@link Position} in the schedule and the stack's {@link StackProgress}.
+ * One stack's actions in a step group. It translates between a {@link Position} in the group and the stack's {@link StackProgress}.
  *
  * @param own the positions of the stack's actions, in order
  */
-record Track(Schedule schedule, List<Position> own) {
-    /** Returns the track of each stack of a schedule. An action that is about none of them is on all tracks. */
-    static Map<StackName, Track> all(Schedule schedule, Owners owners) {
-        Map<StackName, Track> tracks = new TreeMap<>();
-        schedule.stacks().forEach(stack -> tracks.put(stack, new Track(schedule, new ArrayList<>())));
-        for (Position position : schedule.positions()) {
-            Action action = schedule.action(position);
+record Track(Schedule group, List<Position> own) {
+    /** Returns the actions of each stack of a step group. An action that is about none of them belongs to all. */
+    static Map<StackName, Track> all(Schedule group, Owners owners) {
+        Map<StackName, Track> actionsByStack = new TreeMap<>();
+        group.stacks().forEach(stack -> actionsByStack.put(stack, new Track(group, new ArrayList<>())));
+        for (Position position : group.positions()) {
+            Action action = group.action(position);
             Set<StackName> about = new TreeSet<>(owners.of(Actions.applied(List.of(action))));
             owners.of(action.target()).ifPresent(about::add);
-            about.retainAll(tracks.keySet());
-            (about.isEmpty() ? tracks.keySet() : about)
+            about.retainAll(actionsByStack.keySet());
+            (about.isEmpty() ? actionsByStack.keySet() : about)
                     .forEach(stack ->
-                            Objects.requireNonNull(tracks.get(stack)).own().add(position));
+                            Objects.requireNonNull(actionsByStack.get(stack)).own().add(position));
         }
-        return tracks;
+        return actionsByStack;
     }
 
     /** Returns the positions of the actions that have not finished. */
@@ -43,20 +43,20 @@ record Track(Schedule schedule, List<Position> own) {
     }
 
     List<Action> remaining(Position position) {
-        return from(position).stream().map(schedule::action).toList();
+        return from(position).stream().map(group::action).toList();
     }
 
     /** Returns the actions that have finished, or may have begun. */
     List<Action> begun(Position position) {
         return own.stream()
                 .filter(each -> !each.isPast(position))
-                .map(schedule::action)
+                .map(group::action)
                 .toList();
     }
 
     StackProgress progress(Position position) {
         Set<Mark> marks = new TreeSet<>();
-        if (schedule.isProcedure()) {
+        if (group.isProcedure()) {
             marks.add(Mark.PROCEDURE);
             if (begun(position).stream().anyMatch(Action::isPointOfNoReturn)) {
                 marks.add(Mark.COMMITTED);
@@ -73,13 +73,13 @@ record Track(Schedule schedule, List<Position> own) {
         List<Position> step = in(next.step());
         boolean hasBegun = next.step() == position.step() && position.action() >= 0;
         return new StackProgress(
-                rest.stream().map(Position::step).distinct().map(schedule::key).toList(),
+                rest.stream().map(Position::step).distinct().map(group::key).toList(),
                 hasBegun ? step.indexOf(next) : -1,
                 step.size(),
                 marks);
     }
 
-    /** Whether the schedule has the step at which the stack has stopped. */
+    /** Whether the step group has the step at which the stack has stopped. */
     boolean knows(StackProgress progress) {
         return progress.steps().isEmpty() || step(progress.steps().getFirst()).isPresent();
     }
@@ -92,7 +92,7 @@ record Track(Schedule schedule, List<Position> own) {
         Position position = Position.before(progress.steps().stream()
                 .flatMap(key -> step(key).stream())
                 .findFirst()
-                .orElse(schedule.steps().size()));
+                .orElse(group.steps().size()));
         List<Position> applies = own.stream().filter(this::applies).toList();
         List<Position> step = in(position.step());
         if (knows(progress) && progress.action() >= 0 && !step.isEmpty()) {
@@ -104,8 +104,8 @@ record Track(Schedule schedule, List<Position> own) {
         Position last = applies.getLast();
         if (progress.is(Mark.APPLIED)) {
             boolean isFound =
-                    knows(progress) || position.step() < schedule.steps().size();
-            return isFound && position.isPast(last) ? position : schedule.after(last);
+                    knows(progress) || position.step() < group.steps().size();
+            return isFound && position.isPast(last) ? position : group.after(last);
         }
         boolean skips = position.isPast(knows(progress) ? last : applies.getFirst());
         return skips ? Position.before(applies.getFirst().step()) : position;
@@ -114,7 +114,7 @@ record Track(Schedule schedule, List<Position> own) {
     private Optional<Integer> step(String key) {
         return own.stream()
                 .map(Position::step)
-                .filter(step -> schedule.key(step).equals(key))
+                .filter(step -> group.key(step).equals(key))
                 .findFirst();
     }
 
@@ -123,6 +123,6 @@ record Track(Schedule schedule, List<Position> own) {
     }
 
     private boolean applies(Position position) {
-        return schedule.action(position).operation() instanceof Operation.Apply;
+        return group.action(position).kind() instanceof Operation.Apply;
     }
 }

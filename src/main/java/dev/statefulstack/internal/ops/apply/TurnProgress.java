@@ -16,12 +16,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Where each stack of a turn starts, and what its record says while the turn runs. */
+/** Where each stack of a step group starts, and what its record says while the step group runs. */
 final class TurnProgress {
-    private final Schedule schedule;
+    private final Schedule group;
     private final Owners owners;
-    private final Journal journal;
-    private final Map<StackName, Track> tracks;
+    private final Journal writer;
+    private final Map<StackName, Track> actionsByStack;
     private final Map<StackName, Position> starts;
     private final Set<Position> pending = new TreeSet<>(Position.ORDER);
 
@@ -33,23 +33,23 @@ final class TurnProgress {
     /** The operations that must be marked as abandoned before the new records delete their Secrets. */
     private final List<UnfinishedApply> superseded = new ArrayList<>();
 
-    TurnProgress(Proposal proposal, Schedule schedule, Session session) {
-        this.schedule = schedule;
+    TurnProgress(Proposal proposal, Schedule group, Session session) {
+        this.group = group;
         owners = proposal.owners();
-        journal = new Journal(session.records);
-        tracks = Track.all(schedule, owners);
-        starts = proposal.starts(schedule, session.options);
-        if (tracks.isEmpty()) {
-            pending.addAll(schedule.positions());
+        writer = new Journal(session.records);
+        actionsByStack = Track.all(group, owners);
+        starts = proposal.starts(group, session.options);
+        if (actionsByStack.isEmpty()) {
+            pending.addAll(group.positions());
         }
-        tracks.forEach((stack, track) -> {
-            pending.addAll(track.from(starts.getOrDefault(stack, Position.START)));
+        actionsByStack.forEach((stack, stackActions) -> {
+            pending.addAll(stackActions.from(starts.getOrDefault(stack, Position.START)));
             Resolution resolution = proposal.resolutions().get(stack);
             if (resolution == null || resolution.kind() == Kind.ABANDON) {
                 operations.put(
                         stack,
                         UnfinishedApply.begin(
-                                stack, Objects.requireNonNull(proposal.goals().get(stack))));
+                                stack, Objects.requireNonNull(proposal.storedTargets().get(stack))));
                 unsaved.add(stack);
                 if (resolution != null && resolution.operation().progress().needsSecret()) {
                     superseded.add(resolution.operation());
@@ -60,7 +60,7 @@ final class TurnProgress {
         });
     }
 
-    /** Returns the stacks whose operations end with the turn. */
+    /** Returns the stacks whose operations end with the step group. */
     Set<StackName> stacks() {
         return operations.keySet();
     }
@@ -81,15 +81,15 @@ final class TurnProgress {
 
     /** Returns the manifests of the actions that earlier runs have finished. */
     List<Document> appliedEarlier() {
-        return Actions.applied(schedule.positions().stream()
+        return Actions.applied(group.positions().stream()
                 .filter(each -> !pending.contains(each))
-                .map(schedule::action)
+                .map(group::action)
                 .toList());
     }
 
     /** Returns the manifests of the other actions. */
     List<Document> unapplied() {
-        return Actions.applied(pending.stream().map(schedule::action).toList());
+        return Actions.applied(pending.stream().map(group::action).toList());
     }
 
     /** Confirms the locks, and writes the records that the position changes. */
@@ -97,18 +97,18 @@ final class TurnProgress {
         List<Journal.Entry> created = new ArrayList<>();
         List<Journal.Entry> changed = new ArrayList<>();
         operations.replaceAll((stack, operation) -> {
-            Track track = Objects.requireNonNull(tracks.get(stack));
+            Track stackActions = Objects.requireNonNull(actionsByStack.get(stack));
             boolean isNew = unsaved.remove(stack);
             if (!isNew
                     && (starts.getOrDefault(stack, position).isPast(position)
-                            || track.progress(position).equals(operation.progress()))) {
+                            || stackActions.progress(position).equals(operation.progress()))) {
                 return operation;
             }
-            Journal.Entry entry = Journal.Entry.at(position, track, operation);
+            Journal.Entry entry = Journal.Entry.at(position, stackActions, operation);
             if (isNew && entry.operation().progress().is(Mark.COMMITTED)) {
                 // Past its point of no return, a record without its Secret counts as damaged. So the Secret comes
                 // first.
-                created.add(Journal.Entry.at(Position.before(position.step()), track, operation));
+                created.add(Journal.Entry.at(Position.before(position.step()), stackActions, operation));
                 changed.add(entry);
             } else {
                 (isNew ? created : changed).add(entry);
@@ -116,9 +116,9 @@ final class TurnProgress {
             return entry.operation();
         });
         if (!created.isEmpty()) {
-            superseded.forEach(journal::abandon);
-            journal.create(created);
+            superseded.forEach(writer::abandon);
+            writer.create(created);
         }
-        journal.update(changed);
+        writer.update(changed);
     }
 }

@@ -15,14 +15,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code apply} in a stack's operation record, after its signature was checked. */
-record UnfinishedApply(StackName stack, SigningKey key, Goal goal, StackProgress progress) {
+record UnfinishedApply(StackName stack, SigningKey key, Goal storedTarget, StackProgress progress) {
     /** The id for {@code --accept-risk} that drops an operation. */
     static final String RISK = "unfinished-operation";
 
     private static final String SIGNATURE = "signature";
 
-    static UnfinishedApply begin(StackName stack, Goal goal) {
-        return new UnfinishedApply(stack, SigningKey.random(), goal, StackProgress.of(Collections.emptyMap()));
+    static UnfinishedApply begin(StackName stack, Goal storedTarget) {
+        return new UnfinishedApply(stack, SigningKey.random(), storedTarget, StackProgress.of(Collections.emptyMap()));
     }
 
     /**
@@ -70,7 +70,7 @@ record UnfinishedApply(StackName stack, SigningKey key, Goal goal, StackProgress
     }
 
     UnfinishedApply with(StackProgress other) {
-        return new UnfinishedApply(stack, key, goal, other);
+        return new UnfinishedApply(stack, key, storedTarget, other);
     }
 
     /** Returns the signed section of the record: the progress, and the given keys, which describe it to people. */
@@ -82,7 +82,7 @@ record UnfinishedApply(StackName stack, SigningKey key, Goal goal, StackProgress
     }
 
     Map<String, String> secret() {
-        Map<String, String> data = goal.toData(stack);
+        Map<String, String> data = storedTarget.toData(stack);
         data.put(SigningKey.NAME, key.base64());
         return data;
     }

@@ -97,7 +97,7 @@ record Members(
     /** Returns null if nothing in the manifests prevents a rebuild. */
     private Rebuild.@Nullable Obstacle obstacle() {
         for (Diagnostics system : systems) {
-            Rebuild rebuild = system.rebuild();
+            Rebuild rebuild = system.replacementSteps();
             if (rebuild != null && system.isReplaceable().test(set)) {
                 return rebuild.obstacle(
                         set,

@@ -79,13 +79,13 @@ public final class ActionRunner {
 
     /** Runs a kubectl call that only reads, without a line in the progress. */
     public void check(Action action) {
-        outcomes.outcome(action, kubectl(action, ((Operation.CheckSecrets) action.operation()).arguments()));
+        outcomes.outcome(action, kubectl(action, ((Operation.CheckSecrets) action.kind()).arguments()));
     }
 
     /** Runs the action. The line is how {@code plan} prints it. */
     public void run(Action action, String line) {
         waiter.workOn(Stream.ofNullable(action.target()).toList());
-        switch (action.operation()) {
+        switch (action.kind()) {
             case Operation.Apply apply -> apply(apply.documents());
             case Operation.AwaitCapacity capacity -> until(action, () -> capacity(action, capacity));
             case Operation.RunJob(Document job) -> jobs().run(job);
@@ -102,7 +102,7 @@ public final class ActionRunner {
 
     private void logAndRun(Action action, String line) {
         log.line(line);
-        switch (action.operation()) {
+        switch (action.kind()) {
             case Write write -> write(action, write);
             case Operation.CheckSecrets _ -> check(action);
             case Operation.Exec exec -> execs.run(action, exec);

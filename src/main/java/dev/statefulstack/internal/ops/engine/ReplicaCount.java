@@ -11,7 +11,7 @@ import java.util.List;
 /** Takes a Deployment's replica count out of what server-side and client-side apply remember, without changing it. */
 record ReplicaCount(Cluster cluster, Document manifest) {
     /** The last applied manifest changes last: until then, a new plan has this step again. */
-    void keep(Operation.KeepReplicas operation) {
+    void keep(Operation.KeepReplicas kind) {
         String purpose = "keep the replica count of " + manifest;
         if (!isShared()) {
             cluster.kube()
@@ -20,7 +20,7 @@ record ReplicaCount(Cluster cluster, Document manifest) {
                             this::isShared,
                             manifest.namespace(),
                             "",
-                            operation.share().toArray(String[]::new));
+                            kind.share().toArray(String[]::new));
         }
         for (Document live : withAppliedCount()) {
             MapNode uncounted = AppliedManifest.of(live).withAt(null, "spec", "replicas");

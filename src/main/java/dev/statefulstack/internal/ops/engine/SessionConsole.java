@@ -40,11 +40,11 @@ public record SessionConsole(Session session, StackName stack, Section section, 
 
     /** Runs an action that is a system's own procedure, and forgets its notes when it has finished. */
     public static void run(Session session, Action action) {
-        Operation.Routine routine = (Operation.Routine) action.operation();
-        SessionConsole console = of(session, Objects.requireNonNull(action.target()), routine.command());
+        Operation.Routine procedure = (Operation.Routine) action.kind();
+        SessionConsole console = of(session, Objects.requireNonNull(action.target()), procedure.command());
         session.waiter.workOn(Stream.ofNullable(action.target()).toList());
-        routine.body().accept(console);
-        if (routine.ownsNotes()) {
+        procedure.body().accept(console);
+        if (procedure.ownsNotes()) {
             session.records.clear(List.of(console.stack), console.section);
         }
     }

@@ -56,7 +56,7 @@ record RebuildChecks(Session session, RunningStack stack, String pod) {
     }
 
     /** Reads the stack. */
-    Rebuild.Scene scene() {
+    Rebuild.Scene context() {
         LiveStack now = stack.now();
         List<Rebuild.Pod> others = now.members().stream()
                 .filter(other -> !other.name().equals(pod))
@@ -70,17 +70,17 @@ record RebuildChecks(Session session, RunningStack stack, String pod) {
 
     /** Throws unless the new volumes can be created, and have room for the data. For a member that is down, a peer is measured. */
     void checkRoom(MemberVolumes volumes) {
-        Rebuild.Scene scene = scene();
+        Rebuild.Scene context = context();
         for (Document claim : volumes.claims()) {
             MapNode template = volumes.template(claim);
             long size = bytes(template);
             if (!volumes.differs(claim) || size >= bytes(claim.root())) {
                 continue;
             }
-            Rebuild.Scene measured = scene.isUp() ? scene : ofPeer(scene);
+            Rebuild.Scene measured = context.isUp() ? context : ofPeer(context);
             long used = Nodes.maps(Server.of(measured.member().set()).container(), "volumeMounts").stream()
                     .filter(mount -> Nodes.text(mount, "name").equals(Nodes.text(template, "metadata", "name")))
-                    .mapToLong(mount -> system().rebuild().usedBytes(measured, Nodes.text(mount, "mountPath")))
+                    .mapToLong(mount -> system().replacementSteps().usedBytes(measured, Nodes.text(mount, "mountPath")))
                     .sum();
             if (used > size / 100 * FULLEST_PERCENT) {
                 throw console()
@@ -89,22 +89,22 @@ record RebuildChecks(Session session, RunningStack stack, String pod) {
                                         + "% of " + Claims.size(template),
                                 "request at least " + (((used * 100 / FULLEST_PERCENT) >> 30) + 1)
                                         + "Gi in .storage, such as its present " + Claims.size(claim.root())
-                                        + ", and run statefulstack apply" + (scene.isUp() ? "" : " --repair"));
+                                        + ", and run statefulstack apply" + (context.isUp() ? "" : " --repair"));
             }
         }
     }
 
-    /** Returns the scene of a ready member, of the same StatefulSet if it has one. */
-    private Rebuild.Scene ofPeer(Rebuild.Scene scene) {
+    /** Returns the context of a ready member, of the same StatefulSet if it has one. */
+    private Rebuild.Scene ofPeer(Rebuild.Scene context) {
         LiveStack.Member peer = stack.now().members().stream()
                 .filter(LiveStack.Member::isReady)
                 .max(Comparator.comparing(
-                        each -> each.set().name().equals(scene.member().set().name())))
+                        each -> each.set().name().equals(context.member().set().name())))
                 .orElseThrow(() -> console()
                         .failure(
                                 "no member is ready, so the size of the data is unknown",
                                 "make the other members healthy first"));
-        return new RebuildChecks(session, stack, peer.name()).scene();
+        return new RebuildChecks(session, stack, peer.name()).context();
     }
 
     private static long bytes(MapNode claim) {
@@ -152,13 +152,13 @@ record RebuildChecks(Session session, RunningStack stack, String pod) {
      * @param isInMove whether a volume move has begun, which any other change would have to wait for
      */
     boolean checkCopies(boolean isInMove) {
-        Rebuild.Scene scene = scene();
-        Set<String> sole = new TreeSet<>(system().rebuild().unreplicated(scene));
+        Rebuild.Scene context = context();
+        Set<String> sole = new TreeSet<>(system().replacementSteps().unreplicated(context));
         if (sole.isEmpty()) {
             return false;
         }
         String names = Counts.first(SHOWN, sole);
-        if (scene.isUp()) {
+        if (context.isUp()) {
             throw console()
                     .failure(
                             pod + " has data that no other member has: " + names,
@@ -262,7 +262,7 @@ record RebuildChecks(Session session, RunningStack stack, String pod) {
                     awaitReady();
                     stack.awaitAvailable(session);
                     awaitLog(List.of(pod));
-                    system().rebuild().awaitData(scene());
+                    system().replacementSteps().awaitData(context());
                 });
         // The status omits the problem: a lag differs in each answer, and would count as progress.
         console()

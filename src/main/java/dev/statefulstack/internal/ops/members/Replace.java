@@ -117,7 +117,7 @@ public record Replace(RunningStack stack, String pod, boolean onlyFinishes) impl
                     set.document() + " has no PVCs",
                     "for new pods, run " + KubectlText.statefulstack(found.namespace(), "restart", found.name()));
         }
-        Rebuild.Obstacle obstacle = system.rebuild().obstacle(set, found.sets());
+        Rebuild.Obstacle obstacle = system.replacementSteps().obstacle(set, found.sets());
         if (obstacle != null) {
             throw RunningStack.refusal(
                     obstacle.reason(),

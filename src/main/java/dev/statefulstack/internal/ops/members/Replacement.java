@@ -59,7 +59,7 @@ public final class Replacement {
         checks = new RebuildChecks(session, stack, pod);
         set = checks.member(stack.now()).set();
         console = checks.console();
-        rebuild = checks.system().rebuild();
+        rebuild = checks.system().replacementSteps();
         volumes = new MemberVolumes(session, set, pod);
     }
 
@@ -203,12 +203,12 @@ public final class Replacement {
         if (!held.isEmpty()) {
             console.say("holding " + pod + " back until the others have the " + stack.leaderTerm() + "'s log");
             checks.awaitLeader(leader -> !leader.equals(pod));
-            Rebuild.Scene scene = checks.scene();
-            checks.awaitLog(scene.others().stream().map(Rebuild.Pod::name).toList());
+            Rebuild.Scene context = checks.context();
+            checks.awaitLog(context.others().stream().map(Rebuild.Pod::name).toList());
             if (hasStopped) {
                 checks.checkHealth();
             }
-            rebuild.whileHeld(scene);
+            rebuild.whileHeld(context);
             held.forEach(volumes::endHold);
         }
         console.await(() -> volumes.claims().stream()
@@ -241,7 +241,7 @@ public final class Replacement {
         boolean losesData = checks.checkCopies(isInMove);
         Duration checked = session.cluster.timer().now();
         boolean hasMoved = handOver();
-        rebuild.prepare(checks.scene());
+        rebuild.prepare(checks.context());
         if (hasMoved || session.cluster.timer().hasPassed(Duration.ofMinutes(1), checked)) {
             checks.checkHealth();
             losesData = checks.checkCopies(isInMove);

@@ -59,7 +59,7 @@ public final class VolumeMove {
             checks.checkRoom(volumes(pod));
             // The members to copy from may come with this change.
             if (checks.system()
-                                    .rebuild()
+                                    .replacementSteps()
                                     .obstacle(
                                             checks.member(stack.found()).set(),
                                             stack.found().sets())

@@ -59,7 +59,7 @@ record AccessCheck(Preflight preflight) {
         }
         List<Selection> deleted = new ArrayList<>();
         for (Action action : preflight.actions) {
-            if (action.operation() instanceof Operation.Apply apply) {
+            if (action.kind() instanceof Operation.Apply apply) {
                 for (Document manifest : apply.documents()) {
                     boolean exists =
                             preflight.former(manifest).isPresent() && !deleted.contains(Selection.of(manifest));
@@ -72,7 +72,7 @@ record AccessCheck(Preflight preflight) {
             } else {
                 needed.addAll(action.permissions());
             }
-            if (action.operation() instanceof Write.Delete delete) {
+            if (action.kind() instanceof Write.Delete delete) {
                 deleted.add(delete.objects());
             }
         }

@@ -32,9 +32,9 @@ record NewVolume(
     static List<NewVolume> of(Preflight preflight) {
         List<NewVolume> all = new ArrayList<>();
         for (Action action : preflight.actions) {
-            if (action.operation() instanceof Operation.MoveVolumes move) {
+            if (action.kind() instanceof Operation.MoveVolumes move) {
                 move.set().pods().forEach(pod -> all.addAll(replacing(preflight, move.set(), pod, false)));
-            } else if (action.operation() instanceof Operation.ReplaceMember replace) {
+            } else if (action.kind() instanceof Operation.ReplaceMember replace) {
                 all.addAll(replacing(preflight, replace.set(), replace.pod(), true));
             }
         }

@@ -73,14 +73,14 @@ public final class Preflight {
 
     /** Whether the action does more than apply, prune or await objects. */
     static boolean marksProcedure(Action action) {
-        Operation operation = action.operation();
+        Operation kind = action.kind();
         return action.impact() != Action.Impact.NONE
-                || operation instanceof Operation.InPod
-                || operation instanceof Operation.Routine
-                || operation instanceof Operation.RunJob
-                || operation instanceof Operation.AwaitCapacity
-                || operation instanceof Write.CreateJob
-                || operation instanceof Write.Scale;
+                || kind instanceof Operation.InPod
+                || kind instanceof Operation.Routine
+                || kind instanceof Operation.RunJob
+                || kind instanceof Operation.AwaitCapacity
+                || kind instanceof Write.CreateJob
+                || kind instanceof Write.Scale;
     }
 
     private void run() {
@@ -164,7 +164,7 @@ public final class Preflight {
     private boolean isDown(String stack) {
         for (Action action : actions) {
             Document target = action.target();
-            if (action.operation() instanceof Write.Scale scale
+            if (action.kind() instanceof Write.Scale scale
                     && target != null
                     && target.stackId().equals(stack)) {
                 return scale.replicas() > 0 && action.impact() == Action.Impact.NONE;

@@ -91,7 +91,7 @@ final class QuotaCheck {
     }
 
     private void follow(Action action) {
-        Operation operation = action.operation();
+        Operation operation = action.kind();
         Document target = action.target();
         if (operation instanceof Operation.Apply apply) {
             apply(apply.documents().stream()

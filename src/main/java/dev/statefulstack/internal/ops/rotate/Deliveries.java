@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses how each stage of a rotation reaches the servers and then their clients, with as few restarts as the systems allow. */
+/** Chooses how each step of a rotation reaches the servers and then their clients, with as few restarts as the systems allow. */
 final class Deliveries {
     private final RotationPlan plan;
     private final List<Workload> manifests;
@@ -39,27 +39,27 @@ final class Deliveries {
         this.running = running;
     }
 
-    /** Returns the actions of this stage and all later ones. */
-    List<Action> actionsFrom(int stage) {
-        return plan.stages().stream()
-                .skip(stage)
+    /** Returns the actions of this step and all later ones. */
+    List<Action> actionsFrom(int step) {
+        return plan.steps().stream()
+                .skip(step)
                 .flatMap(each -> of(each).stream())
                 .flatMap(each -> each.actions(Actions.NOW).stream())
                 .toList();
     }
 
-    List<Delivery> of(Stage stage) {
+    List<Delivery> of(Stage step) {
         List<Delivery> all = new ArrayList<>();
-        if (stage.readers().contains(Stage.Reader.SERVERS_BY_COMMAND)) {
+        if (step.readers().contains(Stage.Reader.SERVERS_BY_COMMAND)) {
             all.addAll(passwordChanges(false));
         }
-        if (stage.readers().contains(Stage.Reader.SERVERS)) {
-            all.addAll(toServers(stage));
+        if (step.readers().contains(Stage.Reader.SERVERS)) {
+            all.addAll(toServers(step));
             boolean isStored = plan.uses().stream().anyMatch(SecretUse::isStored);
             all.addAll(isStored ? passwordChanges(true) : jobs());
         }
-        if (stage.readers().contains(Stage.Reader.CLIENTS)) {
-            all.addAll(toClients(stage));
+        if (step.readers().contains(Stage.Reader.CLIENTS)) {
+            all.addAll(toClients(step));
         }
         return all;
     }
@@ -101,7 +101,7 @@ final class Deliveries {
                 .toList();
     }
 
-    private List<Delivery> toServers(Stage stage) {
+    private List<Delivery> toServers(Stage step) {
         Map<Workload, List<SecretUse>> bySet = new LinkedHashMap<>();
         plan.uses().stream()
                 .filter(use -> !use.isOfJob())
@@ -112,9 +112,9 @@ final class Deliveries {
         List<SecretUse> stopping = new ArrayList<>();
         bySet.forEach((set, uses) -> {
             List<SecretUse> changed = uses.stream()
-                    .filter(use -> stage.keys().contains(use.key()))
+                    .filter(use -> step.keys().contains(use.key()))
                     .toList();
-            FileUpdate update = fileUpdate(stage, uses, !changed.isEmpty());
+            FileUpdate update = fileUpdate(step, uses, !changed.isEmpty());
             if (update != null) {
                 all.add(update);
                 cronJobs.addAll(reloadJobs(set, update.reload()));
@@ -163,13 +163,13 @@ final class Deliveries {
     }
 
     /** Null unless the servers can load the change while they run. */
-    private static @Nullable FileUpdate fileUpdate(Stage stage, List<SecretUse> uses, boolean mustLoad) {
+    private static @Nullable FileUpdate fileUpdate(Stage step, List<SecretUse> uses, boolean mustLoad) {
         SecretUse use =
                 uses.stream().filter(each -> each.reload() != null).findFirst().orElse(null);
         if (use == null || uses.stream().anyMatch(other -> !other.secret().equals(use.secret()))) {
             return null;
         }
-        String key = stage.keys().getFirst();
+        String key = step.keys().getFirst();
         String file = updatedFile(use, key);
         return file == null ? null : new FileUpdate(use, key, file, mustLoad ? use.reload() : null);
     }
@@ -210,12 +210,12 @@ final class Deliveries {
         return jobs;
     }
 
-    private List<Delivery> toClients(Stage stage) {
+    private List<Delivery> toClients(Stage step) {
         Set<String> servers = new HashSet<>();
         plan.uses().forEach(use -> servers.add(use.workload().document().toString()));
         return running.stream()
                 .filter(each ->
-                        !servers.contains(each.document().toString()) && reads(each, stage.secrets(), stage.keys()))
+                        !servers.contains(each.document().toString()) && reads(each, step.secrets(), step.keys()))
                 .map(each -> (Delivery) new Restart(List.of(each), system(each), Guard.Scope.ALL, false))
                 .toList();
     }

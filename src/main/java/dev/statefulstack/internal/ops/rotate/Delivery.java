@@ -13,9 +13,9 @@ import java.util.function.Function;
 /** One way in which a changed Secret reaches its readers. Each is safe to repeat. {@link Deliveries} chooses them. */
 interface Delivery {
     /**
-     * What a delivery works with.
+     * What an update works with.
      *
-     * @param time when the stage began; the same if an interrupted one is repeated
+     * @param time when the step began; the same if an interrupted one is repeated
      * @param oldPods returns the UIDs of the pods of a StatefulSet that may have started with the former value
      */
     record Context(
@@ -36,7 +36,7 @@ interface Delivery {
     /**
      * Returns what {@code --print-steps} prints, and {@link #run} runs.
      *
-     * @param time differs for each stage of each rotation
+     * @param time differs for each step of each rotation
      */
     List<Action> actions(String time);
 

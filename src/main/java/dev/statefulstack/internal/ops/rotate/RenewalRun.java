@@ -40,7 +40,7 @@ public final class RenewalRun {
      *
      * @param automatic the servers that are left to load it by themselves
      */
-    private record Route(List<Delivery> deliveries, List<SecretUse> automatic) {}
+    private record Route(List<Delivery> readerUpdates, List<SecretUse> automatic) {}
 
     private final CertificatePlan certificates;
     private final SecretNeed secret;
@@ -85,11 +85,11 @@ public final class RenewalRun {
                 .toList();
         Deliveries all = new Deliveries(plan, workloads, running);
         Route found = new Route(new ArrayList<>(), new ArrayList<>());
-        for (Delivery delivery : all.of(plan.stages().getFirst())) {
-            Workload reader = reader(delivery);
+        for (Delivery readerUpdate : all.of(plan.steps().getFirst())) {
+            Workload reader = reader(readerUpdate);
             // Without pods/exec, nothing shows when the file has reached the pods.
-            if (!(delivery instanceof Restart) && !options.skipsHealthChecks()) {
-                found.deliveries().add(delivery);
+            if (!(readerUpdate instanceof Restart) && !options.skipsHealthChecks()) {
+                found.readerUpdates().add(readerUpdate);
             } else if (reader != null) {
                 plan.uses().stream()
                         .filter(use -> use.workload().equals(reader)
@@ -98,19 +98,19 @@ public final class RenewalRun {
                         .findFirst()
                         .ifPresentOrElse(
                                 found.automatic()::add,
-                                () -> found.deliveries()
+                                () -> found.readerUpdates()
                                         .add(new Restart(List.of(reader), all.system(reader), Guard.Scope.ALL, false)));
             }
         }
         return found;
     }
 
-    /** Null for the Job that makes the servers of the preceding deliveries reload. */
-    private static @Nullable Workload reader(Delivery delivery) {
-        if (delivery instanceof FileUpdate update) {
+    /** Null for the Job that makes the servers of the preceding updates reload. */
+    private static @Nullable Workload reader(Delivery readerUpdate) {
+        if (readerUpdate instanceof FileUpdate update) {
             return update.use().workload();
         }
-        return delivery instanceof Restart restart ? restart.workloads().getFirst() : null;
+        return readerUpdate instanceof Restart restart ? restart.workloads().getFirst() : null;
     }
 
     /**
@@ -120,14 +120,14 @@ public final class RenewalRun {
      */
     public List<String> text(Set<String> starting) {
         List<String> lines = new ArrayList<>(List.of("Renew it before the rollout, with the same CA."));
-        for (Delivery delivery : route.deliveries()) {
-            Workload reader = reader(delivery);
+        for (Delivery readerUpdate : route.readerUpdates()) {
+            Workload reader = reader(readerUpdate);
             if (reader != null
-                    && delivery instanceof Restart
+                    && readerUpdate instanceof Restart
                     && starting.contains(reader.document().toString())) {
                 lines.add("Restart " + reader.document() + ", unless the rollout has replaced all its pods.");
             } else if (reader == null || isAmong(survey.objects().documents(), reader)) {
-                lines.add(delivery.title());
+                lines.add(readerUpdate.title());
             }
         }
         route.automatic().forEach(use -> lines.add(automatic(use)));
@@ -150,7 +150,7 @@ public final class RenewalRun {
         if (live == null) {
             return;
         }
-        List<Delivery> reloads = live.deliveries().stream()
+        List<Delivery> reloads = live.readerUpdates().stream()
                 .filter(each -> !(each instanceof Restart))
                 .toList();
         List<Document> sets = reloads.stream()
@@ -191,13 +191,13 @@ public final class RenewalRun {
         if (renewal == null) {
             return;
         }
-        deliver(session, route.deliveries());
+        deliver(session, route.readerUpdates());
         route.automatic().forEach(use -> session.log.line(automatic(use)));
         session.lock.check();
         certificates.finish(secret);
     }
 
-    private void deliver(Session session, List<Delivery> deliveries) {
+    private void deliver(Session session, List<Delivery> readerUpdates) {
         Delivery.Context context = new Delivery.Context(
                 session,
                 Objects.requireNonNull(renewal).time(),
@@ -205,21 +205,21 @@ public final class RenewalRun {
                 systems,
                 reader -> oldPods(session, reader).stream().map(Document::uid).collect(Collectors.toSet()));
         boolean hasUpdatedFiles = false;
-        for (Delivery delivery : deliveries) {
-            Workload reader = reader(delivery);
+        for (Delivery readerUpdate : readerUpdates) {
+            Workload reader = reader(readerUpdate);
             if (reader == null
                     ? !hasUpdatedFiles
                     : reloaded.contains(reader.document().toString())
                             || oldPods(session, reader).isEmpty()) {
                 continue;
             }
-            session.log.heading(delivery.title());
-            if (reader != null && delivery instanceof Restart) {
-                restart(delivery, reader, context);
+            session.log.heading(readerUpdate.title());
+            if (reader != null && readerUpdate instanceof Restart) {
+                restart(readerUpdate, reader, context);
             } else {
-                delivery.run(context);
+                readerUpdate.run(context);
             }
-            if (reader != null && delivery instanceof FileUpdate) {
+            if (reader != null && readerUpdate instanceof FileUpdate) {
                 hasUpdatedFiles = true;
                 reloaded.add(reader.document().toString());
             }
@@ -242,13 +242,13 @@ public final class RenewalRun {
         }
     }
 
-    /** The pods for which a delivery may be needed. */
+    /** The pods for which an update may be needed. */
     private Set<String> pods(Session session) {
         Set<String> all = new TreeSet<>();
-        // A later run may have other flags, and so other deliveries.
+        // A later run may have other flags, and so other updates.
         List<Workload> readers = new ArrayList<>(
                 route.automatic().stream().map(SecretUse::workload).toList());
-        route.deliveries().stream()
+        route.readerUpdates().stream()
                 .map(RenewalRun::reader)
                 .filter(Objects::nonNull)
                 .forEach(readers::add);

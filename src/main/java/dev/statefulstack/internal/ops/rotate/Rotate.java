@@ -56,7 +56,7 @@ public final class Rotate {
     /** The IDs that {@code --accept-risk} takes. */
     public static final List<String> RISKS = List.of(UserChange.PERMISSIONS_LOST, UserChange.USERNAME_NOT_READ);
 
-    /** The start of the record's keys with a stage's time, and the UIDs of the pods that it replaces. */
+    /** The start of the record's keys with a step's time, and the UIDs of the pods that it replaces. */
     private static final String PODS = "pods.";
 
     private final List<SystemComparison> systems;
@@ -86,22 +86,22 @@ public final class Rotate {
                 + "Let each change reach the Secret before you continue. Restart the clients that are not in these manifests too.\n";
     }
 
-    private String text(Deliveries deliveries, boolean isByHand) {
+    private String text(Deliveries readerUpdates, boolean isByHand) {
         List<String> lines = new ArrayList<>(List.of("Rotation of " + plan + ":"));
-        for (Stage stage : plan.stages()) {
-            lines.add((plan.stages().indexOf(stage) + 1) + ". " + stage.title());
-            if (isByHand && changesUser() && stage.kind() != Stage.Kind.REVOKE) {
+        for (Stage step : plan.steps()) {
+            lines.add((plan.steps().indexOf(step) + 1) + ". " + step.title());
+            if (isByHand && changesUser() && step.kind() != Stage.Kind.REVOKE) {
                 lines.add("   First run this command with --check in place of --print-steps, and fix what it reports.");
             }
             if (isByHand) {
-                stage.edits()
+                step.edits()
                         .forEach(edit ->
                                 lines.add("   " + Character.toUpperCase(edit.charAt(0)) + edit.substring(1) + "."));
             }
-            for (Delivery delivery : deliveries.of(stage)) {
-                lines.add("   " + delivery.title());
+            for (Delivery readerUpdate : readerUpdates.of(step)) {
+                lines.add("   " + readerUpdate.title());
                 if (isByHand) {
-                    delivery.actions(Actions.NOW).stream()
+                    readerUpdate.actions(Actions.NOW).stream()
                             .map(action -> Actions.printed(List.of(action)))
                             .forEach(command ->
                                     lines.add("     " + (command.isEmpty() ? "# apply the manifests again" : command)));
@@ -149,7 +149,7 @@ public final class Rotate {
     /**
      * Returns the rotation in a cluster.
      *
-     * @param pauses whether to stop after each stage in which both credentials work, so that a person can update other clients
+     * @param pauses whether to stop after each step in which both credentials work, so that a person can update other clients
      */
     public ClusterProcedure procedure(boolean pauses) {
         return runner -> Optional.of(planSteps(runner, pauses));
@@ -162,13 +162,13 @@ public final class Rotate {
         RotationValues values = RotationValues.of(plan, cluster);
         values.check();
         List<Workload> running = running(kube);
-        Deliveries deliveries = new Deliveries(plan, manifests, running);
-        runner.out().print(text(deliveries, false));
+        Deliveries readerUpdates = new Deliveries(plan, manifests, running);
+        runner.out().print(text(readerUpdates, false));
         Premises premises = new Premises();
         // An autoscaler may scale a client at any time, which changes no step.
         premises.objects(
-                affected(running, deliveries),
-                () -> affected(running(kube), deliveries),
+                affected(running, readerUpdates),
+                () -> affected(running(kube), readerUpdates),
                 each -> !each.kind().equals("StatefulSet"));
         Progress earlier = values.progress();
         premises.value("the Secret " + plan.secret(), Optional.ofNullable(earlier), () -> {
@@ -176,10 +176,10 @@ public final class Rotate {
             return Optional.ofNullable(values.progress());
         });
         if (earlier != null) {
-            runner.preview("An earlier run stopped. This one continues at step " + (earlier.stage() + 1) + ".");
+            runner.preview("An earlier run stopped. This one continues at step " + (earlier.step() + 1) + ".");
         }
-        checkRecords(kube, deliveries, options, earlier != null);
-        List<Document> stopped = check(deliveries, running, earlier != null);
+        checkRecords(kube, readerUpdates, options, earlier != null);
+        List<Document> stopped = check(readerUpdates, running, earlier != null);
         if (changesUser() && earlier == null) {
             String obstacles = userChange(kube, options).obstacles(values.userNames(), false);
             if (!obstacles.isEmpty()) {
@@ -191,13 +191,13 @@ public final class Rotate {
             suspension.continueEarlier();
             suspension.add(stopped);
         }
-        List<StackName> stacks = deliveries.stacks();
+        List<StackName> stacks = readerUpdates.stacks();
         // A Secret that no server reads has a lock of its own.
         List<StackName> locked = stacks.isEmpty() ? List.of(new StackName(plan.namespace(), plan.secret())) : stacks;
-        List<Action> actions = deliveries.actionsFrom(earlier == null ? 0 : earlier.stage());
-        return new PlannedSteps("rotate", locked, session -> execute(session, values, deliveries, pauses))
+        List<Action> actions = readerUpdates.actionsFrom(earlier == null ? 0 : earlier.step());
+        return new PlannedSteps("rotate", locked, session -> execute(session, values, readerUpdates, pauses))
                 .assuming(premises)
-                .rechecking(() -> checkRecords(kube, deliveries, options, earlier != null))
+                .rechecking(() -> checkRecords(kube, readerUpdates, options, earlier != null))
                 .preflight(actions, target.documents(), target.documents())
                 .suspending(suspension, true)
                 .recordedIn(Section.ROTATE, stacks)
@@ -216,13 +216,13 @@ public final class Rotate {
     }
 
     /** Returns the servers of the rotation, and the workloads that name one of its Secrets. */
-    private List<Document> affected(List<Workload> running, Deliveries deliveries) {
+    private List<Document> affected(List<Workload> running, Deliveries readerUpdates) {
         List<Document> servers =
-                deliveries.servers().stream().map(Workload::document).toList();
+                readerUpdates.servers().stream().map(Workload::document).toList();
         return running.stream()
                 .filter(each -> RenewalRun.isAmong(servers, each)
-                        || plan.stages().stream()
-                                .flatMap(stage -> stage.secrets().stream())
+                        || plan.steps().stream()
+                                .flatMap(step -> step.secrets().stream())
                                 .anyMatch(secret -> secret.namespace().equals(each.namespace())
                                         && each.secrets().contains(secret.name())))
                 .map(Workload::document)
@@ -230,12 +230,12 @@ public final class Rotate {
     }
 
     /** Throws if a server's stack has another unfinished operation. A rotation that has begun may have stopped it, so that continues. */
-    private void checkRecords(Kube kube, Deliveries deliveries, Options options, boolean isResumed) {
+    private void checkRecords(Kube kube, Deliveries readerUpdates, Options options, boolean isResumed) {
         if (isResumed) {
             return;
         }
         OperationRecords records = OperationRecords.read(kube, plan.namespaces());
-        for (Workload server : deliveries.servers()) {
+        for (Workload server : readerUpdates.servers()) {
             OperationRecord record = records.of(StackName.of(server), List.of(server));
             boolean isOwn =
                     record.get(Section.ROTATE, OperationRecord.ARGUMENTS).equals(plan.toString());
@@ -244,39 +244,39 @@ public final class Rotate {
     }
 
     /** Tells the other commands of the rotation. Its own position is in the Secret, where one write changes it with the values. */
-    private void record(Session session, Deliveries deliveries, Stage stage, boolean isPaused) {
-        List<StackName> stacks = deliveries.stacks();
-        // The Secret still names the former stage, which must not restart its pods again after a kill.
+    private void record(Session session, Deliveries readerUpdates, Stage step, boolean isPaused) {
+        List<StackName> stacks = readerUpdates.stacks();
+        // The Secret still names the former step, which must not restart its pods again after a kill.
         Map<String, String> keys = stacks.isEmpty()
                 ? new TreeMap<>()
                 : session.records.of(stacks.getFirst()).section(Section.ROTATE);
         keys.put(OperationRecord.TARGET, plan.toString());
         keys.put(OperationRecord.ARGUMENTS, plan.toString());
-        keys.put(OperationRecord.PHASE, (isPaused ? "paused after" : "at") + " the step \"" + stage.title() + "\"");
+        keys.put(OperationRecord.PHASE, (isPaused ? "paused after" : "at") + " the step \"" + step.title() + "\"");
         keys.put(PAUSED, String.valueOf(isPaused));
         session.records.put(stacks, Section.ROTATE, keys);
     }
 
-    /** Returns the UIDs of the pods that ran when a stage first reached the StatefulSet. */
-    private static Set<String> oldPods(Session session, Deliveries deliveries, String stage, Workload set) {
-        Optional<StackName> first = deliveries.stacks().stream().findFirst();
+    /** Returns the UIDs of the pods that ran when a step first reached the StatefulSet. */
+    private static Set<String> oldPods(Session session, Deliveries readerUpdates, String step, Workload set) {
+        Optional<StackName> first = readerUpdates.stacks().stream().findFirst();
         String key = PODS + set.namespace() + "." + set.name();
         String known = first.map(stack -> session.records.of(stack).get(Section.ROTATE, key))
                 .orElse("");
-        String lines = known.startsWith(stage + "\n")
+        String lines = known.startsWith(step + "\n")
                 ? known
                 : session.kube.get(set.namespace(), "pods", set.selectorOption()).stream()
                         .map(Document::uid)
-                        .collect(Collectors.joining("\n", stage + "\n", ""));
+                        .collect(Collectors.joining("\n", step + "\n", ""));
         first.ifPresent(stack -> session.records.add(stack, Section.ROTATE, Collections.singletonMap(key, lines)));
         return lines.lines().skip(1).collect(Collectors.toSet());
     }
 
     /** Returns the live StatefulSets that have a full stop, during which Argo CD or Flux would start them. */
-    private List<Document> check(Deliveries deliveries, List<Workload> running, boolean isResumed) {
+    private List<Document> check(Deliveries readerUpdates, List<Workload> running, boolean isResumed) {
         Map<String, Workload> live = new HashMap<>();
         running.forEach(each -> live.put(each.document().toString(), each));
-        for (Workload server : deliveries.servers()) {
+        for (Workload server : readerUpdates.servers()) {
             if (server.namespace().isEmpty()) {
                 throw refusal(server.document() + " has no namespace", "set metadata.namespace in the manifests");
             }
@@ -299,9 +299,9 @@ public final class Rotate {
             }
         }
         List<Document> stopped = new ArrayList<>();
-        for (Stage stage : plan.stages()) {
-            for (Delivery delivery : deliveries.of(stage)) {
-                if (delivery instanceof Restart restart) {
+        for (Stage step : plan.steps()) {
+            for (Delivery readerUpdate : readerUpdates.of(step)) {
+                if (readerUpdate instanceof Restart restart) {
                     List<Workload> restarted = restart.workloads().stream()
                             .map(each -> live.getOrDefault(each.document().toString(), each))
                             .toList();
@@ -332,16 +332,16 @@ public final class Rotate {
         }
     }
 
-    private void execute(Session session, RotationValues values, Deliveries deliveries, boolean pauses) {
+    private void execute(Session session, RotationValues values, Deliveries readerUpdates, boolean pauses) {
         Progress earlier = values.progress();
-        List<Stage> stages = plan.stages();
-        for (int index = earlier == null ? 0 : earlier.stage(); index < stages.size(); index++) {
-            Stage stage = stages.get(index);
-            Progress begun = earlier != null && earlier.stage() == index ? earlier : null;
-            if (changesUser() && stage.kind() == Stage.Kind.SWITCH && begun == null) {
-                checkSwitch(session, values, deliveries);
+        List<Stage> steps = plan.steps();
+        for (int index = earlier == null ? 0 : earlier.step(); index < steps.size(); index++) {
+            Stage step = steps.get(index);
+            Progress begun = earlier != null && earlier.step() == index ? earlier : null;
+            if (changesUser() && step.kind() == Stage.Kind.SWITCH && begun == null) {
+                checkSwitch(session, values, readerUpdates);
             }
-            session.log.heading("step " + (index + 1) + "/" + stages.size() + ": " + stage.title());
+            session.log.heading("step " + (index + 1) + "/" + steps.size() + ": " + step.title());
             if (begun != null && begun.hasPaused()) {
                 continue;
             }
@@ -352,62 +352,62 @@ public final class Rotate {
                     () -> run(
                             session,
                             values,
-                            deliveries,
-                            begun != null ? begun : begin(session, values, deliveries, current),
+                            readerUpdates,
+                            begun != null ? begun : begin(session, values, readerUpdates, current),
                             begun != null));
-            if (pauses && stage.kind() != Stage.Kind.REVOKE && bothWork(stage)) {
+            if (pauses && step.kind() != Stage.Kind.REVOKE && bothWork(step)) {
                 values.pause();
-                record(session, deliveries, stage, true);
+                record(session, readerUpdates, step, true);
                 throw StoppedException.paused("paused after step " + (index + 1)
                         + ". Give the clients outside these namespaces the values" + " that "
-                        + String.join(" and ", stage.keys()) + " have now, and run the same command");
+                        + String.join(" and ", step.keys()) + " have now, and run the same command");
             }
         }
     }
 
     /** Stops if the new user lacks something. Both users work, so the record allows an apply that declares it. */
-    private void checkSwitch(Session session, RotationValues values, Deliveries deliveries) {
+    private void checkSwitch(Session session, RotationValues values, Deliveries readerUpdates) {
         session.log.line("Compare the new user with the old one.");
         String obstacles = userChange(session.kube, session.options).obstacles(values.userNames(), true);
         if (!obstacles.isEmpty()) {
-            record(session, deliveries, plan.stages().getFirst(), true);
+            record(session, readerUpdates, plan.steps().getFirst(), true);
             throw StoppedException.failed("stopped before step 2, because " + obstacles
                     + "\nClients still use the old user. Run the same command to continue from there.");
         }
     }
 
-    /** Whether the stage has changed what clients read, while the servers accept the former value too. */
-    private boolean bothWork(Stage stage) {
-        return stage.readers().contains(Stage.Reader.CLIENTS)
-                && plan.stages().getFirst().readers().contains(Stage.Reader.SERVERS);
+    /** Whether the step has changed what clients read, while the servers accept the former value too. */
+    private boolean bothWork(Stage step) {
+        return step.readers().contains(Stage.Reader.CLIENTS)
+                && plan.steps().getFirst().readers().contains(Stage.Reader.SERVERS);
     }
 
-    private Progress begin(Session session, RotationValues values, Deliveries deliveries, int index) {
+    private Progress begin(Session session, RotationValues values, Deliveries readerUpdates, int index) {
         // Later, each restart has its own gate.
         if (index == 0) {
-            deliveries.servers().stream()
-                    .map(deliveries::system)
+            readerUpdates.servers().stream()
+                    .map(readerUpdates::system)
                     .distinct()
                     .forEach(system -> session.gate.pass(Guard.of(system)));
         }
-        record(session, deliveries, plan.stages().get(index), false);
+        record(session, readerUpdates, plan.steps().get(index), false);
         Progress progress = values.begin(index, Instant.now());
         session.log.line("updated the Secret " + plan.secret());
         return progress;
     }
 
     private void run(
-            Session session, RotationValues values, Deliveries deliveries, Progress progress, boolean isRepeated) {
+            Session session, RotationValues values, Deliveries readerUpdates, Progress progress, boolean isRepeated) {
         values.spread(progress, secret -> session.log.line("updated the Secret " + secret));
         Delivery.Context context = new Delivery.Context(
                 session,
                 progress.time(),
                 isRepeated,
                 systems,
-                set -> oldPods(session, deliveries, progress.stage() + " " + progress.time(), set));
-        for (Delivery delivery : deliveries.of(plan.stages().get(progress.stage()))) {
-            session.log.line(delivery.title());
-            delivery.run(context);
+                set -> oldPods(session, readerUpdates, progress.step() + " " + progress.time(), set));
+        for (Delivery readerUpdate : readerUpdates.of(plan.steps().get(progress.step()))) {
+            session.log.line(readerUpdate.title());
+            readerUpdate.run(context);
         }
     }
 }

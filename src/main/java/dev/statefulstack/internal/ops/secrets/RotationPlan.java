@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stages that replace one credential, as far as the manifests show them. It holds no value.
+ * The steps that replace one credential, as far as the manifests show them. It holds no value.
  *
  * @param secret the name of the Secret that records the progress: the credential's own, or that of a CA
  * @param key of a password; empty for certificates
@@ -31,7 +31,7 @@ public record RotationPlan(
         String key,
         List<SecretNeed> originals,
         List<SecretUse> uses,
-        List<Stage> stages,
+        List<Stage> steps,
         List<SecretNeed> possibleCopies) {
     /** What is replaced. */
     public enum Subject {
@@ -60,7 +60,7 @@ public record RotationPlan(
         return plan;
     }
 
-    /** Returns the one stage that replaces a Secret's certificate under the same CA; null if no server of these objects presents it. */
+    /** Returns the one step that replaces a Secret's certificate under the same CA; null if no server of these objects presents it. */
     public static @Nullable RotationPlan ofRenewal(
             List<Document> documents, List<SystemComparison> systems, SecretNeed secret) {
         List<SecretNeed> needs = SecretNeeds.in(documents, systems);
@@ -71,7 +71,7 @@ public record RotationPlan(
                 .orElse(null);
     }
 
-    /** Refuses where not even a person could follow the stages. */
+    /** Refuses where not even a person could follow the steps. */
     private void checkProvider(Document provider) {
         String provided = Secrets.providedBy(provider);
         if (!provider.namespace().equals(namespace)
@@ -96,7 +96,7 @@ public record RotationPlan(
     /** Returns the namespaces of the credential and of its copies, sorted. */
     public List<String> namespaces() {
         Set<String> all = new TreeSet<>();
-        stages.forEach(stage -> stage.secrets().forEach(need -> all.add(need.namespace())));
+        steps.forEach(step -> step.secrets().forEach(need -> all.add(need.namespace())));
         return List.copyOf(all);
     }
 

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the credential that a name means, and derives its stages from what its servers declare. */
+/** Finds the credential that a name means, and derives its steps from what its servers declare. */
 final class RotationPlanner {
     private static final String SPARE = SecurePaths.SPARE;
     private static final List<String> TRUST = List.of(SecretNeed.CA);
@@ -178,7 +178,7 @@ final class RotationPlanner {
 
     RotationPlan certificate(SecretNeed need) {
         List<SecretNeed> one = List.of(need);
-        Stage stage = new Stage(
+        Stage step = new Stage(
                 Kind.SWITCH,
                 "Replace the certificate and its key. Clients trust the same CA as before.",
                 List.of(
@@ -191,7 +191,7 @@ final class RotationPlanner {
                 KEY_PAIR,
                 EnumSet.of(Reader.SERVERS, Reader.CLIENTS));
         return new RotationPlan(
-                Subject.CERTIFICATE, need.namespace(), need.name(), "", one, usesOf(one), List.of(stage), List.of());
+                Subject.CERTIFICATE, need.namespace(), need.name(), "", one, usesOf(one), List.of(step), List.of());
     }
 
     private RotationPlan authority(String namespace, String ca) {

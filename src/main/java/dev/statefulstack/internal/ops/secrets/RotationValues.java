@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes the Secrets of a rotation in a cluster. One write records a stage together with its values in the plan's Secret. All other
- * Secrets follow from that one, so a stage can be repeated, and no value exists only in this process.
+ * Changes the Secrets of a rotation in a cluster. One write records a step together with its values in the plan's Secret. All other
+ * Secrets follow from that one, so a step can be repeated, and no value exists only in this process.
  */
 @Internal
 public final class RotationValues {
@@ -30,13 +30,13 @@ public final class RotationValues {
     private static final int LAST_USER_NUMBER = 999;
 
     /**
-     * A stage whose values were written.
+     * A step whose values were written.
      *
-     * @param stage its index in the plan
+     * @param step its index in the plan
      * @param time identifies the restarts that belong to it
      * @param hasPaused whether a person was asked to update other clients after it
      */
-    public record Progress(int stage, Instant time, boolean hasPaused) {}
+    public record Progress(int step, Instant time, boolean hasPaused) {}
 
     /**
      * The users of a login before the switch.
@@ -68,14 +68,14 @@ public final class RotationValues {
                     + ", and stopped before the servers had loaded it\n  fix: run statefulstack apply first");
         }
         String[] words = secret.progress().split(" ", -1);
-        for (int stage = 0;
+        for (int step = 0;
                 words.length >= 3
                         && words[0].equals(plan.toString())
-                        && stage < plan.stages().size();
-                stage++) {
-            if (plan.stages().get(stage).kind().name().equals(words[1])) {
+                        && step < plan.steps().size();
+                step++) {
+            if (plan.steps().get(step).kind().name().equals(words[1])) {
                 try {
-                    return new Progress(stage, Instant.parse(words[2]), words.length > 3);
+                    return new Progress(step, Instant.parse(words[2]), words.length > 3);
                 } catch (DateTimeParseException e) {
                     break;
                 }
@@ -89,7 +89,7 @@ public final class RotationValues {
     public void check() {
         String byHand = "\n  fix: add --print-steps, and change the values where they come from";
         List<Secret> all = new ArrayList<>();
-        for (SecretNeed need : plan.stages().getFirst().secrets()) {
+        for (SecretNeed need : plan.steps().getFirst().secrets()) {
             if (!need.provider().isEmpty()) {
                 throw new UnusableInputException("the manifests provide " + need + " as a " + need.provider() + byHand);
             }
@@ -126,26 +126,26 @@ public final class RotationValues {
         }
     }
 
-    /** Writes the values of the next stage into the plan's Secret. */
+    /** Writes the values of the next step into the plan's Secret. */
     public Progress begin(int index, Instant now) {
-        Stage stage = plan.stages().get(index);
+        Stage step = plan.steps().get(index);
         Secret secret = switch (plan.subject()) {
-            case PASSWORD, LOGIN -> password(anchor(), stage);
+            case PASSWORD, LOGIN -> password(anchor(), step);
             case CERTIFICATE -> issued(plan.originals().getFirst(), anchor(), now);
-            case CA -> authority(anchor(), stage, now);
+            case CA -> authority(anchor(), step, now);
         };
-        store.write(secret.withProgress(plan + " " + stage.kind() + " " + now));
+        store.write(secret.withProgress(plan + " " + step.kind() + " " + now));
         return new Progress(index, now, false);
     }
 
-    private static Secret password(Secret secret, Stage stage) {
+    private static Secret password(Secret secret, Stage step) {
         Secret changed = secret;
-        for (String key : stage.keys()) {
-            changed = switch (stage.kind()) {
+        for (String key : step.keys()) {
+            changed = switch (step.kind()) {
                 case ADD ->
                     changed.with(
                             SPARE + key,
-                            key.equals(stage.keys().getFirst()) ? RandomValues.password() : nextUser(secret.text(key)));
+                            key.equals(step.keys().getFirst()) ? RandomValues.password() : nextUser(secret.text(key)));
                 case SWITCH -> changed.swapping(key, SPARE + key);
                 case REVOKE -> changed.without(SPARE + key);
             };
@@ -169,16 +169,16 @@ public final class RotationValues {
         return parts[0] + "." + (number >= LAST_USER_NUMBER ? 2 : number + 1);
     }
 
-    /** The old CA stays until {@link #finish}, because the last stage must recognize it. */
-    private static Secret authority(Secret secret, Stage stage, Instant now) {
+    /** The old CA stays until {@link #finish}, because the last step must recognize it. */
+    private static Secret authority(Secret secret, Stage step, Instant now) {
         Secret changed = secret;
-        if (stage.kind() == Stage.Kind.ADD) {
+        if (step.kind() == Stage.Kind.ADD) {
             Secret fresh =
                     CertificateAuthority.create(Secret.empty(secret.namespace(), secret.name(), Secret.TLS), now);
             for (String key : OF_CA) {
                 changed = changed.with(SPARE + key, fresh.text(key));
             }
-        } else if (stage.kind() == Stage.Kind.SWITCH) {
+        } else if (step.kind() == Stage.Kind.SWITCH) {
             for (String key : OF_CA) {
                 changed = changed.swapping(key, SPARE + key);
             }
@@ -188,17 +188,17 @@ public final class RotationValues {
 
     /** Brings the other Secrets in line with the plan's, and tells which it has changed. */
     public void spread(Progress progress, Consumer<String> changed) {
-        Stage stage = plan.stages().get(progress.stage());
+        Stage step = plan.steps().get(progress.step());
         for (SecretNeed need : plan.subject() == Subject.CA ? plan.originals() : List.<SecretNeed>of()) {
             Secret secret = read(need.namespace(), need.name());
-            write(secret, signed(need, secret, stage, progress.time()), changed);
+            write(secret, signed(need, secret, step, progress.time()), changed);
         }
-        for (SecretNeed need : stage.secrets()) {
+        for (SecretNeed need : step.secrets()) {
             if (!need.namespace().equals(plan.namespace())) {
                 Secret original = read(plan.namespace(), need.name());
                 Secret before = read(need.namespace(), need.name());
                 Secret copy = before;
-                for (String key : stage.keys()) {
+                for (String key : step.keys()) {
                     copy = copy.has(key) && original.has(key) ? copy.withCopy(key, original) : copy;
                 }
                 write(before, copy, changed);
@@ -206,19 +206,19 @@ public final class RotationValues {
         }
     }
 
-    private Secret signed(SecretNeed need, Secret secret, Stage stage, Instant now) {
+    private Secret signed(SecretNeed need, Secret secret, Stage step, Instant now) {
         Secret ca = anchor();
-        if (stage.kind() == Stage.Kind.SWITCH) {
+        if (step.kind() == Stage.Kind.SWITCH) {
             return isSigned(secret, ca, "") ? secret : issued(need, secret, now);
         }
-        // The spare CA is the new one in the first stage, and the old one in the last.
+        // The spare CA is the new one in the first step, and the old one in the last.
         X509Certificate spare =
                 Pem.certificates(ca.text(SPARE + SecretNeed.CERTIFICATE)).getFirst();
         StringBuilder bundle = new StringBuilder();
         for (X509Certificate trusted : Pem.certificates(secret.text(SecretNeed.CA))) {
             bundle.append(trusted.getPublicKey().equals(spare.getPublicKey()) ? "" : Pem.write(trusted));
         }
-        return secret.with(SecretNeed.CA, bundle + (stage.kind() == Stage.Kind.ADD ? Pem.write(spare) : ""));
+        return secret.with(SecretNeed.CA, bundle + (step.kind() == Stage.Kind.ADD ? Pem.write(spare) : ""));
     }
 
     /** Kafka reloads a certificate only if it keeps the subject and all names. */
@@ -233,7 +233,7 @@ public final class RotationValues {
         return secret.has(SecretNeed.COMBINED) ? Generation.combined(fresh) : fresh;
     }
 
-    /** Records that the current stage has reached everybody in the cluster, and waits for a person. */
+    /** Records that the current step has reached everybody in the cluster, and waits for a person. */
     public void pause() {
         Secret secret = anchor();
         store.write(secret.withProgress(secret.progress() + " paused"));

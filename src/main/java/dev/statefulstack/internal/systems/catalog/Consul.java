@@ -85,7 +85,7 @@ final class Consul extends OtherServer {
         public Remedy scaleDown(StatefulSetPair set) {
             int next = set.before().replicas() - 1;
             return set.after().replicas() < next
-                    ? Remedy.fix("remove one server at a time: apply replicas: " + next
+                    ? Remedy.of("remove one server at a time: apply replicas: " + next
                             + ", and wait until consul operator raft list-peers no"
                             + " longer lists the removed server. Removing several at once can lose the quorum")
                     : Remedy.steps()
@@ -104,7 +104,7 @@ final class Consul extends OtherServer {
             boolean isNewMajor = is.major() > was.major();
             int next = Math.min(was.minor() + 2, LAST.minor());
             if (isNewMajor ? !was.isAtLeast(LAST) : is.minor() > was.minor() + 2) {
-                return Remedy.fix("upgrade to " + was.major() + "." + next
+                return Remedy.of("upgrade to " + was.major() + "." + next
                         + " first: Consul supports upgrades across at most two minor versions"
                         + (isNewMajor ? ", and to " + is.major() + ".0 from " + LAST.major() + "." + LAST.minor() : ""));
             }

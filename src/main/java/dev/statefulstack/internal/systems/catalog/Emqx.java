@@ -130,7 +130,7 @@ final class Emqx extends OtherServer {
             Version was = Objects.requireNonNull(spec.version(set.before()));
             Version is = Objects.requireNonNull(spec.version(set.after()));
             return was.major() < NEW_FORMAT && is.major() >= NEW_FORMAT
-                    ? Remedy.fix("keep the version: nodes of " + is + " and " + was
+                    ? Remedy.of("keep the version: nodes of " + is + " and " + was
                             + " cannot form a cluster. Create a new StatefulSet with " + is
                             + ", and migrate the clients to it")
                     : Remedy.steps();

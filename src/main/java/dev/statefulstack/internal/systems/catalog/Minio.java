@@ -65,10 +65,10 @@ final class Minio extends OtherServer {
                                 List.of());
             }
             return was.isEmpty()
-                    ? Remedy.fix("keep " + pods(set)
+                    ? Remedy.of("keep " + pods(set)
                             + ": each pod would be a separate data store. Deploy a distributed MinIO in a new"
                             + " StatefulSet, and copy the buckets with mc mirror")
-                    : Remedy.fix(
+                    : Remedy.of(
                             "keep " + pods(set)
                                     + ": MinIO cannot change the number of drives in a pool. Create another StatefulSet,"
                                     + " and add its pods as a second pool: a second argument, after the first one, in both StatefulSets");
@@ -91,7 +91,7 @@ final class Minio extends OtherServer {
                                     "Run mc admin decommission start for the removed pool, and wait until it is complete.",
                                     List.of())
                             .stopFirst(set)
-                    : Remedy.fix("keep " + pods(set)
+                    : Remedy.of("keep " + pods(set)
                             + ": MinIO cannot change the number of drives in a pool. You can only remove a whole"
                             + " pool, after mc admin decommission");
         }

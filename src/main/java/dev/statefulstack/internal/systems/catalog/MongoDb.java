@@ -143,7 +143,7 @@ final class MongoDb extends OtherServer {
             Version is = release(Objects.requireNonNull(spec.version(set.after())));
             Version next = releaseAfter(was);
             if (is.isBeyond(next) && (is.major() != was.major() || was.major() < 5)) {
-                return Remedy.fix(
+                return Remedy.of(
                         "upgrade to " + next + " first: MongoDB starts only on data of the previous major version. When all"
                                 + " members run it, run " + setFeatures(next) + " on the primary, and continue");
             }

@@ -84,7 +84,7 @@ final class MySql extends OtherServer {
 
         @Override
         public Remedy downgrade(StatefulSetPair set) {
-            return Remedy.fix("keep the version: an older MySQL does not start on these files. To downgrade, load a"
+            return Remedy.of("keep the version: an older MySQL does not start on these files. To downgrade, load a"
                     + " dump into a new server");
         }
 
@@ -169,7 +169,7 @@ final class MySql extends OtherServer {
 
         @Override
         public Remedy downgrade(StatefulSetPair set) {
-            return Remedy.fix("keep the version: MariaDB does not support downgrades. Load a dump into a new server");
+            return Remedy.of("keep the version: MariaDB does not support downgrades. Load a dump into a new server");
         }
 
         @Override

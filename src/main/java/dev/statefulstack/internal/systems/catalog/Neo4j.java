@@ -82,7 +82,7 @@ final class Neo4j extends OtherServer {
             Version was = Objects.requireNonNull(spec.version(set.before()));
             Version is = Objects.requireNonNull(spec.version(set.after()));
             return was.major() < AUTONOMOUS && is.major() >= AUTONOMOUS
-                    ? Remedy.fix("keep the version: Neo4j " + is + " cannot upgrade a " + was
+                    ? Remedy.of("keep the version: Neo4j " + is + " cannot upgrade a " + was
                             + " server in place. Create a new StatefulSet with " + is
                             + ", and migrate dumps of 4.4 into it with neo4j-admin database migrate")
                     : Remedy.steps().before("back-up-databases", "Take a backup of each database.", List.of());

@@ -13,10 +13,10 @@ import java.util.Map;
 interface PlanAndOps extends SystemPlan, SystemOps {
     /** Returns a step before the apply and one after it, unless its sentence is empty. A sentence with {@code %s} is repeated for each pod. */
     default Remedy manualSteps(StatefulSetPair set, String before, String after) {
-        Remedy remedy = Remedy.steps();
-        lines(before, set).forEach((pod, line) -> remedy.before("runbook-before" + pod, line, List.of()));
-        lines(after, set).forEach((pod, line) -> remedy.after("runbook-after" + pod, line, List.of()));
-        return remedy;
+        Remedy fix = Remedy.steps();
+        lines(before, set).forEach((pod, line) -> fix.before("runbook-before" + pod, line, List.of()));
+        lines(after, set).forEach((pod, line) -> fix.after("runbook-after" + pod, line, List.of()));
+        return fix;
     }
 
     /** Returns a step before the apply, and deletes the PVCs afterwards: removed members must not return with their old data. */

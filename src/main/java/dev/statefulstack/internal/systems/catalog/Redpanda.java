@@ -61,7 +61,7 @@ final class Redpanda extends OtherServer {
             Version is = Objects.requireNonNull(spec.version(set.after()));
             Version next = next(Objects.requireNonNull(spec.version(set.before())));
             return is.isBeyond(next)
-                    ? Remedy.fix("upgrade to " + next.major() + "." + next.minor()
+                    ? Remedy.of("upgrade to " + next.major() + "." + next.minor()
                             + " first: Redpanda upgrades cannot skip a feature release")
                     : Remedy.steps();
         }
@@ -72,10 +72,10 @@ final class Redpanda extends OtherServer {
             Version was = Objects.requireNonNull(spec.version(set.before()));
             Version is = Objects.requireNonNull(spec.version(set.after()));
             if (was.isBeyond(next(is))) {
-                return Remedy.fix(
+                return Remedy.of(
                         "keep the version: Redpanda does not support a rollback across more than one feature release");
             }
-            return Remedy.fix(
+            return Remedy.of(
                     "keep the version, unless the upgrade is unfinished. Redpanda supports a rollback only while a broker"
                             + " still runs " + is.major() + "." + is.minor() + " and the cluster has not restarted"
                             + (was.isAtLeast(V26_2) ? ", or while the finalization of the upgrade is deferred" : "")

@@ -93,7 +93,7 @@ final class Vault extends OtherServer {
 
         @Override
         public Remedy downgrade(StatefulSetPair set) {
-            return Remedy.fix("keep the version: an older one may be unable to read the newer data. To roll back,"
+            return Remedy.of("keep the version: an older one may be unable to read the newer data. To roll back,"
                     + " restore a snapshot from before the upgrade into a new cluster");
         }
 

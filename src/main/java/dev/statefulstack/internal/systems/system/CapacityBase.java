@@ -61,20 +61,20 @@ public abstract class CapacityBase {
                         rule,
                         set.pair().spot("spec", "template"),
                         name + " " + resource.amount(was) + " -> " + resource.amount(is),
-                        remedy(set.before(), is, isCache(versions.after(), set.after()), fix));
+                        plannedFix(set.before(), is, isCache(versions.after(), set.after()), fix));
             }
         }
     }
 
-    private Remedy remedy(Workload set, long is, boolean isCache, String fix) {
+    private Remedy plannedFix(Workload set, long is, boolean isCache, String fix) {
         String title = isCache
                 ? "The cache " + set.name() + " will evict the keys beyond " + text(is) + "."
                 : "Check that the servers hold less than " + text(room(is)) + ". statefulstack status " + set.name()
                         + " shows it, and apply checks it.";
-        Remedy remedy = Remedy.fix(fix).before("lower-" + name + ":" + set.name(), title, List.of(Actions.notice()));
+        Remedy plannedFix = Remedy.of(fix).before("lower-" + name + ":" + set.name(), title, List.of(Actions.notice()));
         return isCache
-                ? remedy
-                : remedy.applyRequires(Preconditions.ofServers(set, console -> checkFit(console, set, is, fix)));
+                ? plannedFix
+                : plannedFix.applyRequires(Preconditions.ofServers(set, console -> checkFit(console, set, is, fix)));
     }
 
     /** Asks only the ready servers: the change may be the rollback of a size that no Kubernetes node has, and it deletes no data. */

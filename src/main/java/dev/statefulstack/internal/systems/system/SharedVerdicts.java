@@ -78,20 +78,20 @@ public final class SharedVerdicts {
     ScaleContract scaling(StatefulSetPair set, Versions versions) {
         Standalone standalone = spec.standalone();
         if (standalone != null && isScaledOut(standalone, set, versions)) {
-            return new ScaleContract(Effect.AT_RISK, APART, "", Remedy.fix(standalone.instead()));
+            return new ScaleContract(Effect.AT_RISK, APART, "", Remedy.of(standalone.instead()));
         }
-        Remedy remedy = set.after().replicas() > set.before().replicas() ? plan.scaleUp(set) : plan.scaleDown(set);
-        if (remedy == null) {
+        Remedy fix = set.after().replicas() > set.before().replicas() ? plan.scaleUp(set) : plan.scaleDown(set);
+        if (fix == null) {
             return null;
         }
-        if (!remedy.fix().isEmpty()) {
-            return new ScaleContract(Effect.AT_RISK, UNSUPPORTED_SCALING, "", remedy);
+        if (!fix.fix().isEmpty()) {
+            return new ScaleContract(Effect.AT_RISK, UNSUPPORTED_SCALING, "", fix);
         }
         return new ScaleContract(
-                remedy.before().isEmpty() ? Effect.IN_PLACE : Effect.AT_RISK,
-                remedy.hasSteps() ? MANUAL_SCALING : AUTOMATIC_SCALING,
+                fix.before().isEmpty() ? Effect.IN_PLACE : Effect.AT_RISK,
+                fix.hasSteps() ? MANUAL_SCALING : AUTOMATIC_SCALING,
                 "",
-                remedy);
+                fix);
     }
 
     /** Only scaling up from one pod counts: users who already run several know that they are independent. */
@@ -123,20 +123,20 @@ public final class SharedVerdicts {
         }
         Releases known = spec.releases(spec.officialName(set.after()));
         String stop = known == null ? "" : known.unsupportedUpgradeFix(was, is);
-        Remedy remedy = !stop.isEmpty() ? Remedy.fix(stop) : is.isBeyond(was) ? plan.upgrade(set) : plan.downgrade(set);
-        if (remedy == null) {
+        Remedy fix = !stop.isEmpty() ? Remedy.of(stop) : is.isBeyond(was) ? plan.upgrade(set) : plan.downgrade(set);
+        if (fix == null) {
             return;
         }
         Spot spot = set.pair().spot("spec", "template");
         // A spec can cover several products, such as Valkey and Redis.
         String product = spec.officialName(set.after());
         String what = (spec.titles().stream().anyMatch(product::equalsIgnoreCase) ? product : spec.name()) + " " + was + " -> " + is;
-        if (!remedy.fix().isEmpty()) {
-            verdicts.add(Effect.AT_RISK, VERSION_REFUSED, spot, what, remedy);
+        if (!fix.fix().isEmpty()) {
+            verdicts.add(Effect.AT_RISK, VERSION_REFUSED, spot, what, fix);
             return;
         }
-        if (remedy.hasSteps()) {
-            verdicts.add(Effect.IN_PLACE, UPGRADED, spot, what, remedy.partOf(ProcedureKind.UPGRADE));
+        if (fix.hasSteps()) {
+            verdicts.add(Effect.IN_PLACE, UPGRADED, spot, what, fix.partOf(ProcedureKind.UPGRADE));
         }
         if (spec instanceof StackSpec && is.isBeyond(was) && refusesRollback(set)) {
             ImageChangeRules.reportIrreversible(spot, what, verdicts);

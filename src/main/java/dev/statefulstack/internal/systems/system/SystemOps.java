@@ -78,7 +78,7 @@ public interface SystemOps {
                 spec::onceRunning,
                 this::clientServicesOf,
                 set -> spec.isStackMember(set) && !set.claimTemplates().isEmpty(),
-                stack == null ? null : stack.rebuild(),
+                stack == null ? null : stack.replacementSteps(),
                 set -> stack != null && stack.isMember(set) ? stack.failedWork() : null);
     }
 

@@ -41,7 +41,7 @@ class ActionRunnerTest {
         // The test has prescribed all that matters, so any other call succeeds.
         cluster.answers("", "");
         Plans plan = Plans.between(old, now);
-        Step step = plan.schedule().steps().get(plan.step(words));
+        Step step = plan.group().steps().get(plan.step(words));
         ActionRunner runner = new ActionRunner(
                 output.cluster, output.waiter, output.log, Plans.TIMEOUT, text -> text.replace("hunter2", "***"));
         step.actions().stream()

@@ -217,7 +217,7 @@ class EveryPodTest {
                         manifests(List.of(db.image("example/patroni:18.6"))))
                 .steps()) {
             for (Action action : step.actions()) {
-                if (action.operation() instanceof Operation.RunJob run) {
+                if (action.kind() instanceof Operation.RunJob run) {
                     jobs.add(run.job().root());
                 }
             }

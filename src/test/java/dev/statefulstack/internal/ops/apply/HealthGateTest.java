@@ -174,7 +174,7 @@ class HealthGateTest {
         RunnerOutput output = new RunnerOutput(cluster.answers("", ""));
         HealthGate gate = new HealthGate(output.cluster, output.waiter, output.log, options, Systems.diagnostics());
         try {
-            new Disruptions(plan.proposal(Snapshot.ofCluster(List.of())), plan.schedule())
+            new Disruptions(plan.proposal(Snapshot.ofCluster(List.of())), plan.group())
                     .before(plan.step(step))
                     .forEach(gate::pass);
             return "";

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /** The plan between two versions, as {@code apply} sees it. */
-record Plans(Change change, Target target, Schedule schedule) {
+record Plans(Change change, Target target, Schedule group) {
     static final Duration TIMEOUT = Duration.ofMinutes(5);
     static final Options YES =
             new Options(TIMEOUT, false, false, List.of(), List.of(), false, false, false, Console.DEFAULT_THROTTLE);
@@ -25,11 +25,11 @@ record Plans(Change change, Target target, Schedule schedule) {
         KubernetesVersion version = Objects.requireNonNull(KubernetesVersion.parse(KubernetesVersion.DEFAULT));
         Target target = new Target(Snapshot.ofText("new.yaml", now));
         Change change = Systems.change(Snapshot.ofText("old.yaml", old), target.manifests(), version, version);
-        Turn turn = Turn.whole(change);
-        return new Plans(change, target, new Schedule(turn, target.owners().of(turn.objects()), target.digest(), 0));
+        Turn stepGroup = Turn.whole(change);
+        return new Plans(change, target, new Schedule(stepGroup, target.owners().of(stepGroup.objects()), target.digest(), 0));
     }
 
-    /** Returns the only round of a run in a cluster with these objects. */
+    /** Returns the only plan of a run in a cluster with these objects. */
     Proposal proposal(Snapshot live) {
         Survey survey = new Survey(target, List.of(), live, new OperationRecords(Map.of(), List.of()));
         return new Proposal(
@@ -38,7 +38,7 @@ record Plans(Change change, Target target, Schedule schedule) {
                 live.documents(),
                 target.documents(),
                 change,
-                List.of(schedule),
+                List.of(group),
                 Map.of(),
                 Map.of(),
                 false);
@@ -46,8 +46,8 @@ record Plans(Change change, Target target, Schedule schedule) {
 
     /** The first step that prints these words. */
     int step(String words) {
-        for (int step = 0; step < schedule.steps().size(); step++) {
-            if (schedule.steps().get(step).commands().stream().anyMatch(command -> command.contains(words))) {
+        for (int step = 0; step < group.steps().size(); step++) {
+            if (group.steps().get(step).commands().stream().anyMatch(command -> command.contains(words))) {
                 return step;
             }
         }

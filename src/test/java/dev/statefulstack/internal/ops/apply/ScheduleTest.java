@@ -80,9 +80,9 @@ class ScheduleTest {
         Options wrong = new Options(
                 Plans.TIMEOUT, !deletes, deletes, List.of(), List.of(), true, true, true, Console.DEFAULT_THROTTLE);
 
-        assertThat(plan.schedule().obstacle(step, right)).isEmpty();
+        assertThat(plan.group().obstacle(step, right)).isEmpty();
         for (Options options : List.of(Plans.YES, wrong)) {
-            String obstacle = plan.schedule().obstacle(step, options);
+            String obstacle = plan.group().obstacle(step, options);
             assertThat(obstacle).contains(flag);
             assertThat(obstacle.isEmpty()).isEqualTo(flag.isEmpty());
         }
@@ -94,30 +94,30 @@ class ScheduleTest {
         Plans plan = Plans.between(
                 deleting.apply(VALKEY.replicas(4).version("8.1").yaml()),
                 deleting.apply(VALKEY.replicas(3).yaml()));
-        Schedule schedule = plan.schedule();
+        Schedule group = plan.group();
 
-        assertThat(IntStream.range(0, schedule.steps().size()).mapToObj(step -> schedule.obstacle(step, Plans.YES)))
+        assertThat(IntStream.range(0, group.steps().size()).mapToObj(step -> group.obstacle(step, Plans.YES)))
                 .anyMatch(obstacle -> obstacle.contains("add --delete-data --end-rollback"));
     }
 
     @Test
     void theIdOfAManualStepIsValidForOneChangeOnly() {
         EtcdStack older = ETCD.image("quay.io/coreos/etcd:v3.5.32");
-        Schedule schedule = Plans.between(older.yaml(), ETCD.yaml()).schedule();
-        Schedule other = Plans.between(older.yaml(), ETCD.cpu("2").yaml()).schedule();
+        Schedule group = Plans.between(older.yaml(), ETCD.yaml()).group();
+        Schedule other = Plans.between(older.yaml(), ETCD.cpu("2").yaml()).group();
         Options done = new Options(
                 Plans.TIMEOUT,
                 true,
                 true,
-                List.of(schedule.id(0)),
+                List.of(group.id(0)),
                 List.of(),
                 false,
                 false,
                 false,
                 Console.DEFAULT_THROTTLE);
 
-        assertThat(schedule.obstacle(0, Plans.YES)).contains("needs a person", "--done " + schedule.id(0));
-        assertThat(schedule.obstacle(0, done)).isEmpty();
+        assertThat(group.obstacle(0, Plans.YES)).contains("needs a person", "--done " + group.id(0));
+        assertThat(group.obstacle(0, done)).isEmpty();
         assertThat(other.obstacle(0, done)).contains("needs a person");
     }
 
@@ -130,8 +130,8 @@ class ScheduleTest {
         Position verify = new Position(plan.step("--verify"), 0);
         Position apply = new Position(plan.step("apply -f"), 1);
 
-        assertThat(plan.schedule().resume(verify, Plans.YES)).isEqualTo(new Position(plan.step("--generate"), 0));
-        assertThat(plan.schedule().resume(apply, Plans.YES)).isEqualTo(apply);
+        assertThat(plan.group().resume(verify, Plans.YES)).isEqualTo(new Position(plan.step("--generate"), 0));
+        assertThat(plan.group().resume(apply, Plans.YES)).isEqualTo(apply);
     }
 
     @Test

@@ -56,17 +56,17 @@ class RotationValuesTest {
                 throw new UnusableInputException("interrupted");
             }
         };
-        int stages =
-                RotationPlan.of(documents, Systems.changes(), name).stages().size();
+        int steps =
+                RotationPlan.of(documents, Systems.changes(), name).steps().size();
         while (true) {
             RotationValues values = values(name);
             values.check();
             try {
                 Progress progress = values.progress();
-                for (int stage = progress == null ? 0 : progress.stage(); stage < stages; stage++) {
-                    progress = progress != null && progress.stage() == stage
+                for (int step = progress == null ? 0 : progress.step(); step < steps; step++) {
+                    progress = progress != null && progress.step() == step
                             ? progress
-                            : values.begin(stage, Instant.now());
+                            : values.begin(step, Instant.now());
                     values.spread(progress, secret -> {});
                 }
                 values.finish();
