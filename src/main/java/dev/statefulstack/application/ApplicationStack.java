@@ -1,4 +1,5 @@
 package dev.statefulstack.application;
+import dev.statefulstack.stack.KnownRules;
 
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Report;
@@ -6,7 +7,6 @@ import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.model.stack.StackModel;
 import dev.statefulstack.stack.ApplicationBase;
 import dev.statefulstack.stack.Autoscaled;
-import dev.statefulstack.stack.Connections;
 import dev.statefulstack.stack.ExternalApplication;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
@@ -107,7 +107,7 @@ public final class ApplicationStack extends ApplicationBase<ApplicationStack> {
     @Override
     protected List<Rule> rules() {
         List<Rule> rules = ProcessValidator.rulesWith(ApplicationValidator.class);
-        rules.addAll(Connections.rules());
+        rules.addAll(KnownRules.ofConnections());
         return rules;
     }
 

@@ -62,7 +62,7 @@ final class AutoRepairRollout {
         Version version = Cassandra.SPEC.exactVersion(node);
         return !isOn(node)
                 && (Nodes.contains(node.container(), OFF.replacement())
-                        || (version != null && !version.isAtLeast(CassandraImage.FIRST_WITH_AUTO_REPAIR)));
+                        || (version != null && !version.isAtLeast(CassandraDistribution.FIRST_WITH_AUTO_REPAIR)));
     }
 
     private static void check(Spot spot, Node before, Node after, Versions versions, Verdicts verdicts) {

@@ -36,12 +36,12 @@ public final class Cassandra implements StackSpec {
 
     @Override
     public List<Releases> releases() {
-        return List.of(CassandraImage.RELEASES);
+        return List.of(CassandraDistribution.RELEASES);
     }
 
     @Override
     public Data data() {
-        return new Data(CassandraImage.DATA, List.of("data_file_directories", "cassandra.storagedir"));
+        return new Data(CassandraDistribution.DATA, List.of("data_file_directories", "cassandra.storagedir"));
     }
 
     @Override
@@ -68,7 +68,7 @@ public final class Cassandra implements StackSpec {
     static boolean isNode(MapNode container) {
         ImageReference image = Workload.image(container);
         return image != null
-                && CassandraImage.recognise(image) != null
+                && CassandraDistribution.recognise(image) != null
                 && (image.repository().equals("cassandra") || image.hasSegment("library"));
     }
 }

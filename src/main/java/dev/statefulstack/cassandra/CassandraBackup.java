@@ -55,7 +55,7 @@ final class CassandraBackup {
                 Template.load("cassandra/" + RESTORE)
                         .fill(
                                 "data",
-                                CassandraImage.DATA,
+                                CassandraDistribution.DATA,
                                 "gate",
                                 BootstrapGate.MARKER,
                                 "restore",
@@ -75,7 +75,7 @@ final class CassandraBackup {
         AdminClient client = BackupMethod.clientOf(
                 node,
                 jvmVariables(node),
-                new Storage(List.of(), CassandraImage.scratch(""), files),
+                new Storage(List.of(), CassandraDistribution.scratch(""), files),
                 List.of(CassandraModeler.CQL));
         return new BackupMethod("cassandra", client, scripts, model.groups(), "768Mi", null, needs);
     }

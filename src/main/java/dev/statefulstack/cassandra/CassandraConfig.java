@@ -68,7 +68,7 @@ final class CassandraConfig {
     static {
         String address = "every pod listens on its own IP address and broadcasts it";
         String ports = "the ports are fixed at 7000 and 9042, which Services, probes and the NetworkPolicy use";
-        String directories = "all data is in " + CassandraImage.DATA + " on the volume; call .storage(size)";
+        String directories = "all data is in " + CassandraDistribution.DATA + " on the volume; call .storage(size)";
         String seeds = "call .initialReplicas(n) or .externalSeeds(names)";
         String snitch =
                 "it is " + RACK_AWARE_SNITCH + ", because other snitches ignore the configured datacenter and rack";

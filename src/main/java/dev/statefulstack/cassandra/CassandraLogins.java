@@ -138,7 +138,7 @@ final class CassandraLogins {
                 Container.Command.OF_IMAGE,
                 List.of(),
                 new Resources("100m", null, "512Mi"),
-                new Container.Security(settings.user(CassandraImage.USER), true));
+                new Container.Security(settings.user(CassandraDistribution.USER), true));
         return new AdminClient(container, new Storage(List.of(), List.of(), files), List.of(CassandraModeler.CQL));
     }
 }

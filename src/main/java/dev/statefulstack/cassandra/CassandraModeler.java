@@ -54,7 +54,7 @@ final class CassandraModeler {
     private static final String RESTART = "restart.sh";
 
     /** The start script keeps this file until the node has joined the ring. */
-    static final String NEW_DISK = CassandraImage.DATA + "/new-disk";
+    static final String NEW_DISK = CassandraDistribution.DATA + "/new-disk";
 
     /** The image's default, set explicitly because it cannot change later. */
     static final int NUM_TOKENS = 16;
@@ -106,10 +106,10 @@ final class CassandraModeler {
     }
 
     /** The image that the user declared, otherwise the one recognised from the image name, otherwise null. */
-    static @Nullable CassandraImage image(Settings settings) {
-        CassandraImage named = settings.contract(CassandraOptions.IMAGE);
+    static @Nullable CassandraDistribution image(Settings settings) {
+        CassandraDistribution named = settings.contract(CassandraOptions.IMAGE);
         ImageReference reference = settings.imageReference();
-        return named != null || reference == null ? named : CassandraImage.recognise(reference);
+        return named != null || reference == null ? named : CassandraDistribution.recognise(reference);
     }
 
     StackModel model() {
@@ -132,7 +132,7 @@ final class CassandraModeler {
         ConfigData logging = new ConfigData(
                 logging(),
                 Collections.singletonMap(
-                        LOGBACK, Template.load("cassandra/" + LOGBACK).fill("logs", CassandraImage.LOGS)));
+                        LOGBACK, Template.load("cassandra/" + LOGBACK).fill("logs", CassandraDistribution.LOGS)));
         List<ConfigData> configs = new ArrayList<>(List.of(logging, new ConfigData(scripts(), scriptFiles())));
         if (agent != null) {
             configs.add(agent.config());
@@ -151,7 +151,7 @@ final class CassandraModeler {
     }
 
     private boolean supportsAutoRepair() {
-        return version.isAtLeast(CassandraImage.FIRST_WITH_AUTO_REPAIR);
+        return version.isAtLeast(CassandraDistribution.FIRST_WITH_AUTO_REPAIR);
     }
 
     private String logging() {
@@ -168,7 +168,7 @@ final class CassandraModeler {
         files.put(START, Template.load("cassandra/" + START).fill());
         files.put(
                 RESTART,
-                Template.load("cassandra/" + RESTART).fill("data", CassandraImage.DATA, "logs", CassandraImage.LOGS));
+                Template.load("cassandra/" + RESTART).fill("data", CassandraDistribution.DATA, "logs", CassandraDistribution.LOGS));
         return files;
     }
 
@@ -184,12 +184,12 @@ final class CassandraModeler {
                 start(center),
                 env(center, part),
                 settings.resources(),
-                new Container.Security(settings.user(CassandraImage.USER), true));
-        Storage.Claim data = settings.claim("data", CassandraImage.DATA);
+                new Container.Security(settings.user(CassandraDistribution.USER), true));
+        Storage.Claim data = settings.claim("data", CassandraDistribution.DATA);
         List<Storage.Files> files = new ArrayList<>();
         files.add(new Storage.Files(
                 "logging",
-                CassandraImage.CONFIGURATION + "/" + LOGBACK,
+                CassandraDistribution.CONFIGURATION + "/" + LOGBACK,
                 Storage.Files.Source.CONFIG_MAP,
                 logging(),
                 LOGBACK));
@@ -197,7 +197,7 @@ final class CassandraModeler {
         files.addAll(security.files());
         Storage storage = new Storage(
                 List.of(settings.release() == null ? data : data.withSubPath(BitnamiChart.DATA_FOLDER)),
-                CassandraImage.scratch(repairs() + security.settings()),
+                CassandraDistribution.scratch(repairs() + security.settings()),
                 files);
         return new Group(
                 Group.Kind.STATEFUL,
@@ -221,7 +221,7 @@ final class CassandraModeler {
         if (!"false".equals(config(settings).get("auto_bootstrap"))) {
             String members = settings.dns().service(Identity.headless(center.objectName()));
             // plan would report a moved data directory if the command no longer named these paths.
-            script += "members=" + members + "\nnew=" + NEW_DISK + "\nsystem=" + CassandraImage.DATA
+            script += "members=" + members + "\nnew=" + NEW_DISK + "\nsystem=" + CassandraDistribution.DATA
                     + "/data/system\n. " + SCRIPTS + "/" + START + "\n";
         }
         script += ". " + SCRIPTS + "/" + RESTART + "\n";
@@ -236,7 +236,7 @@ final class CassandraModeler {
      */
     private Lifecycle lifecycle(Layout.Center center) {
         Probe internode =
-                Probe.exec("bash", "-c", isOpen(INTRA, BootstrapGate.orderedMarker(CassandraImage.DATA, false)));
+                Probe.exec("bash", "-c", isOpen(INTRA, BootstrapGate.orderedMarker(CassandraDistribution.DATA, false)));
         return new Lifecycle(
                 Lifecycle.Start.ORDERED,
                 new Lifecycle.Probes(
@@ -252,7 +252,7 @@ final class CassandraModeler {
      * apache/cassandra StartupClusterConnectivityChecker.java.
      */
     private Probe readiness(Layout.Center center) {
-        String waiting = BootstrapGate.orderedMarker(CassandraImage.DATA, true);
+        String waiting = BootstrapGate.orderedMarker(CassandraDistribution.DATA, true);
         String check = Template.load("cassandra/catch-up.sh")
                 .fill(
                         "waiting",
@@ -343,7 +343,7 @@ final class CassandraModeler {
 
     private String jvmOptions(Memory memory) {
         StringJoiner options = new StringJoiner(" ").add(Storage.Scratch.NO_HEAP_DUMP);
-        if (!version.isAtLeast(CassandraImage.CAPS_DIRECT_MEMORY)) {
+        if (!version.isAtLeast(CassandraDistribution.CAPS_DIRECT_MEMORY)) {
             options.add("-XX:MaxDirectMemorySize=" + Memory.text(memory.direct()));
         }
         if (settings.hasIpv6()) {
@@ -357,7 +357,7 @@ final class CassandraModeler {
             // nodetool does not get these options. Source: apache/cassandra bin/nodetool.
             options.add(agent.flag());
         }
-        for (String option : CassandraImage.jvm(version).options(settings)) {
+        for (String option : CassandraDistribution.jvm(version).options(settings)) {
             options.add(option);
         }
         Map<String, String> config = config(settings);

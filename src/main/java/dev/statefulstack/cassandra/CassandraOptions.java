@@ -7,7 +7,7 @@ import java.util.List;
 
 /** The options that only Cassandra has. */
 final class CassandraOptions {
-    static final Option<NamedImage<CassandraImage>> IMAGE = Option.of("image");
+    static final Option<NamedImage<CassandraDistribution>> IMAGE = Option.of("image");
     static final Option<String> CLUSTER_NAME = Option.of("clusterName");
     static final Option<Integer> INITIAL_REPLICAS = Option.of("initialReplicas");
     static final Option<Integer> NUM_TOKENS = Option.of("numTokens");
@@ -31,9 +31,13 @@ final class CassandraOptions {
     static final Option<Rack> LATER_RACKS = Option.of("laterRack");
 
     /** Explicitly declared datacenters. */
-    static final Option<DataCenter> DATA_CENTERS = Option.holding("dataCenter", "racks", DataCenter::rackNames);
+    static final Option<DataCenterSettings> DATA_CENTERS = Option.holding("dataCenter", "racks", DataCenterSettings::rackNames);
 
     static final Option<Boolean> SYNC_WAVES = Option.of("syncWaves");
+
+    /** Half of the default {@code gc_grace_seconds}. */
+    static final String DEFAULT_REPAIR_INTERVAL = "5d";
+
 
     private CassandraOptions() {}
 }

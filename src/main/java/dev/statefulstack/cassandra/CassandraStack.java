@@ -49,8 +49,6 @@ import org.jspecify.annotations.Nullable;
 @CheckReturnValue
 public final class CassandraStack extends ServerBase<CassandraStack>
         implements SupportsBackup<CassandraStack>, SupportsWriteLoss<CassandraStack> {
-    /** Half of the default {@code gc_grace_seconds}. */
-    static final String DEFAULT_REPAIR_INTERVAL = "5d";
 
     /** Half of it is heap and a quarter direct memory: 4 GiB and 2 GiB. */
     static final String DEFAULT_MEMORY = "8Gi";
@@ -61,9 +59,9 @@ public final class CassandraStack extends ServerBase<CassandraStack>
 
     /** Creates a Cassandra stack. Without racks, its client Service and StatefulSet are also called {@code name}. */
     public static CassandraStack named(String name) {
-        return new CassandraStack(options(name, CassandraImage.RELEASES.defaultImage(), "10Gi", "1", DEFAULT_MEMORY)
+        return new CassandraStack(options(name, CassandraDistribution.RELEASES.defaultImage(), "10Gi", "1", DEFAULT_MEMORY)
                 .orElse(CassandraOptions.NUM_TOKENS, CassandraModeler.NUM_TOKENS)
-                .orElse(CassandraOptions.REPAIR_INTERVAL, DEFAULT_REPAIR_INTERVAL));
+                .orElse(CassandraOptions.REPAIR_INTERVAL, CassandraOptions.DEFAULT_REPAIR_INTERVAL));
     }
 
     /**
@@ -72,7 +70,7 @@ public final class CassandraStack extends ServerBase<CassandraStack>
      * @param contract such as {@code CassandraImage.official("5.0.8")}
      */
     public CassandraStack image(String image, CassandraImage contract) {
-        return image(CassandraOptions.IMAGE, image, contract);
+        return image(CassandraOptions.IMAGE, image, contract == null ? null : contract.value);
     }
 
     /**
@@ -104,7 +102,8 @@ public final class CassandraStack extends ServerBase<CassandraStack>
      * @param shape such as <code>dc -> dc.racks("r1", "r2", "r3").replicas(6)</code>
      */
     public CassandraStack dataCenter(String name, UnaryOperator<DataCenter> shape) {
-        DataCenter described = name == null || shape == null ? null : shape.apply(DataCenter.named(name));
+        DataCenter shaped = name == null || shape == null ? null : shape.apply(new DataCenter(DataCenterSettings.named(name)));
+        DataCenterSettings described = shaped == null ? null : shaped.value;
         return put(
                 CassandraOptions.DATA_CENTERS,
                 described != null && described.isComplete() ? described : null,
@@ -336,7 +335,7 @@ public final class CassandraStack extends ServerBase<CassandraStack>
 
     @Override
     protected List<Releases> releases() {
-        return List.of(CassandraImage.RELEASES);
+        return List.of(CassandraDistribution.RELEASES);
     }
 
     @Override
@@ -369,12 +368,12 @@ public final class CassandraStack extends ServerBase<CassandraStack>
                         "auto_bootstrap|default_keyspace_rf|minimum_replication_factor_.*|memtable_(off)?heap_space|.*_cache_size")
                 .allow("cassandra-single-node");
         // The first datacenter keeps its name and its Service, because clients are configured with both.
-        List<DataCenter> centers = shape.options().values(CassandraOptions.DATA_CENTERS);
+        List<DataCenterSettings> centers = shape.options().values(CassandraOptions.DATA_CENTERS);
         if (!centers.isEmpty()) {
-            DataCenter first = centers.getFirst();
+            DataCenterSettings first = centers.getFirst();
             return small.set(
                     CassandraOptions.DATA_CENTERS,
-                    DataCenter.named(first.name()).rack(first.racks().getFirst().name()));
+                    DataCenterSettings.named(first.name()).rack(first.racks().getFirst().name()));
         }
         List<Rack> racks = shape.options().values(CassandraOptions.RACKS);
         return racks.isEmpty()

@@ -57,7 +57,7 @@ record CassandraUpgrade(StatefulSetPair set, Node before, Node after, Verdicts v
     }
 
     private static boolean hasAutoRepair(Version version) {
-        return version.isAtLeast(CassandraImage.FIRST_WITH_AUTO_REPAIR);
+        return version.isAtLeast(CassandraDistribution.FIRST_WITH_AUTO_REPAIR);
     }
 
     /** Returns the fix for a change after which the nodes cannot start; empty for any other. */
@@ -65,7 +65,7 @@ record CassandraUpgrade(StatefulSetPair set, Node before, Node after, Verdicts v
         // A tag such as 5.0 names the latest patch release.
         boolean staysOn = AutoRepairRollout.isOn(after) && is.text().equals(was.major() + "." + was.minor());
         if (AutoRepairRollout.isOn(before) && hasAutoRepair(was) && !hasAutoRepair(is) && !staysOn) {
-            return "keep " + CassandraImage.FIRST_WITH_AUTO_REPAIR + " or later, or " + RESTORE + ": "
+            return "keep " + CassandraDistribution.FIRST_WITH_AUTO_REPAIR + " or later, or " + RESTORE + ": "
                     + CassandraConfig.REPAIR_TABLES
                     + " has changed the schema tables. If an upgrade has not reached that"
                     + " rollout yet, statefulstack apply sees it, and can roll back";
@@ -76,7 +76,7 @@ record CassandraUpgrade(StatefulSetPair set, Node before, Node after, Verdicts v
             return "keep the version, or " + RESTORE
                     + ": with this storage_compatibility_mode, the SSTables have the new format";
         }
-        return CassandraImage.RELEASES.unsupportedUpgradeFix(was, is);
+        return CassandraDistribution.RELEASES.unsupportedUpgradeFix(was, is);
     }
 
     private Remedy steps(Version was, Version is) {

@@ -89,7 +89,7 @@ final class CassandraValidator extends ChecksBase {
     private static final ImageVersions VERSIONS = new ImageVersions(
             "Cassandra",
             new ImageVersions.Rules(IMAGE_UNKNOWN, VERSION_OLD, VERSION_UNTESTED),
-            CassandraImage.RELEASES);
+            CassandraDistribution.RELEASES);
 
     private static final int MAX_TOKENS = 1536;
 
@@ -118,7 +118,7 @@ final class CassandraValidator extends ChecksBase {
     // ---- image
 
     private void image() {
-        CassandraImage image = CassandraModeler.image(settings);
+        CassandraDistribution image = CassandraModeler.image(settings);
         ImageReference reference = settings.imageReference();
         String text = settings.imageText();
         boolean bitnami = reference != null && reference.isBitnami();
@@ -127,19 +127,19 @@ final class CassandraValidator extends ChecksBase {
                 : "no version of Cassandra can be read from " + image;
         Version version = image == null ? null : image.version();
         if (version != null) {
-            new Advisories(CassandraImage.RELEASES, version).check("Cassandra", settings, report);
+            new Advisories(CassandraDistribution.RELEASES, version).check("Cassandra", settings, report);
         }
         VERSIONS.check(
                 settings,
                 report,
                 version,
-                CassandraImage.FIRST_WITH_SETTINGS,
+                CassandraDistribution.FIRST_WITH_SETTINGS,
                 bitnami
                         ? "'" + text + "' is a Bitnami image, which has a different user, directories and variables"
                         : what,
                 bitnami
-                        ? "use " + CassandraImage.RELEASES.defaultImage()
-                        : "call .image(\"" + text + "\", CassandraImage.official(\"" + CassandraImage.RELEASES.newest()
+                        ? "use " + CassandraDistribution.RELEASES.defaultImage()
+                        : "call .image(\"" + text + "\", CassandraImage.official(\"" + CassandraDistribution.RELEASES.newest()
                                 + "\")) with the image's"
                                 + " version, if it is compatible with the Docker official image");
     }
@@ -169,19 +169,19 @@ final class CassandraValidator extends ChecksBase {
 
     private void repairs() {
         Setting<String> setting = settings.options().explicit(CassandraOptions.REPAIR_INTERVAL);
-        CassandraImage image = CassandraModeler.image(settings);
+        CassandraDistribution image = CassandraModeler.image(settings);
         Version version = image == null ? null : image.version();
         if (setting == null || setting.value() == null) {
             return;
         }
         String interval = setting.get();
         long seconds = CassandraConfig.seconds(interval);
-        if (version != null && !version.isAtLeast(CassandraImage.FIRST_WITH_AUTO_REPAIR)) {
+        if (version != null && !version.isAtLeast(CassandraDistribution.FIRST_WITH_AUTO_REPAIR)) {
             add(
                     REPAIR_UNKNOWN,
                     setting,
                     "the version is " + version,
-                    "use " + CassandraImage.RELEASES.defaultImage()
+                    "use " + CassandraDistribution.RELEASES.defaultImage()
                             + ", or remove the call and run nodetool repair on every node at least every 10 days");
         } else if (seconds == 0) {
             add(
@@ -194,7 +194,7 @@ final class CassandraValidator extends ChecksBase {
                     REPAIR_RARE,
                     setting,
                     "the interval is " + interval,
-                    "use .repairInterval(\"" + CassandraStack.DEFAULT_REPAIR_INTERVAL + "\")");
+                    "use .repairInterval(\"" + CassandraOptions.DEFAULT_REPAIR_INTERVAL + "\")");
         }
     }
 
@@ -242,7 +242,7 @@ final class CassandraValidator extends ChecksBase {
     }
 
     private void known(Setting<KeyValue> setting, KeyValue line) {
-        CassandraImage image = CassandraModeler.image(settings);
+        CassandraDistribution image = CassandraModeler.image(settings);
         String key = line.key();
         add(setting, CassandraConfig.known().remark(key, key, image == null ? null : image.version()));
         if (CassandraConfig.isOneWord(line.value())) {

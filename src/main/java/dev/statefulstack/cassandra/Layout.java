@@ -75,13 +75,13 @@ record Layout(List<Center> centers) {
         List<Center> centers = new ArrayList<>();
         List<Rack> racks = new ArrayList<>(settings.options().values(CassandraOptions.RACKS));
         racks.addAll(settings.options().values(CassandraOptions.LATER_RACKS));
-        for (Setting<DataCenter> setting : settings.options().given(CassandraOptions.DATA_CENTERS)) {
+        for (Setting<DataCenterSettings> setting : settings.options().given(CassandraOptions.DATA_CENTERS)) {
             centers.add(center(settings, setting.get(), setting, true));
         }
         if (centers.isEmpty()) {
             String name = settings.options().find(CassandraOptions.DATA_CENTER_NAME);
-            DataCenter only =
-                    DataCenter.named(name == null ? DEFAULT_DATA_CENTER : name).withRacks(racks);
+            DataCenterSettings only =
+                    DataCenterSettings.named(name == null ? DEFAULT_DATA_CENTER : name).withRacks(racks);
             Setting<?> about = racks.isEmpty()
                     ? settings.options().setting(CassandraOptions.DATA_CENTER_NAME)
                     : settings.options()
@@ -92,7 +92,7 @@ record Layout(List<Center> centers) {
     }
 
     private static Center center(
-            Settings settings, DataCenter described, @Nullable Setting<?> about, boolean declared) {
+            Settings settings, DataCenterSettings described, @Nullable Setting<?> about, boolean declared) {
         int pods = described.replicas() == null ? settings.replicas() : described.replicas();
         Integer founders = described.initialReplicas() == null
                 ? settings.options().find(CassandraOptions.INITIAL_REPLICAS)

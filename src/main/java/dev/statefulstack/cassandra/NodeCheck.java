@@ -207,8 +207,8 @@ final class NodeCheck implements ManifestCheck {
         for (MapNode mount : Nodes.maps(node.container(), "volumeMounts")) {
             String name = Nodes.text(mount, "name");
             String path = Nodes.text(mount, "mountPath");
-            claimed |= path.equals(CassandraImage.DATA) && node.set().hasClaimTemplate(name);
-            if (CassandraImage.REWRITTEN.contains(path) && isReadOnly(node, name)) {
+            claimed |= path.equals(CassandraDistribution.DATA) && node.set().hasClaimTemplate(name);
+            if (CassandraDistribution.REWRITTEN.contains(path) && isReadOnly(node, name)) {
                 node.reportSet(
                         CONFIG_MOUNT,
                         "container " + CassandraModeler.CONTAINER + " volumeMounts",
@@ -221,7 +221,7 @@ final class NodeCheck implements ManifestCheck {
             node.reportSet(
                     DATA_LOST,
                     "spec.volumeClaimTemplates",
-                    "no PVC is mounted at " + CassandraImage.DATA,
+                    "no PVC is mounted at " + CassandraDistribution.DATA,
                     "mount a PVC from volumeClaimTemplates there");
         }
         MapNode pod = node.document().root();
@@ -232,7 +232,7 @@ final class NodeCheck implements ManifestCheck {
                     NO_FSGROUP,
                     "spec.template.spec.securityContext",
                     "the pod has no fsGroup",
-                    "set fsGroup: " + CassandraImage.USER);
+                    "set fsGroup: " + CassandraDistribution.USER);
         }
     }
 

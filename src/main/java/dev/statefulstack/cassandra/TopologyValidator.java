@@ -8,7 +8,6 @@ import dev.statefulstack.internal.model.stack.Identity;
 import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.KeyValue;
-import dev.statefulstack.stack.ReleaseValidator;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
 import java.util.HashSet;
@@ -97,7 +96,7 @@ final class TopologyValidator extends ChecksBase {
             Setting<?> about = center.declaration() == null ? settings.replicasSetting() : center.declaration();
             if (center.declared() && settings.release() != null) {
                 add(
-                        ReleaseValidator.OTHER_PODS,
+                        ChecksBase.OTHER_PODS,
                         about,
                         "racks and datacenters change the pod names, which must match those of the release",
                         "take over the release without them; later, add a datacenter with racks and stream the data to it");
@@ -116,7 +115,7 @@ final class TopologyValidator extends ChecksBase {
     private void unread() {
         boolean replicas = true;
         boolean founding = true;
-        for (DataCenter center : settings.options().values(CassandraOptions.DATA_CENTERS)) {
+        for (DataCenterSettings center : settings.options().values(CassandraOptions.DATA_CENTERS)) {
             replicas &= center.replicas() != null;
             founding &= center.initialReplicas() != null;
         }

@@ -3,7 +3,7 @@ package dev.statefulstack.change;
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Rule;
 
-/** Rules for a new image of any system. They are in {@link Change#rules}, so that every stack can allow them. */
+/** Rules for a new image of any system. They are in {@link VersionComparison#rules}, so that every stack can allow them. */
 @Internal
 public final class ImageChangeRules {
     public static final Rule OTHER_SERVER = Rule.error(

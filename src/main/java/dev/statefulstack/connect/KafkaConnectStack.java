@@ -1,4 +1,5 @@
 package dev.statefulstack.connect;
+import dev.statefulstack.stack.KnownRules;
 
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.check.Report;
@@ -13,7 +14,6 @@ import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.postgresql.PostgreSqlStack;
-import dev.statefulstack.stack.Connections;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.JvmOptions;
 import dev.statefulstack.stack.Options;
@@ -209,7 +209,7 @@ public final class KafkaConnectStack extends WorkerBase<KafkaConnectStack> {
                 DeliveryValidator.class,
                 SettingRules.class,
                 JvmOptions.class));
-        rules.addAll(Connections.rules());
+        rules.addAll(KnownRules.ofConnections());
         return rules;
     }
 

@@ -38,7 +38,7 @@ final class ConfigValidator extends ChecksBase {
 
     ConfigValidator(Settings settings, Report report) {
         super(settings, report);
-        ElasticsearchImage image = ElasticsearchModeler.image(settings);
+        ElasticsearchDistribution image = ElasticsearchModeler.image(settings);
         version = image == null ? null : image.version();
     }
 

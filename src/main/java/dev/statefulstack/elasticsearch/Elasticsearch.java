@@ -27,7 +27,7 @@ public final class Elasticsearch implements StackSpec {
 
     @Override
     public List<Releases> releases() {
-        return List.of(ElasticsearchImage.RELEASES);
+        return List.of(ElasticsearchDistribution.RELEASES);
     }
 
     @Override

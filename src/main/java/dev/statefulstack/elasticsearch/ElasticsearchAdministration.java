@@ -94,7 +94,7 @@ final class ElasticsearchAdministration implements Administration {
                         "url",
                         scheme(set) + "://localhost:" + PORT,
                         "ca",
-                        ElasticsearchImage.CERTIFICATES + "/ca.crt");
+                        ElasticsearchDistribution.CERTIFICATES + "/ca.crt");
         return ClientShell.bash(script, "es", example);
     }
 
@@ -111,7 +111,7 @@ final class ElasticsearchAdministration implements Administration {
 
     @Override
     public Forwarding forwarding(Workload set, String pod, @Nullable Account account) {
-        String ca = server(set).isHttps() ? BackupJobs.secretAt(set, ElasticsearchImage.CERTIFICATES) : "";
+        String ca = server(set).isHttps() ? BackupJobs.secretAt(set, ElasticsearchDistribution.CERTIFICATES) : "";
         List<Forwarding.SecretValue> password = Forwarding.passwordIn(server(set), "ELASTIC_PASSWORD", account);
         List<String> client = new ArrayList<>(List.of("curl"));
         client.addAll(ca.isEmpty() ? List.of() : List.of("--cacert", Forwarding.CA));

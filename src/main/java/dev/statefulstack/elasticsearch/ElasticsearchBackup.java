@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Backs up Elasticsearch with {@code templates/elasticsearch/backup.sh}. The nodes reach the store themselves, with a {@link SnapshotClient}. */
 final class ElasticsearchBackup {
-    private static final String TRUST_STORE = ElasticsearchImage.CONFIG + "/backup-cacerts";
+    private static final String TRUST_STORE = ElasticsearchDistribution.CONFIG + "/backup-cacerts";
 
     /** The hidden index into which the restore test restores. It holds nothing that could be lost. */
     static final String SCRATCH_INDEX = "statefulstack-restore-test";
@@ -37,7 +37,7 @@ final class ElasticsearchBackup {
     /** A node may read only below its configuration directory, where AKS does not mount the token. */
     private static final Storage.Files AZURE_TOKEN = new Storage.Files(
             "azure-token",
-            ElasticsearchImage.CONFIG + "/azure/tokens",
+            ElasticsearchDistribution.CONFIG + "/azure/tokens",
             Storage.Files.Source.TOKEN,
             "api://AzureADTokenExchange",
             "azure-identity-token");
@@ -86,7 +86,7 @@ final class ElasticsearchBackup {
                         "tls",
                         hasTls ? " --cacert " + SecurePaths.CA + "/ca.crt" : "",
                         "volume",
-                        ElasticsearchImage.DATA,
+                        ElasticsearchDistribution.DATA,
                         "port",
                         Integer.toString(ElasticsearchModeler.TRANSPORT_PORT),
                         "has-data",
@@ -168,7 +168,7 @@ final class ElasticsearchBackup {
             return lifecycle;
         }
         String script = Template.load("elasticsearch/s3-client.sh")
-                .fill("config", ElasticsearchImage.CONFIG, "jdk", ElasticsearchImage.JDK, "trust-store", TRUST_STORE);
+                .fill("config", ElasticsearchDistribution.CONFIG, "jdk", ElasticsearchDistribution.JDK, "trust-store", TRUST_STORE);
         List<String> command = new ArrayList<>(List.of("bash", "-ec", script, "s3-client"));
         cas().forEach(ca -> command.add(ca.mountPath()));
         return lifecycle.withInitContainer(new Container.Step("s3-client", null, command));

@@ -55,7 +55,7 @@ final class ElasticsearchCredentials {
         if (product.equals(Product.OPENSEARCH)) {
             return runs ? List.of(OPENSEARCH_PASSWORD) : List.of();
         }
-        boolean isOfStack = Nodes.contains(container, ElasticsearchImage.CERTIFICATES + "/tls.crt");
+        boolean isOfStack = Nodes.contains(container, ElasticsearchDistribution.CERTIFICATES + "/tls.crt");
         List<Credential> all = new ArrayList<>(runs ? List.of(isOfStack ? PASSWORD_OF_STACK : PASSWORD) : List.of());
         for (MapNode variable : Nodes.maps(container, "env")) {
             String name = Nodes.text(variable, "name");
@@ -69,7 +69,7 @@ final class ElasticsearchCredentials {
             }
         }
         // In Phase.PREPARE, the nodes only trust the members' CA. It is generated together with their certificate.
-        String members = ElasticsearchImage.MEMBERS_CERTIFICATES;
+        String members = ElasticsearchDistribution.MEMBERS_CERTIFICATES;
         if (runs
                 && Nodes.contains(container, members + "/ca.crt")
                 && !Nodes.contains(container, members + "/tls.crt")) {
@@ -86,7 +86,7 @@ final class ElasticsearchCredentials {
                 .how("nodes reload it without a restart")
                 // Source: Elastic documentation: resource.reload.interval.high is five seconds.
                 .reloadedWithin(15);
-        if (path.startsWith(ElasticsearchImage.MEMBERS_CERTIFICATES + "/")) {
+        if (path.startsWith(ElasticsearchDistribution.MEMBERS_CERTIFICATES + "/")) {
             file = file.signedByMembersCa();
         }
         return setting.endsWith("transport.ssl.certificate_authorities") ? file.membersCa() : file;

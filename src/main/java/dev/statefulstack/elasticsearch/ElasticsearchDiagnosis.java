@@ -255,7 +255,7 @@ final class ElasticsearchDiagnosis {
         List<String> commands = new ArrayList<>();
         for (String pod : loss.survivors()) {
             String repair = pod.equals(loss.survivor()) ? "/unsafe-bootstrap" : "/detach-cluster";
-            commands.add(KubectlText.exec(set, pod, container, "touch", ElasticsearchImage.DATA + repair));
+            commands.add(KubectlText.exec(set, pod, container, "touch", ElasticsearchDistribution.DATA + repair));
             commands.add(KubectlText.call(set.document(), "delete", "pod", pod));
         }
         if (roles.equals("master") && server.variable("node.roles") != null) {
@@ -264,7 +264,7 @@ final class ElasticsearchDiagnosis {
                     + set.podLabels().getOrDefault(COMPONENT, "").replaceFirst("master$", "data"));
             commands.add("for pod in $(" + kubectl + " get pods -l " + dataPods + " -o name); do");
             commands.add("  " + kubectl + " exec \"$pod\" -c " + KubectlText.word(container) + " -- touch "
-                    + ElasticsearchImage.DATA + "/detach-cluster");
+                    + ElasticsearchDistribution.DATA + "/detach-cluster");
             commands.add("  " + kubectl + " delete \"$pod\"");
             commands.add("done");
         }

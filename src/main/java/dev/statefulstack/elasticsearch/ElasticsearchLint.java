@@ -33,8 +33,8 @@ public record ElasticsearchLint(SystemSpec spec) implements SystemLint {
 
     private static boolean isNode(MapNode container) {
         ImageReference reference = Workload.image(container);
-        ElasticsearchImage image = reference == null ? null : ElasticsearchImage.recognise(reference);
+        ElasticsearchDistribution image = reference == null ? null : ElasticsearchDistribution.recognise(reference);
         Version version = image == null ? null : image.version();
-        return version != null && version.isAtLeast(ElasticsearchImage.FIRST);
+        return version != null && version.isAtLeast(ElasticsearchDistribution.FIRST);
     }
 }

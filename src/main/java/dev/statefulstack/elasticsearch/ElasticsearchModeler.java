@@ -74,10 +74,10 @@ final class ElasticsearchModeler {
     }
 
     /** The contract that the user declared, or else the one that the image name implies; null if there is neither. */
-    static @Nullable ElasticsearchImage image(Settings settings) {
-        ElasticsearchImage named = settings.contract(ElasticsearchOptions.IMAGE);
+    static @Nullable ElasticsearchDistribution image(Settings settings) {
+        ElasticsearchDistribution named = settings.contract(ElasticsearchOptions.IMAGE);
         ImageReference reference = settings.imageReference();
-        return named != null || reference == null ? named : ElasticsearchImage.recognise(reference);
+        return named != null || reference == null ? named : ElasticsearchDistribution.recognise(reference);
     }
 
     /** The client port, named after its protocol. */
@@ -165,7 +165,7 @@ final class ElasticsearchModeler {
     /** The script finally runs the image's entrypoint. Source: elastic/elasticsearch, dockerfiles/default/Dockerfile. */
     private static Container.Command start() {
         String script = Template.load("elasticsearch/start.sh")
-                .fill("data", ElasticsearchImage.DATA, "tool", ElasticsearchImage.NODE_TOOL);
+                .fill("data", ElasticsearchDistribution.DATA, "tool", ElasticsearchDistribution.NODE_TOOL);
         return new Container.Command(List.of("bash", "-c", script, "start"), List.of("eswrapper"));
     }
 
@@ -176,12 +176,12 @@ final class ElasticsearchModeler {
                 isGated() ? start() : Container.Command.OF_IMAGE,
                 env(set),
                 set.resources(),
-                new Container.Security(settings.user(ElasticsearchImage.USER), true));
+                new Container.Security(settings.user(ElasticsearchDistribution.USER), true));
         List<Storage.Files> files = certificateFiles();
         if (set.isData()) {
             files.add(scripts.mount());
         }
-        Storage storage = new Storage(List.of(set.claim()), ElasticsearchImage.SCRATCH, files, List.of(), keystore());
+        Storage storage = new Storage(List.of(set.claim()), ElasticsearchDistribution.SCRATCH, files, List.of(), keystore());
         return Group.stateful(set.identity(), ports, container, storage, backup.addTo(lifecycle(set)));
     }
 
@@ -195,12 +195,12 @@ final class ElasticsearchModeler {
         String tls = security.tlsSecret();
         if (tls != null) {
             files.add(new Storage.Files(
-                    "certificates", ElasticsearchImage.CERTIFICATES, Storage.Files.Source.SECRET, tls));
+                    "certificates", ElasticsearchDistribution.CERTIFICATES, Storage.Files.Source.SECRET, tls));
         }
         if (ElasticsearchSecurityMode.of(security).hasMembersCertificate()) {
             files.add(new Storage.Files(
                     "members-tls",
-                    ElasticsearchImage.MEMBERS_CERTIFICATES,
+                    ElasticsearchDistribution.MEMBERS_CERTIFICATES,
                     Storage.Files.Source.SECRET,
                     security.membersSecret()));
         }
@@ -223,7 +223,7 @@ final class ElasticsearchModeler {
         if (secrets.isEmpty() && plain.isEmpty()) {
             return null;
         }
-        List<String> command = new ArrayList<>(List.of(ElasticsearchImage.KEYSTORE_TOOL, "add-file", "--force"));
+        List<String> command = new ArrayList<>(List.of(ElasticsearchDistribution.KEYSTORE_TOOL, "add-file", "--force"));
         for (String name : secrets.keySet()) {
             command.add(name);
             command.add(Storage.SECRETS + "/" + name);
@@ -290,10 +290,10 @@ final class ElasticsearchModeler {
         security(env);
         env.addAll(backup.env());
         String options =
-                set.heap() + " " + ElasticsearchImage.GC_LOG + " " + Storage.Scratch.NO_HEAP_DUMP + backup.jvmOptions();
+                set.heap() + " " + ElasticsearchDistribution.GC_LOG + " " + Storage.Scratch.NO_HEAP_DUMP + backup.jvmOptions();
         StringJoiner all = new StringJoiner(" ").add(options).add(DNS_CACHE);
         // The image selects G1. Source: elastic/elasticsearch distribution/src/config/jvm.options.
-        new ServerJvm(new Advisories(ElasticsearchImage.RELEASES, version), ServerJvm.G1, List.of())
+        new ServerJvm(new Advisories(ElasticsearchDistribution.RELEASES, version), ServerJvm.G1, List.of())
                 .options(settings)
                 .forEach(all::add);
         env.add(Env.of("ES_JAVA_OPTS", all.toString()));
@@ -358,8 +358,8 @@ final class ElasticsearchModeler {
         certificates(
                 env,
                 "xpack.security.http.ssl.",
-                ElasticsearchImage.CERTIFICATES,
-                List.of(ElasticsearchImage.CERTIFICATES));
+                ElasticsearchDistribution.CERTIFICATES,
+                List.of(ElasticsearchDistribution.CERTIFICATES));
         Env.SecretKey password = adminPassword(security);
         if (password != null) {
             // Not as a file: fsGroup gives the file a mode that the entrypoint rejects.
@@ -398,6 +398,6 @@ final class ElasticsearchModeler {
     }
 
     private boolean hasReadinessPort() {
-        return version.isAtLeast(ElasticsearchImage.READINESS_PORT);
+        return version.isAtLeast(ElasticsearchDistribution.READINESS_PORT);
     }
 }

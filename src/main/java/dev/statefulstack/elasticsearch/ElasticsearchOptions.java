@@ -26,7 +26,7 @@ final class ElasticsearchOptions {
     static final Option<Boolean> MEMORY_MAP = Option.of("withoutMemoryMap");
     static final Option<KeyValue> CONFIG = Option.of("config");
     static final Option<SecureSetting> SECURE_SETTING = Option.of("secureSetting");
-    static final Option<NamedImage<ElasticsearchImage>> IMAGE = Option.of("image");
+    static final Option<NamedImage<ElasticsearchDistribution>> IMAGE = Option.of("image");
 
     /** A volume's size and StorageClass; null means the StorageClass of the data nodes. */
     record Disk(String size, @Nullable String storageClass) {}

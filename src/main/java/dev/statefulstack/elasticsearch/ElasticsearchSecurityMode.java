@@ -11,8 +11,8 @@ import java.util.List;
  * @param managesUsers whether the stack generates the password of {@code elastic}, and gives the exporter a read-only user
  */
 record ElasticsearchSecurityMode(List<String> transportTrust, String transportCertificate, boolean managesUsers) {
-    private static final String HTTP = ElasticsearchImage.CERTIFICATES;
-    private static final String MEMBERS = ElasticsearchImage.MEMBERS_CERTIFICATES;
+    private static final String HTTP = ElasticsearchDistribution.CERTIFICATES;
+    private static final String MEMBERS = ElasticsearchDistribution.MEMBERS_CERTIFICATES;
 
     private static final ElasticsearchSecurityMode OFF =
             new ElasticsearchSecurityMode(List.of(), "", /* managesUsers= */ false);

@@ -72,7 +72,7 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
     /** Creates a cluster named {@code name}, which is also the name of its client Service. */
     public static ElasticsearchStack named(String name) {
         return new ElasticsearchStack(
-                options(name, ElasticsearchImage.RELEASES.defaultImage(), "30Gi", "1", DEFAULT_MEMORY)
+                options(name, ElasticsearchDistribution.RELEASES.defaultImage(), "30Gi", "1", DEFAULT_MEMORY)
                         .orElse(ElasticsearchOptions.MEMORY_MAP, true));
     }
 
@@ -82,7 +82,7 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
      * @param contract such as {@code ElasticsearchImage.official("9.2.4")}
      */
     public ElasticsearchStack image(String image, ElasticsearchImage contract) {
-        return image(ElasticsearchOptions.IMAGE, image, contract);
+        return image(ElasticsearchOptions.IMAGE, image, contract == null ? null : contract.value);
     }
 
     // ---- security
@@ -371,7 +371,7 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
 
     @Override
     protected List<Releases> releases() {
-        return List.of(ElasticsearchImage.RELEASES);
+        return List.of(ElasticsearchDistribution.RELEASES);
     }
 
     @Override
@@ -513,10 +513,10 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
 
     @Override
     protected void check(Settings settings, Report report) {
-        ElasticsearchImage image = ElasticsearchModeler.image(settings);
+        ElasticsearchDistribution image = ElasticsearchModeler.image(settings);
         Version version = image == null ? null : image.version();
         if (version != null) {
-            new Advisories(ElasticsearchImage.RELEASES, version).check("Elasticsearch", settings, report);
+            new Advisories(ElasticsearchDistribution.RELEASES, version).check("Elasticsearch", settings, report);
         }
         JvmOptions.check(settings, report, "call .heap(size) or .memory(size)");
         new ElasticsearchValidator(settings, report).run();

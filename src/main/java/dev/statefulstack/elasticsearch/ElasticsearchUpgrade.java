@@ -84,14 +84,14 @@ record ElasticsearchUpgrade(StatefulSetPair set, Server before, Server after, Ve
                     RELEASE_ORDER,
                     spot,
                     is + " may have been released before " + was,
-                    "upgrade to the latest patch release of a supported series (" + ElasticsearchImage.RELEASES.newest()
+                    "upgrade to the latest patch release of a supported series (" + ElasticsearchDistribution.RELEASES.newest()
                             + " on " + Releases.COMPARED + "), or compare the dates in Elastic's release notes");
         }
     }
 
     /** Whether the known releases prove the order. Supported series get their patch releases together. */
     private static boolean isReleasedLater(Version was, Version is) {
-        Releases known = ElasticsearchImage.RELEASES;
+        Releases known = ElasticsearchDistribution.RELEASES;
         Releases.Series source = known.of(was);
         Releases.Series target = known.of(is);
         boolean isSourceKnown = (source == null ? known.newest() : source.newest()).isAtLeast(was);

@@ -80,7 +80,7 @@ final class ElasticsearchUsers {
                 Container.Command.OF_IMAGE,
                 List.of(),
                 new Resources("50m", null, "128Mi"),
-                new Container.Security(settings.user(ElasticsearchImage.USER), true));
+                new Container.Security(settings.user(ElasticsearchDistribution.USER), true));
         return new DesiredState(
                 new AdminClient(
                         container,

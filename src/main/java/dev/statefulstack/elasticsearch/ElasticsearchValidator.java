@@ -28,7 +28,7 @@ final class ElasticsearchValidator extends ChecksBase {
     private static final Rule VERSION_UNTESTED = Rule.warning(
             "es-version-untested",
             "settings and bootstrap checks change between versions",
-            "elastic/elasticsearch and elastic/dockerfiles, read up to " + ElasticsearchImage.RELEASES.newest());
+            "elastic/elasticsearch and elastic/dockerfiles, read up to " + ElasticsearchDistribution.RELEASES.newest());
     private static final Rule READINESS_WEAK = Rule.warning(
             "es-readiness-without-master",
             "readiness.port exists since 8.2; older versions can only be probed by HTTP, which also opens without a master"
@@ -38,7 +38,7 @@ final class ElasticsearchValidator extends ChecksBase {
     private static final ImageVersions VERSIONS = new ImageVersions(
             "Elasticsearch",
             new ImageVersions.Rules(IMAGE_UNKNOWN, VERSION_OLD, VERSION_UNTESTED),
-            ElasticsearchImage.RELEASES);
+            ElasticsearchDistribution.RELEASES);
 
     ElasticsearchValidator(Settings settings, Report report) {
         super(settings, report);
@@ -63,7 +63,7 @@ final class ElasticsearchValidator extends ChecksBase {
     }
 
     private void image() {
-        ElasticsearchImage image = ElasticsearchModeler.image(settings);
+        ElasticsearchDistribution image = ElasticsearchModeler.image(settings);
         Version version = image == null ? null : image.version();
         String text = settings.imageText();
         ImageReference reference = settings.imageReference();
@@ -74,7 +74,7 @@ final class ElasticsearchValidator extends ChecksBase {
                     settings.imageSetting(),
                     "'" + text + "' is OpenSearch, which this stack does not support",
                     "describe OpenSearch as a custom system with StatefulStack.of, or use "
-                            + ElasticsearchImage.RELEASES.defaultImage());
+                            + ElasticsearchDistribution.RELEASES.defaultImage());
             if (version == null) {
                 return;
             }
@@ -83,26 +83,26 @@ final class ElasticsearchValidator extends ChecksBase {
                 settings,
                 report,
                 version,
-                ElasticsearchImage.FIRST,
+                ElasticsearchDistribution.FIRST,
                 image == null ? unrecognised(text) : "no Elasticsearch version can be read from " + image,
-                "call .image(\"" + text + "\", ElasticsearchImage.official(\"" + ElasticsearchImage.RELEASES.newest()
+                "call .image(\"" + text + "\", ElasticsearchImage.official(\"" + ElasticsearchDistribution.RELEASES.newest()
                         + "\")) with the version that it contains,"
                         + " if it is compatible with the official image; otherwise use "
-                        + ElasticsearchImage.RELEASES.defaultImage());
+                        + ElasticsearchDistribution.RELEASES.defaultImage());
         if (version != null
-                && version.isAtLeast(ElasticsearchImage.FIRST)
-                && !version.isAtLeast(ElasticsearchImage.READINESS_PORT)) {
+                && version.isAtLeast(ElasticsearchDistribution.FIRST)
+                && !version.isAtLeast(ElasticsearchDistribution.READINESS_PORT)) {
             add(
                     READINESS_WEAK,
                     settings.imageSetting(),
-                    "Elasticsearch " + version + " is older than " + ElasticsearchImage.READINESS_PORT,
-                    "use " + ElasticsearchImage.RELEASES.defaultImage());
+                    "Elasticsearch " + version + " is older than " + ElasticsearchDistribution.READINESS_PORT,
+                    "use " + ElasticsearchDistribution.RELEASES.defaultImage());
         }
     }
 
     private static String unrecognised(String text) {
         ImageReference image = ImageReference.parse(text);
-        if (image != null && ElasticsearchImage.hasImageName(image) && image.isBitnami()) {
+        if (image != null && ElasticsearchDistribution.hasImageName(image) && image.isBitnami()) {
             return "'" + text + "' is Bitnami's image, which uses different variables and directories";
         }
         return "'" + text + "' is not recognised: its path does not end in /elasticsearch, or it has no tag";

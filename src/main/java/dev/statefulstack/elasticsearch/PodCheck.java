@@ -141,7 +141,7 @@ final class PodCheck implements ManifestCheck {
                     server.variantOf(FS_GROUP),
                     "spec.template.spec.securityContext",
                     "the pod has no fsGroup",
-                    "set fsGroup: " + ElasticsearchImage.USER);
+                    "set fsGroup: " + ElasticsearchDistribution.USER);
         }
         if (!server.podText("enableServiceLinks").equals("false")) {
             server.reportSet(
@@ -215,7 +215,7 @@ final class PodCheck implements ManifestCheck {
                 if (!isFilled(server, Nodes.text(mount, "name"))) {
                     shadows(server, "the volume '" + Nodes.text(mount, "name") + "' hides all of " + path);
                 }
-            } else if (path.equals(ElasticsearchImage.CONFIG + "/elasticsearch.keystore")) {
+            } else if (path.equals(ElasticsearchDistribution.CONFIG + "/elasticsearch.keystore")) {
                 // The official OpenSearch chart mounts a prebuilt keystore.
                 shadows(server, "a single mounted file cannot be replaced: " + path);
             }

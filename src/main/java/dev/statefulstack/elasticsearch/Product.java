@@ -50,7 +50,7 @@ record Product(
             List.of("JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JAVA_HOME"),
             "elastic",
             "use a TCP probe on readiness.port",
-            ElasticsearchImage.RELEASES);
+            ElasticsearchDistribution.RELEASES);
 
     /**
      * Sources: opensearch-project/OpenSearch distribution/src/bin/opensearch-env; the classes of 2.19.3; OpenSearch

@@ -84,7 +84,7 @@ record Topology(List<NodeSet> sets, boolean singleNode) {
     }
 
     private static NodeSet masters(Settings settings, int count) {
-        Storage.Claim claim = settings.claim("data", ElasticsearchImage.DATA);
+        Storage.Claim claim = settings.claim("data", ElasticsearchDistribution.DATA);
         ElasticsearchOptions.Disk disk = optionOr(settings, ElasticsearchOptions.MASTER_STORAGE, MASTER_DISK);
         String storageClass = disk.storageClass() == null ? claim.storageClass() : disk.storageClass();
         String memory = optionOr(settings, ElasticsearchOptions.MASTER_MEMORY, "2Gi");
@@ -103,7 +103,7 @@ record Topology(List<NodeSet> sets, boolean singleNode) {
                 identity(settings, part, settings.replicas()),
                 roles,
                 resources,
-                settings.claim("data", ElasticsearchImage.DATA),
+                settings.claim("data", ElasticsearchDistribution.DATA),
                 heap == null ? Heap.ofMemory(bytes(resources.memory())) : Heap.of(bytes(heap)));
     }
 

@@ -21,6 +21,10 @@ final class EtcdConfig {
     private static final String INTERVAL = "corrupt-check-time";
     private static final String FORMER_INTERVAL = "experimental-" + INTERVAL;
 
+
+    static final int METRICS_PORT = 8080;
+
+
     private EtcdConfig() {}
 
     static List<String> flags(Settings settings) {

@@ -42,7 +42,7 @@ final class EtcdGate {
                         "gate-port",
                         Integer.toString(BootstrapGate.PORT.number()),
                         "metrics-port",
-                        Integer.toString(EtcdStack.METRICS_PORT));
+                        Integer.toString(EtcdConfig.METRICS_PORT));
         ConfigData files =
                 new ConfigData(model.labels().stack() + "-gate", Collections.singletonMap("gate.sh", script));
         Group gated = BootstrapGate.behind(List.of(BUSYBOX, "sh", BootstrapGate.SCRIPT), files.name(), members);

@@ -63,8 +63,6 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
     private static final Option<String> HISTORY = Option.of("history");
     private static final Option<Boolean> BOOTSTRAPPED = Option.of("bootstrapped");
 
-    static final int METRICS_PORT = 8080;
-
     /** etcd warns at startup about a larger quota. Source: etcd documentation, system limits: storage size limit. */
     private static final long MAX_QUOTA = 8L << 30;
 
@@ -283,7 +281,7 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
         for (EtcdSecurityMode.PeerPort port : mode.peerPorts()) {
             member = member.port(port.name, port.number, Port.Role.PEER);
         }
-        member = member.port("etcd-metrics", METRICS_PORT, Port.Role.METRICS)
+        member = member.port("etcd-metrics", EtcdConfig.METRICS_PORT, Port.Role.METRICS)
                 .command("/usr/local/bin/etcd")
                 .arg("--name=$(POD_NAME)")
                 // A subdirectory, because a new volume contains lost+found.

@@ -100,7 +100,7 @@ final class AdminCommands {
 
     /** A bash script after which each tool connects without options. */
     String shellFunctions() {
-        KafkaImage image = broker.running();
+        KafkaDistribution image = broker.running();
         Version version = image == null ? null : image.kafka();
         return Template.load("kafka/shell.sh")
                 .fill(

@@ -19,7 +19,7 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /** The Jobs that run Kafka's tools or the {@link AdminProgram}. They connect to the inter-broker listener as a broker, so they need no user of their own. */
-record AdminJobs(Settings settings, KafkaImage image, NodeGroup brokers) {
+record AdminJobs(Settings settings, KafkaDistribution image, NodeGroup brokers) {
     /** The maximum number of bootstrap servers, so that adding brokers does not change a Job. */
     private static final int BOOTSTRAP = 3;
 

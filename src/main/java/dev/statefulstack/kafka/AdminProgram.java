@@ -60,7 +60,7 @@ public final class AdminProgram {
     }
 
     /** Returns the copy of Kafka's client and its dependencies. */
-    static Storage.Copy libraries(Settings settings, KafkaImage image) {
+    static Storage.Copy libraries(Settings settings, KafkaDistribution image) {
         return libraries(settings, image.contract());
     }
 

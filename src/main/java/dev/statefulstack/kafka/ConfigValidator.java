@@ -56,10 +56,10 @@ final class ConfigValidator extends ChecksBase {
             "authorizer\\.class\\.name|allow\\.everyone\\.if\\.no\\.acl\\.found"
                     + "|(listener\\.name\\.(members|quorum)\\.)?(ssl\\.principal\\.mapping\\.rules|principal\\.builder\\.class)");
 
-    private final @Nullable KafkaImage image;
+    private final @Nullable KafkaDistribution image;
     private final List<Listener> listeners;
 
-    ConfigValidator(Settings settings, Report report, @Nullable KafkaImage image) {
+    ConfigValidator(Settings settings, Report report, @Nullable KafkaDistribution image) {
         super(settings, report);
         this.image = image;
         this.listeners = Listener.all(settings);

@@ -37,7 +37,7 @@ final class ConsumerGroups {
     static ConsumerCheck check(Server broker, String pod) {
         AdminCommands tools = new AdminCommands(broker, pod);
         StringBuilder describe = new StringBuilder(describe(tools, "Consumer"));
-        KafkaImage image = broker.running();
+        KafkaDistribution image = broker.running();
         Version version = image == null ? null : image.kafka();
         if (version != null && version.isAtLeast(ALL_TYPES)) {
             describe.append(" && groups=$(" + tools.script("kafka-groups", "--list") + ") && echo \"$groups\"");

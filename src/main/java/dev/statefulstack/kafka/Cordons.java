@@ -24,7 +24,7 @@ record Cordons(Console console, BrokerTools tools) {
 
     /** Cordons these running brokers, except those on which the user has cordoned a directory. */
     void set(List<Integer> brokers) {
-        KafkaImage image = tools.broker().running();
+        KafkaDistribution image = tools.broker().running();
         Version version = image == null ? null : image.kafka();
         if (brokers.isEmpty() || version == null || !version.isAtLeast(FIRST)) {
             return;

@@ -62,7 +62,7 @@ final class Declarations {
                 all.addConfig(line.topic(), line.key(), TopicKeys.canonical(line.key(), line.value()));
             }
         }
-        KafkaImage image = all.configs.isEmpty() ? null : KafkaModeler.image(settings);
+        KafkaDistribution image = all.configs.isEmpty() ? null : KafkaModeler.image(settings);
         Version version = image == null ? null : image.kafka();
         if (version != null) {
             all.configs.values().forEach(new RecordLimits(settings, version)::addTo);

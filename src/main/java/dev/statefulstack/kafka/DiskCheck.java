@@ -55,7 +55,7 @@ final class DiskCheck implements ManifestCheck {
     }
 
     /** Confluent's image ran as root before 6.0 (Kafka 2.6). Source: confluentinc/kafka-images kafka/Dockerfile. */
-    private static boolean runsAsRoot(@Nullable KafkaImage image) {
+    private static boolean runsAsRoot(@Nullable KafkaDistribution image) {
         Version version = image == null || !image.contract().equals(ImageFamily.CONFLUENT) ? null : image.kafka();
         return version != null && !version.isAtLeast(Version.of(2, 6, 0));
     }

@@ -38,10 +38,10 @@ final class ExternalAddresses {
     static final String NODE_ID_REFERENCE = "$(KAFKA_NODE_ID)";
 
     private final Settings settings;
-    private final ExternalAccess access;
+    private final ExternalSettings access;
     private final int port;
 
-    private ExternalAddresses(Settings settings, ExternalAccess access) {
+    private ExternalAddresses(Settings settings, ExternalSettings access) {
         this.settings = settings;
         this.access = access;
         this.port = settings.options().get(KafkaOptions.EXTERNAL_PORT);
@@ -49,7 +49,7 @@ final class ExternalAddresses {
 
     /** Null if the stack has no external access. */
     static @Nullable ExternalAddresses of(Settings settings) {
-        ExternalAccess access = settings.options().find(KafkaOptions.EXTERNAL);
+        ExternalSettings access = settings.options().find(KafkaOptions.EXTERNAL);
         return access == null ? null : new ExternalAddresses(settings, access);
     }
 
@@ -192,7 +192,7 @@ final class ExternalAddresses {
     }
 
     /** A broker's external host name. */
-    static String host(ExternalAccess access, Member member) {
+    static String host(ExternalSettings access, Member member) {
         return access.firstPort() == null ? PeerExpression.of(access.host()).forOne(member, List.of()) : access.host();
     }
 

@@ -69,14 +69,14 @@ final class ExternalValidator extends ChecksBase {
     private static final int LOWEST_NODE_PORT = 30000;
     static final int HIGHEST_NODE_PORT = 32767;
 
-    private final Setting<ExternalAccess> setting;
-    private final ExternalAccess access;
+    private final Setting<ExternalSettings> setting;
+    private final ExternalSettings access;
     private final boolean dedicated;
     private final int firstId;
     private final int count;
 
     private ExternalValidator(
-            Settings settings, Report report, Setting<ExternalAccess> setting, ExternalAccess access) {
+            Settings settings, Report report, Setting<ExternalSettings> setting, ExternalSettings access) {
         super(settings, report);
         this.setting = setting;
         this.access = access;
@@ -90,7 +90,7 @@ final class ExternalValidator extends ChecksBase {
     }
 
     static void check(Settings settings, Report report) {
-        Setting<ExternalAccess> setting = settings.options().setting(KafkaOptions.EXTERNAL);
+        Setting<ExternalSettings> setting = settings.options().setting(KafkaOptions.EXTERNAL);
         if (setting != null && setting.value() != null) {
             new ExternalValidator(settings, report, setting, setting.value()).run();
         }

@@ -45,7 +45,7 @@ public final class Kafka implements StackSpec {
 
     @Override
     public List<Releases> releases() {
-        return List.of(KafkaImage.RELEASES);
+        return List.of(KafkaDistribution.RELEASES);
     }
 
     // Brokers do not vote: only the nodes in the voter list do.
@@ -89,7 +89,7 @@ public final class Kafka implements StackSpec {
     /** Returns the JVM of a server or a Connect worker. Both the stack's options and {@code kafka-run-class.sh} select G1. */
     public static ServerJvm jvm(Version version) {
         return new ServerJvm(
-                new Advisories(KafkaImage.RELEASES, version),
+                new Advisories(KafkaDistribution.RELEASES, version),
                 ServerJvm.G1,
                 List.of("KAFKA_OPTS", KafkaConfig.PERFORMANCE_OPTIONS, "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
     }
@@ -109,6 +109,6 @@ public final class Kafka implements StackSpec {
 
     static boolean isKnownImage(MapNode container) {
         ImageReference image = Workload.image(container);
-        return image != null && KafkaImage.recognise(image) != null;
+        return image != null && KafkaDistribution.recognise(image) != null;
     }
 }

@@ -448,12 +448,12 @@ public record KafkaChange(SystemSpec spec) implements SystemPlan {
         }
 
         void image() {
-            KafkaImage old = before.running();
-            KafkaImage now = after.running();
+            KafkaDistribution old = before.running();
+            KafkaDistribution now = after.running();
             Version was = old == null ? null : old.kafka();
             Version is = now == null ? null : now.kafka();
             if (was != null && is != null && is.isBeyond(was)) {
-                String refusal = KafkaImage.RELEASES.unsupportedUpgradeFix(was, is);
+                String refusal = KafkaDistribution.RELEASES.unsupportedUpgradeFix(was, is);
                 if (refusal.isEmpty()) {
                     newer(was, is);
                 } else {

@@ -28,13 +28,13 @@ final class KafkaEnvironment {
     static final String ID_BASE = "NODE_ID_BASE";
 
     private final Settings settings;
-    private final KafkaImage image;
+    private final KafkaDistribution image;
     private final Version version;
     private final NodeGroup nodes;
     private final List<Listener> all;
     private final Map<String, Env> byName = new LinkedHashMap<>();
 
-    KafkaEnvironment(Settings settings, KafkaImage image, NodeGroup nodes, List<Listener> all) {
+    KafkaEnvironment(Settings settings, KafkaDistribution image, NodeGroup nodes, List<Listener> all) {
         this.settings = settings;
         this.image = image;
         this.version = Objects.requireNonNull(image.kafka());

@@ -14,7 +14,7 @@ import java.util.List;
 final class KafkaGate {
     private KafkaGate() {}
 
-    static StackModel applyTo(StackModel model, NodeGroup voters, KafkaImage image, List<Listener> listeners) {
+    static StackModel applyTo(StackModel model, NodeGroup voters, KafkaDistribution image, List<Listener> listeners) {
         Listener internal = Listener.at(KafkaModeler.INTERNAL, listeners);
         BootstrapGate gate = new BootstrapGate(
                 "[[ -d ${KAFKA_METADATA_LOG_DIR:-$KAFKA_LOG_DIRS}/__cluster_metadata-0 ]]",
@@ -29,7 +29,7 @@ final class KafkaGate {
                 group -> !group.identity().group().equals(voters.identity().group()));
     }
 
-    private static String recover(Listener internal, Listener controller, KafkaImage image) {
+    private static String recover(Listener internal, Listener controller, KafkaDistribution image) {
         return Template.load("kafka/recover.sh")
                 .fill(
                         "listener",

@@ -1,20 +1,7 @@
 package dev.statefulstack.kafka;
 
-import static dev.statefulstack.kafka.ExternalAccess.quote;
-import static dev.statefulstack.kafka.ExternalAccess.textOf;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.monitoring.JmxAgent;
-import dev.statefulstack.plan.Port;
-import dev.statefulstack.stack.CallText;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Configures Prometheus metrics for brokers and controllers. The Prometheus JMX exporter runs as a Java agent in each
@@ -27,34 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 @CheckReturnValue
 public final class KafkaMetrics {
-    /** The port's name in pods and Services. */
-    static final String PORT = "metrics";
+    final MetricsSettings value;
 
-    /** The same port as in Strimzi. Source: Prometheus wiki, default port allocations. */
-    private static final int DEFAULT_PORT = JmxAgent.PORT.number();
-
-    private final @Nullable String image;
-    private final String agent;
-    private final String expression;
-    private int port = DEFAULT_PORT;
-    private @Nullable String rules;
-    private Set<String> scrapers = Collections.emptySet();
-    private @Nullable Map<String, String> monitorLabels;
-
-    private KafkaMetrics(@Nullable String image, String agent, String typed) {
-        this.image = image;
-        this.agent = agent;
-        this.expression = typed;
-    }
-
-    /** A fresh copy, which the caller may mutate before returning it. */
-    private KafkaMetrics then(String call) {
-        KafkaMetrics copy = new KafkaMetrics(image, agent, expression + call);
-        copy.port = port;
-        copy.rules = rules;
-        copy.scrapers = scrapers;
-        copy.monitorLabels = monitorLabels;
-        return copy;
+    KafkaMetrics(MetricsSettings value) {
+        this.value = value;
     }
 
     /**
@@ -65,7 +28,7 @@ public final class KafkaMetrics {
      * @param jar the agent's path in the image: {@code io.prometheus.jmx:jmx_prometheus_javaagent}, 0.20 or newer
      */
     public static KafkaMetrics agent(String image, String jar) {
-        return new KafkaMetrics(textOf(image), textOf(jar), "agent(" + quote(image) + ", " + quote(jar) + ")");
+        return new KafkaMetrics(MetricsSettings.agent(image, jar));
     }
 
     /**
@@ -75,14 +38,12 @@ public final class KafkaMetrics {
      * @param jar the agent's path in the image
      */
     public static KafkaMetrics agentOfServerImage(String jar) {
-        return new KafkaMetrics(null, textOf(jar), "agentOfServerImage(" + quote(jar) + ")");
+        return new KafkaMetrics(MetricsSettings.agentOfServerImage(jar));
     }
 
     /** Sets the metrics port. Default: 9404. */
     public KafkaMetrics port(int number) {
-        KafkaMetrics changed = then(".port(" + number + ")");
-        changed.port = number;
-        return changed;
+        return new KafkaMetrics(value.port(number));
     }
 
     /**
@@ -92,9 +53,7 @@ public final class KafkaMetrics {
      * @param yaml the complete configuration file, as described in the JMX exporter's documentation
      */
     public KafkaMetrics rules(String yaml) {
-        KafkaMetrics changed = then(".rules(" + firstLine(yaml) + ")");
-        changed.rules = textOf(yaml);
-        return changed;
+        return new KafkaMetrics(value.rules(yaml));
     }
 
     /**
@@ -104,18 +63,14 @@ public final class KafkaMetrics {
      * @param namespace the namespace of Prometheus, such as {@code monitoring}
      */
     public KafkaMetrics scrapedFrom(String namespace) {
-        KafkaMetrics changed = then(".scrapedFrom(" + quote(namespace) + ")");
-        Set<String> more = new TreeSet<>(scrapers);
-        more.add(textOf(namespace));
-        changed.scrapers = Collections.unmodifiableSet(more);
-        return changed;
+        return new KafkaMetrics(value.scrapedFrom(namespace));
     }
 
     /**
      * Adds a ServiceMonitor for the Prometheus Operator. Default: none, because it needs the operator's CRD.
      */
     public KafkaMetrics serviceMonitor() {
-        return withMonitor(".serviceMonitor()", labels());
+        return new KafkaMetrics(value.serviceMonitor());
     }
 
     /**
@@ -123,77 +78,11 @@ public final class KafkaMetrics {
      * {@code serviceMonitorSelector}: for kube-prometheus-stack, set the label {@code release} to the Helm release name.
      */
     public KafkaMetrics serviceMonitor(String label, String value) {
-        Map<String, String> more = labels();
-        more.put(textOf(label), textOf(value));
-        return withMonitor(".serviceMonitor(" + quote(label) + ", " + quote(value) + ")", more);
+        return new KafkaMetrics(this.value.serviceMonitor(label, value));
     }
 
-    private KafkaMetrics withMonitor(String call, Map<String, String> labels) {
-        KafkaMetrics changed = then(call);
-        changed.monitorLabels = Collections.unmodifiableMap(labels);
-        return changed;
-    }
-
-    private Map<String, String> labels() {
-        return monitorLabels == null ? new TreeMap<>() : new TreeMap<>(monitorLabels);
-    }
-
-    private static String firstLine(@Nullable String text) {
-        int end = text == null ? -1 : text.indexOf('\n');
-        return text == null || end < 0 ? quote(text) : "\"" + text.substring(0, end) + "...\"";
-    }
-
-    /** The image to copy the agent from; null if the Kafka image contains it. */
-    @Nullable
-    String image() {
-        return image;
-    }
-
-    String agent() {
-        return agent;
-    }
-
-    Port port() {
-        return new Port(PORT, port, Port.Role.METRICS, "http");
-    }
-
-    /** The agent's configuration; null for the default. */
-    @Nullable
-    String rules() {
-        return rules;
-    }
-
-    Set<String> scrapers() {
-        return scrapers;
-    }
-
-    /** Null if the stack has no ServiceMonitor. */
-    @Nullable
-    Map<String, String> monitorLabels() {
-        return monitorLabels;
-    }
-
-    /** Returns the lines for the stack's record of calls. */
-    List<String> calls() {
-        List<String> links = new ArrayList<>();
-        if (port != DEFAULT_PORT) {
-            links.add(CallText.of("port", port));
-        }
-        if (rules != null) {
-            links.add(CallText.of("rules", CallText.content(rules)));
-        }
-        scrapers.forEach(namespace -> links.add(CallText.of("scrapedFrom", namespace)));
-        if (monitorLabels != null) {
-            links.add(CallText.of("serviceMonitor"));
-            monitorLabels.forEach((key, value) -> links.add(CallText.ofSetting("serviceMonitor", key, value)));
-        }
-        String factory = image == null ? CallText.of("agentOfServerImage", agent) : CallText.of("agent", image, agent);
-        return CallText.ofChain("metrics", "KafkaMetrics." + factory, links);
-    }
-
-    /** The Java expression that built this object, for findings. */
     @Override
     public String toString() {
-        return "KafkaMetrics." + expression;
+        return value.toString();
     }
 }

@@ -71,7 +71,7 @@ final class KafkaModeler {
     static final String INTERNAL = "internal";
 
     private final Settings settings;
-    private final KafkaImage image;
+    private final KafkaDistribution image;
     private final @Nullable ExternalAddresses external;
     private final List<Listener> listeners;
     private final @Nullable JmxAgent metrics;
@@ -88,10 +88,10 @@ final class KafkaModeler {
     }
 
     /** The image family that the user declared, otherwise the one recognised from the image name, otherwise null. */
-    static @Nullable KafkaImage image(Settings settings) {
-        KafkaImage named = settings.contract(KafkaOptions.IMAGE);
+    static @Nullable KafkaDistribution image(Settings settings) {
+        KafkaDistribution named = settings.contract(KafkaOptions.IMAGE);
         ImageReference reference = settings.imageReference();
-        return named != null || reference == null ? named : KafkaImage.recognise(reference);
+        return named != null || reference == null ? named : KafkaDistribution.recognise(reference);
     }
 
     List<String> certificateNames() {

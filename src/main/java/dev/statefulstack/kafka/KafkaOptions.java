@@ -25,24 +25,24 @@ final class KafkaOptions {
 
     static final Option<Env.Source> CLUSTER_ID = Option.of("clusterId");
     static final Option<Env.Source> CLUSTER_ID_FROM = CLUSTER_ID.called("clusterIdFrom");
-    static final Option<NamedImage<KafkaImage>> IMAGE = Option.of("image");
+    static final Option<NamedImage<KafkaDistribution>> IMAGE = Option.of("image");
     static final Option<Integer> CLIENT_PORT = Option.of("clientPort");
     static final Option<Integer> INTERNAL_PORT = Option.of("internalPort");
     static final Option<Integer> CONTROLLER_PORT = Option.of("controllerPort");
 
     static final Option<Integer> CONTROLLERS = Option.of("dedicatedControllers");
     static final Option<Integer> MORE_BROKERS = Option.of("moreBrokers");
-    static final Option<ExternalAccess> EXTERNAL = Option.<ExternalAccess>holding(
+    static final Option<ExternalSettings> EXTERNAL = Option.<ExternalSettings>holding(
                     "external", "annotations", access -> access.annotations().keySet())
             .recordedAs(call -> call.get().calls());
     static final Option<Integer> EXTERNAL_PORT = Option.of("externalPort");
     static final Option<Boolean> EXTERNAL_CERTIFICATES = Option.of("externalCertificateLogins");
     static final Option<Integer> MORE_NODE_PORT = Option.of("moreBrokersNodePort");
     static final Option<Boolean> RACKS = Option.of("racksFromZones");
-    // A class, because linking a lambda would load KafkaMetrics for stacks that have no metrics.
-    static final Option<KafkaMetrics> METRICS = Option.<KafkaMetrics>holding("metrics", "settings", new Function<>() {
+    // A class, because linking a lambda would load MetricsSettings for stacks that have no metrics.
+    static final Option<MetricsSettings> METRICS = Option.<MetricsSettings>holding("metrics", "settings", new Function<>() {
                 @Override
-                public Collection<String> apply(KafkaMetrics metrics) {
+                public Collection<String> apply(MetricsSettings metrics) {
                     return namesOf(metrics);
                 }
             })
@@ -120,7 +120,7 @@ final class KafkaOptions {
         }
     }
 
-    private static List<String> namesOf(KafkaMetrics metrics) {
+    private static List<String> namesOf(MetricsSettings metrics) {
         List<String> names = new ArrayList<>();
         metrics.scrapers().forEach(namespace -> names.add("scrapedFrom " + namespace));
         Map<String, String> labels = metrics.monitorLabels();

@@ -92,7 +92,7 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
 
     /** Creates a Kafka stack. Its client Service and StatefulSet are also called {@code name}. */
     public static KafkaStack named(String name) {
-        return new KafkaStack(options(name, KafkaImage.RELEASES.defaultImage(), "10Gi", "500m", DEFAULT_MEMORY));
+        return new KafkaStack(options(name, KafkaDistribution.RELEASES.defaultImage(), "10Gi", "500m", DEFAULT_MEMORY));
     }
 
     /**
@@ -101,7 +101,7 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
      * @param contract such as {@code KafkaImage.apache("4.4.0")}
      */
     public KafkaStack image(String image, KafkaImage contract) {
-        return image(KafkaOptions.IMAGE, image, contract);
+        return image(KafkaOptions.IMAGE, image, contract == null ? null : contract.value);
     }
 
     /**
@@ -255,7 +255,7 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
      * {@code EXTERNAL} has the same TLS and authentication as {@code CLIENT}. Default: no external access.
      */
     public KafkaStack external(ExternalAccess access) {
-        return set(KafkaOptions.EXTERNAL, access);
+        return set(KafkaOptions.EXTERNAL, access == null ? null : access.value);
     }
 
     /** Undoes {@link #external} and {@link #externalPort}. */
@@ -305,7 +305,7 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
      * @param metrics such as {@code KafkaMetrics.agent(image, jar).serviceMonitor()}
      */
     public KafkaStack metrics(KafkaMetrics metrics) {
-        return set(KafkaOptions.METRICS, metrics);
+        return set(KafkaOptions.METRICS, metrics == null ? null : metrics.value);
     }
 
     /** Undoes {@link #metrics}. */
@@ -751,7 +751,7 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
 
     @Override
     protected List<Releases> releases() {
-        return List.of(KafkaImage.RELEASES);
+        return List.of(KafkaDistribution.RELEASES);
     }
 
     @Override
@@ -806,7 +806,7 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
                         ".*\\.(replication\\.factor|min\\.isr)|log\\.retention\\.bytes|log\\.cleaner\\.dedupe\\.buffer\\.size")
                 .set(KafkaOptions.SMALL_TOPICS, true)
                 .allow("kafka-single-node");
-        ExternalAccess external = shape.options().find(KafkaOptions.EXTERNAL);
+        ExternalSettings external = shape.options().find(KafkaOptions.EXTERNAL);
         // A client on the host reaches the only broker through a forwarded port.
         return external != null && "localhost".equals(external.host())
                 ? small.allow("kafka-advertised-not-own")

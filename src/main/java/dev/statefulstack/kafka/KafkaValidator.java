@@ -17,7 +17,6 @@ import dev.statefulstack.stack.ChecksBase;
 import dev.statefulstack.stack.ImageVersions;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
-import dev.statefulstack.stack.ReleaseValidator;
 import dev.statefulstack.stack.Setting;
 import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
@@ -39,7 +38,7 @@ final class KafkaValidator extends ChecksBase {
     private static final Rule VERSION_UNTESTED = Rule.warning(
             "kafka-version-untested",
             "Kafka's configuration keys and their validation change between versions",
-            "statefulstack, tested up to Kafka " + KafkaImage.RELEASES.newest());
+            "statefulstack, tested up to Kafka " + KafkaDistribution.RELEASES.newest());
     private static final Rule TOO_MANY = Rule.error(
                     "kafka-too-many-voters",
                     "every metadata change waits for a majority of the controllers, and the size of a static KRaft quorum"
@@ -84,7 +83,7 @@ final class KafkaValidator extends ChecksBase {
             "tested on Kafka 4.4.0 with 128 and 256 MiB; Apache Kafka documentation: log.cleaner.dedupe.buffer.size");
 
     private static final ImageVersions VERSIONS = new ImageVersions(
-            "Kafka", new ImageVersions.Rules(IMAGE_UNKNOWN, VERSION_OLD, VERSION_UNTESTED), KafkaImage.RELEASES);
+            "Kafka", new ImageVersions.Rules(IMAGE_UNKNOWN, VERSION_OLD, VERSION_UNTESTED), KafkaDistribution.RELEASES);
 
     /** The largest supported quorum: more voters slow down every metadata change. */
     private static final int MAX_VOTERS = 5;
@@ -95,7 +94,7 @@ final class KafkaValidator extends ChecksBase {
     /** In bytes. */
     private static final long MIN_HEAP = 256L << 20;
 
-    private final @Nullable KafkaImage image;
+    private final @Nullable KafkaDistribution image;
 
     KafkaValidator(Settings settings, Report report) {
         super(settings, report);
@@ -122,7 +121,7 @@ final class KafkaValidator extends ChecksBase {
         if (options.setting(KafkaOptions.EXTERNAL) != null) {
             ExternalValidator.check(settings, report);
         }
-        Setting<KafkaMetrics> metrics = options.setting(KafkaOptions.METRICS);
+        Setting<MetricsSettings> metrics = options.setting(KafkaOptions.METRICS);
         if (metrics != null && metrics.value() != null) {
             new MetricsValidator(settings, report, metrics).check(metrics.value());
         }
@@ -176,7 +175,7 @@ final class KafkaValidator extends ChecksBase {
             reportNoEffect(setting, "the stack has dedicated controllers", "raise .replicas(n), the number of brokers");
         } else if (settings.release() != null) {
             add(
-                    ReleaseValidator.OTHER_PODS,
+                    ChecksBase.OTHER_PODS,
                     setting,
                     "a stack that takes over a release supports either combined nodes only, or dedicated controllers",
                     "first reassign the partitions of the release's broker-only nodes, and remove those nodes");
@@ -211,7 +210,7 @@ final class KafkaValidator extends ChecksBase {
                     "the stack has no external access",
                     "call .external(...), or remove the call");
         }
-        ExternalAccess access = settings.options().find(KafkaOptions.EXTERNAL);
+        ExternalSettings access = settings.options().find(KafkaOptions.EXTERNAL);
         if (access == null
                 || access.firstPort() == null
                 || settings.options().setting(KafkaOptions.MORE_BROKERS) == null
@@ -228,20 +227,20 @@ final class KafkaValidator extends ChecksBase {
         // Confluent has its own patch releases, which Apache's advisories do not list.
         Version apache = image != null && image.contract().equals(ImageFamily.APACHE) ? image.kafka() : null;
         if (apache != null && apache.isAtLeast(ImageFamily.APACHE.first())) {
-            new Advisories(KafkaImage.RELEASES, apache).check("Kafka", settings, report);
+            new Advisories(KafkaDistribution.RELEASES, apache).check("Kafka", settings, report);
         }
         VERSIONS.check(
                 settings,
                 report,
                 image == null ? null : image.kafka(),
-                image == null ? KafkaImage.RELEASES.first() : image.contract().first(),
+                image == null ? KafkaDistribution.RELEASES.first() : image.contract().first(),
                 image == null ? unrecognised(text) : "no version can be read from " + image,
                 image == null && isBitnami()
                         ? "use apache/kafka with the tag of the same version; for a running cluster, call"
                                 + " .takesOver(BitnamiRelease.named(\"" + settings.name()
                                 + "\")) too, which keeps its data"
                         : "call .image(\"" + text
-                                + "\", KafkaImage.apache(\"" + KafkaImage.RELEASES.newest()
+                                + "\", KafkaImage.apache(\"" + KafkaDistribution.RELEASES.newest()
                                 + "\")) or KafkaImage.confluent(\"8.0.0\")"
                                 + " with the image's version, if it is compatible with one of these images");
     }
@@ -413,7 +412,7 @@ final class KafkaValidator extends ChecksBase {
                 break;
             }
         }
-        Setting<KafkaMetrics> metrics = settings.options().setting(KafkaOptions.METRICS);
+        Setting<MetricsSettings> metrics = settings.options().setting(KafkaOptions.METRICS);
         if (metrics != null && metrics.value() != null) {
             port(metrics, metrics.value().port().number(), seen);
         } else if (settings.monitoring() != null) {

@@ -22,7 +22,7 @@ final class KnownKeys {
      *
      * @param written the key or variable name as the user wrote it
      */
-    static @Nullable Violation name(String key, String written, @Nullable KafkaImage image) {
+    static @Nullable Violation name(String key, String written, @Nullable KafkaDistribution image) {
         String own = withoutListenerPrefix(key);
         String listener = key.substring(0, key.length() - own.length());
         Violation remark = ALL.remark(own, written, image == null ? null : image.kafka());
@@ -49,7 +49,7 @@ final class KnownKeys {
      *
      * @param value null if it comes from a Secret or another reference
      */
-    static @Nullable Violation type(String key, String written, @Nullable String value, @Nullable KafkaImage image) {
+    static @Nullable Violation type(String key, String written, @Nullable String value, @Nullable KafkaDistribution image) {
         if (value == null || value.isBlank() || value.strip().lines().count() > 1) {
             return null;
         }

@@ -60,7 +60,7 @@ final class LagExporter {
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow();
-        KafkaImage image = Objects.requireNonNull(KafkaModeler.image(settings));
+        KafkaDistribution image = Objects.requireNonNull(KafkaModeler.image(settings));
         List<Storage.Files> files = new ArrayList<>(List.of(new Storage.Files(
                 "program", DIRECTORY, Storage.Files.Source.CONFIG_MAP, Task.name(settings.name(), PURPOSE))));
         if (listener.isEncrypted()) {

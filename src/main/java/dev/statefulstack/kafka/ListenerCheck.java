@@ -144,7 +144,7 @@ final class ListenerCheck implements ManifestCheck {
         }
 
         private void controllerAdvertised() {
-            KafkaImage image = server.image();
+            KafkaDistribution image = server.image();
             Version version = image == null ? null : image.kafka();
             boolean old = version == null || !version.isAtLeast(ADVERTISES_CONTROLLER);
             for (ListenerAddress listener : advertised) {
@@ -161,7 +161,7 @@ final class ListenerCheck implements ManifestCheck {
 
         /** Skips a custom command that does not run the image's start script, because its effect is unknown. */
         private void emptyOfImage() {
-            KafkaImage image = server.image();
+            KafkaDistribution image = server.image();
             Version version = image == null ? null : image.kafka();
             if (image == null
                     || version == null

@@ -17,10 +17,10 @@ final class MetricsAgent {
 
     /** The agent from {@code .metrics}, otherwise the default agent of {@code .monitoring}. */
     static JmxAgent of(Settings settings) {
-        KafkaMetrics metrics = settings.options().find(KafkaOptions.METRICS);
+        MetricsSettings metrics = settings.options().find(KafkaOptions.METRICS);
         if (metrics == null) {
 
-            metrics = KafkaMetrics.agent(JmxAgent.IMAGE, JmxAgent.JAR);
+            metrics = MetricsSettings.agent(JmxAgent.IMAGE, JmxAgent.JAR);
         }
         String rules = metrics.rules();
         return new JmxAgent(
@@ -33,7 +33,7 @@ final class MetricsAgent {
 
     /** The scrape configuration from {@code .metrics}. */
     static List<Monitor> monitors(Settings settings) {
-        KafkaMetrics metrics = settings.options().find(KafkaOptions.METRICS);
+        MetricsSettings metrics = settings.options().find(KafkaOptions.METRICS);
         return metrics == null
                 ? List.of()
                 : List.of(new Monitor(

@@ -34,9 +34,9 @@ final class MetricsValidator extends ChecksBase {
             "the API server rejects invalid labels",
             "apimachinery pkg/util/validation/validation.go");
 
-    private final Setting<KafkaMetrics> setting;
+    private final Setting<MetricsSettings> setting;
 
-    MetricsValidator(Settings settings, Report report, Setting<KafkaMetrics> setting) {
+    MetricsValidator(Settings settings, Report report, Setting<MetricsSettings> setting) {
         super(settings, report);
         this.setting = setting;
     }
@@ -45,7 +45,7 @@ final class MetricsValidator extends ChecksBase {
         add(rule, setting, what, fix);
     }
 
-    void check(KafkaMetrics metrics) {
+    void check(MetricsSettings metrics) {
         if (metrics.image() != null) {
             image(metrics.image());
         }

@@ -25,7 +25,7 @@ import java.util.TreeMap;
  * <p>The preStop hook waits until the other brokers' replicas are in sync, so that a rolling restart or a node drain takes
  * no partition below its minimum ISR. Source: tested on three nodes of Kafka 4.4.0; strimzi issues 2941 and 3749.
  */
-record NodeFiles(Settings settings, KafkaImage image) {
+record NodeFiles(Settings settings, KafkaDistribution image) {
     /** The termination grace period in seconds. The cluster autoscaler allows no more by default. */
     private static final int GRACE = 600;
 

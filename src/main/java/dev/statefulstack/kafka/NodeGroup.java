@@ -82,7 +82,7 @@ record NodeGroup(
     }
 
     /** The nodes' volumes: data, configuration, Secrets and the image's scratch directories. */
-    Storage storage(KafkaImage image, Storage.Files common) {
+    Storage storage(KafkaDistribution image, Storage.Files common) {
         List<Storage.Files> files = new ArrayList<>();
         files.add(common);
         for (Listener listener : listeners) {

@@ -23,7 +23,7 @@ record RecordLimits(Settings settings, Version version) {
     /** Returns the brokers' limits, without those that the user sets. */
     Map<String, String> ofBrokers() {
         Map<String, String> config = new TreeMap<>();
-        for (Advisory.Limit limit : new Advisories(KafkaImage.RELEASES, version).limits()) {
+        for (Advisory.Limit limit : new Advisories(KafkaDistribution.RELEASES, version).limits()) {
             if (KafkaConfig.custom(settings, limit.key()) == null) {
                 long declared =
                         limit.key().equals(DECOMPRESSED) ? size(KafkaConfig.custom(settings, "message.max.bytes")) : 0;

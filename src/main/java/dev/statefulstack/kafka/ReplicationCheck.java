@@ -86,7 +86,7 @@ final class ReplicationCheck implements ManifestCheck {
                 || !server.setting(USER_TOPICS.replicasKey()).isEmpty()) {
             asked.add(USER_TOPICS);
         }
-        KafkaImage image = server.image();
+        KafkaDistribution image = server.image();
         Version version = image == null ? null : image.kafka();
         for (Topics topics : INTERNAL) {
             boolean known = version != null && version.isAtLeast(topics.since());

@@ -31,7 +31,7 @@ final class Server extends ServerContainer {
     private final List<String> roles;
     private @Nullable List<ListenerAddress> listeners;
     private @Nullable List<ListenerAddress> advertised;
-    private @Nullable KafkaImage image;
+    private @Nullable KafkaDistribution image;
 
     private Server(Workload set, MapNode container) {
         super(set, container);
@@ -181,25 +181,25 @@ final class Server extends ServerContainer {
 
     /** The recognised image, or null. */
     @Nullable
-    KafkaImage image() {
+    KafkaDistribution image() {
         if (image == null) {
             ImageReference reference = ImageReference.parse(text("image"));
-            image = reference == null ? null : KafkaImage.recognise(reference);
+            image = reference == null ? null : KafkaDistribution.recognise(reference);
         }
         return image;
     }
 
     /** The family and version of the image, also of a stack's custom one; null if either is unknown. */
     @Nullable
-    KafkaImage running() {
+    KafkaDistribution running() {
         Version version = Kafka.SPEC.exactVersion(this);
         ImageFamily family = family();
         if (version == null || family == null) {
             return null;
         }
         return family.equals(ImageFamily.APACHE)
-                ? KafkaImage.apache(version.text())
-                : KafkaImage.confluent(version.text());
+                ? KafkaDistribution.apache(version.text())
+                : KafkaDistribution.confluent(version.text());
     }
 
     /** The family whose start script a stack runs, or else that of the recognised image; null for neither. */
@@ -214,7 +214,7 @@ final class Server extends ServerContainer {
     /** The recognised image family, or null. */
     @Nullable
     ImageFamily contract() {
-        KafkaImage image = image();
+        KafkaDistribution image = image();
         return image == null ? null : image.contract();
     }
 

@@ -64,10 +64,10 @@ final class TopicValidator extends ChecksBase {
     /** A controller refuses a request that needs more metadata records. */
     private static final int MAX_PARTITIONS = 10_000;
 
-    private final @Nullable KafkaImage image;
+    private final @Nullable KafkaDistribution image;
     private final Declarations declared;
 
-    TopicValidator(Settings settings, Report report, @Nullable KafkaImage image) {
+    TopicValidator(Settings settings, Report report, @Nullable KafkaDistribution image) {
         super(settings, report);
         this.image = image;
         this.declared = Declarations.of(settings);

@@ -94,7 +94,7 @@ final class VariablesCheck implements ManifestCheck {
         }
     }
 
-    private static boolean logsWithLog4j2(@Nullable KafkaImage image) {
+    private static boolean logsWithLog4j2(@Nullable KafkaDistribution image) {
         Version version = image == null || !image.contract().equals(ImageFamily.APACHE) ? null : image.kafka();
         return version != null && version.isAtLeast(NodeFiles.LOG4J2);
     }

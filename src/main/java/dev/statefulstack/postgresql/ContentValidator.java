@@ -22,7 +22,7 @@ final class ContentValidator extends ChecksBase {
                 settings.security().logins().stream().map(Login::name).toList();
         List<String> databases = new ArrayList<>(logins);
         databases.replaceAll(PostgreSqlLogins::database);
-        options.values(PostgreSqlStack.DATABASE).forEach(database -> databases.add(database.name()));
+        options.values(PostgreSqlOptions.DATABASE).forEach(database -> databases.add(database.name()));
         for (Setting<DatabaseLocale> call : options.given(DatabaseLocale.OPTION)) {
             checkDeclared(call, "database", call.get().database(), databases);
             checkLocale(call, call.get().name());

@@ -15,7 +15,7 @@ record Extension(String database, String name) {
 
     /** Returns the stack's extensions, sorted. */
     static List<Extension> of(Options options) {
-        return options.values(PostgreSqlStack.EXTENSION).stream()
+        return options.values(PostgreSqlOptions.EXTENSION).stream()
                 .distinct()
                 .sorted(Comparator.comparing(Extension::database).thenComparing(Extension::name))
                 .toList();

@@ -57,7 +57,7 @@ final class ExtensionValidator extends ChecksBase {
 
     void run() {
         String cron = PostgreSqlConfig.custom(settings.options()).get(Extension.CRON_DATABASE);
-        for (Setting<Extension> call : settings.options().given(PostgreSqlStack.EXTENSION)) {
+        for (Setting<Extension> call : settings.options().given(PostgreSqlOptions.EXTENSION)) {
             Extension extension = call.get();
             if (!PostgreSqlValidator.isName(extension.database())
                     || !PostgreSqlValidator.isName(extension.name())
@@ -82,7 +82,7 @@ final class ExtensionValidator extends ChecksBase {
                 }
             }
         }
-        for (Setting<KeyValue> line : settings.options().given(PostgreSqlStack.CONFIG)) {
+        for (Setting<KeyValue> line : settings.options().given(PostgreSqlOptions.CONFIG)) {
             // A value in single quotes has its own finding.
             if (line.get().key().equals(Extension.PRELOAD)
                     && !line.get().value().startsWith("'")) {

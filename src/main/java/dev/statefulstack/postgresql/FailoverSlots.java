@@ -49,7 +49,7 @@ final class FailoverSlots {
         if (options.find(OPTION) != null || Replication.of(options) == Replication.ASYNCHRONOUS) {
             return null;
         }
-        for (Setting<KeyValue> line : options.given(PostgreSqlStack.CONFIG)) {
+        for (Setting<KeyValue> line : options.given(PostgreSqlOptions.CONFIG)) {
             if (line.get().key().equals("wal_level") && line.get().value().equals("logical")) {
                 return line;
             }

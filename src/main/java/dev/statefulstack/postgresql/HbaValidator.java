@@ -59,7 +59,7 @@ final class HbaValidator extends ChecksBase {
     }
 
     void run() {
-        for (Setting<String> line : settings.options().given(PostgreSqlStack.HBA)) {
+        for (Setting<String> line : settings.options().given(PostgreSqlOptions.HBA)) {
             HbaMistake mistake = check(line);
             if (mistake != null) {
                 add(PostgreSqlValidator.ILLEGAL, line, mistake.what(), mistake.fix());
@@ -185,7 +185,7 @@ final class HbaValidator extends ChecksBase {
     }
 
     private boolean isSet(String parameter) {
-        return settings.options().values(PostgreSqlStack.CONFIG).stream()
+        return settings.options().values(PostgreSqlOptions.CONFIG).stream()
                 .anyMatch(line -> line.key().equals(parameter));
     }
 

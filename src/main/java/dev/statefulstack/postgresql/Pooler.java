@@ -46,7 +46,7 @@ record Pooler(Settings settings) {
     private static final String FOLDER = "/etc/pooler/";
 
     static boolean isIn(Settings settings) {
-        return settings.options().find(PostgreSqlStack.POOLER) != null;
+        return settings.options().find(PostgreSqlOptions.POOLER) != null;
     }
 
     /** Returns the name of its Deployment, Service and Secret. */
@@ -55,13 +55,13 @@ record Pooler(Settings settings) {
     }
 
     static Storage.Files passwordFile(Settings settings) {
-        Env.SecretKey key = settings.options().get(PostgreSqlStack.POOLER_PASSWORD);
+        Env.SecretKey key = settings.options().get(PostgreSqlOptions.POOLER_PASSWORD);
         return new Storage.Files(
                 "pooler-user", PASSWORD_FOLDER, Storage.Files.Source.WATCHED_SECRET, key.secret(), key.key());
     }
 
     int replicas() {
-        return settings.options().get(PostgreSqlStack.POOLER);
+        return settings.options().get(PostgreSqlOptions.POOLER);
     }
 
     CustomStack pods(CustomStack component) {
@@ -152,7 +152,7 @@ record Pooler(Settings settings) {
         all.put("ignore_startup_parameters", "extra_float_digits");
         all.put("log_connections", "0");
         all.put("log_disconnections", "0");
-        settings.options().values(PostgreSqlStack.POOLER_CONFIG).forEach(line -> all.put(line.key(), line.value()));
+        settings.options().values(PostgreSqlOptions.POOLER_CONFIG).forEach(line -> all.put(line.key(), line.value()));
         return all;
     }
 

@@ -80,7 +80,7 @@ final class PoolerValidator extends ChecksBase {
 
     void run() {
         if (!Pooler.isIn(settings)) {
-            for (Option<?> option : List.of(PostgreSqlStack.POOLER_CONFIG, Pooler.CPU, Pooler.MEMORY)) {
+            for (Option<?> option : List.of(PostgreSqlOptions.POOLER_CONFIG, Pooler.CPU, Pooler.MEMORY)) {
                 options.given(option)
                         .forEach(call -> reportNoEffect(call, "the stack has no pooler", "call .pooler()"));
             }
@@ -90,8 +90,8 @@ final class PoolerValidator extends ChecksBase {
             applications();
             return;
         }
-        options.given(PostgreSqlStack.POOLER_CONFIG).forEach(this::setting);
-        for (Setting<String> line : options.given(PostgreSqlStack.HBA)) {
+        options.given(PostgreSqlOptions.POOLER_CONFIG).forEach(this::setting);
+        for (Setting<String> line : options.given(PostgreSqlOptions.HBA)) {
             List<List<HbaLine.Token>> fields = HbaLine.fields(line.get());
             // The superuser cannot use the pooler.
             if (fields != null
@@ -105,7 +105,7 @@ final class PoolerValidator extends ChecksBase {
                         "write all as the address, and limit the clients with .clientsFrom(...)");
             }
         }
-        for (Setting<Database> database : options.given(PostgreSqlStack.DATABASE)) {
+        for (Setting<Database> database : options.given(PostgreSqlOptions.DATABASE)) {
             reserved(database, List.of(database.get().name(), database.get().owner()));
         }
         settings.loginSettings()
@@ -128,7 +128,7 @@ final class PoolerValidator extends ChecksBase {
         if (new Pooler(settings).replicas() < 1) {
             add(
                     ILLEGAL,
-                    options.setting(PostgreSqlStack.POOLER),
+                    options.setting(PostgreSqlOptions.POOLER),
                     "the pooler has no pod",
                     "write 1 or more, or call .withoutPooler()");
         }
@@ -225,13 +225,13 @@ final class PoolerValidator extends ChecksBase {
         Pooler pooler = new Pooler(settings);
         Map<String, String> tuning = pooler.tuning();
         Set<Pool> pools = new LinkedHashSet<>();
-        options.values(PostgreSqlStack.DATABASE)
+        options.values(PostgreSqlOptions.DATABASE)
                 .forEach(database -> pools.add(new Pool(database.owner(), database.name())));
         for (Login login : settings.security().logins()) {
             pools.add(new Pool(login.name(), login.name()));
             login.grants().forEach(grant -> pools.add(new Pool(login.name(), grant.name())));
         }
-        Setting<?> call = options.setting(PostgreSqlStack.POOLER);
+        Setting<?> call = options.setting(PostgreSqlOptions.POOLER);
         String option = ".poolerConfig(\"" + Pooler.POOL_SIZE + "\", n)";
         long size = poolSize(tuning);
         if (size >= UNLIMITED) {

@@ -67,8 +67,8 @@ final class PostgreSqlConfig {
     Map<String, Env.SecretKey> passwords() {
         Map<String, Env.SecretKey> passwords = new LinkedHashMap<>();
         passwords.put(SUPERUSER, settings.security().adminPassword());
-        passwords.put(STANDBY, options.get(PostgreSqlStack.REPLICATION));
-        options.values(PostgreSqlStack.DATABASE)
+        passwords.put(STANDBY, options.get(PostgreSqlOptions.REPLICATION));
+        options.values(PostgreSqlOptions.DATABASE)
                 .forEach(database -> passwords.put(database.owner(), database.password()));
         return passwords;
     }
@@ -96,7 +96,7 @@ final class PostgreSqlConfig {
         Map<String, String> databases = new TreeMap<>();
         Map<String, String> localized = new TreeMap<>();
         Map<String, DatabaseLocale> locales = DatabaseLocale.byDatabase(options);
-        for (Database database : options.values(PostgreSqlStack.DATABASE)) {
+        for (Database database : options.values(PostgreSqlOptions.DATABASE)) {
             (locales.containsKey(database.name()) ? localized : databases).put(database.name(), database.owner());
         }
         Map<String, String> own = parameters();
@@ -142,7 +142,7 @@ final class PostgreSqlConfig {
 
     private Map<String, @Nullable Object> patroni(Map<String, String> parameters) {
         String namespace = settings.target().namespace();
-        ClientView etcd = options.find(PostgreSqlStack.ETCD);
+        ClientView etcd = options.find(PostgreSqlOptions.ETCD);
         // Patroni's ConfigMaps must not have the stack's labels, or Argo CD and kubectl would prune them.
         Map<String, @Nullable Object> patroni = etcd == null
                 ? Json.object(
@@ -183,7 +183,7 @@ final class PostgreSqlConfig {
         } else {
             lines.add(standby);
         }
-        List<String> own = options.values(PostgreSqlStack.HBA);
+        List<String> own = options.values(PostgreSqlOptions.HBA);
         if (!mode.clientTls().acceptsPlaintext() && !own.isEmpty()) {
             // A custom line with "host" would also accept clients without TLS.
             lines.add("hostnossl all,replication all all reject");
@@ -244,7 +244,7 @@ final class PostgreSqlConfig {
     /** Returns the parameters of {@code config}. */
     static Map<String, String> custom(Options options) {
         Map<String, String> custom = new TreeMap<>();
-        options.values(PostgreSqlStack.CONFIG).forEach(line -> custom.put(line.key(), line.value()));
+        options.values(PostgreSqlOptions.CONFIG).forEach(line -> custom.put(line.key(), line.value()));
         return custom;
     }
 

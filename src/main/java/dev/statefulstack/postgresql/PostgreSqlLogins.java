@@ -69,7 +69,7 @@ final class PostgreSqlLogins {
     static Set<String> declaredDatabases(Settings settings) {
         Set<String> names = new TreeSet<>();
         settings.security().logins().forEach(login -> names.add(database(login.name())));
-        settings.options().values(PostgreSqlStack.DATABASE).forEach(database -> names.add(database.name()));
+        settings.options().values(PostgreSqlOptions.DATABASE).forEach(database -> names.add(database.name()));
         return names;
     }
 
@@ -125,7 +125,7 @@ final class PostgreSqlLogins {
         }
         Map<String, String> databases = new TreeMap<>();
         settings.options()
-                .values(PostgreSqlStack.DATABASE)
+                .values(PostgreSqlOptions.DATABASE)
                 .forEach(database -> databases.put(database.name(), database.owner()));
         Map<String, Object> locales = new TreeMap<>();
         DatabaseLocale.byDatabase(settings.options())

@@ -43,7 +43,7 @@ final class PostgreSqlModeler {
     PostgreSqlModeler(Settings settings) {
         this.settings = settings;
         config = new PostgreSqlConfig(settings);
-        etcd = settings.options().find(PostgreSqlStack.ETCD);
+        etcd = settings.options().find(PostgreSqlOptions.ETCD);
         security = settings.security();
         mode = PostgreSqlSecurityMode.of(security);
         tls = security.tlsSecret();

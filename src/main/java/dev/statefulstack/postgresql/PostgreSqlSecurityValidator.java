@@ -25,14 +25,14 @@ final class PostgreSqlSecurityValidator extends ChecksBase {
     }
 
     void run() {
-        for (Setting<KeyValue> line : settings.options().given(PostgreSqlStack.CONFIG)) {
+        for (Setting<KeyValue> line : settings.options().given(PostgreSqlOptions.CONFIG)) {
             if (line.get().key().equals("ssl_ca_file")) {
                 refuseFromFirstPhase(line, "replaces the CA that tells members from strangers");
             }
         }
         settings.loginSettings().forEach(this::grants);
         databases();
-        settings.options().given(PostgreSqlStack.ETCD).forEach(this::etcd);
+        settings.options().given(PostgreSqlOptions.ETCD).forEach(this::etcd);
         reportExporterAsAdministrator(
                 settings.monitoring(),
                 PostgreSqlConfig.SUPERUSER + ", and does not verify the server",
@@ -61,7 +61,7 @@ final class PostgreSqlSecurityValidator extends ChecksBase {
     private void databases() {
         Set<String> logins = new HashSet<>();
         settings.security().logins().forEach(login -> logins.add(login.name()));
-        for (Setting<Database> setting : settings.options().given(PostgreSqlStack.DATABASE)) {
+        for (Setting<Database> setting : settings.options().given(PostgreSqlOptions.DATABASE)) {
             Database database = setting.get();
             String owner = database.owner().replaceFirst("(\\.[0-9]+|:(owner|read|write))$", "");
             if (logins.contains(database.name()) || logins.contains(owner)) {

@@ -130,7 +130,7 @@ final class PostgreSqlSignals {
 
     /** One exporter queries the primary. If there is no Service for the primary, each member gets an exporter. */
     static Signals of(Settings settings) {
-        boolean hasService = settings.options().find(PostgreSqlStack.ETCD) == null;
+        boolean hasService = settings.options().find(PostgreSqlOptions.ETCD) == null;
         List<Exporter> exporters = new ArrayList<>();
         for (String host : new PostgreSqlModeler(settings).primaryHosts()) {
             exporters.add(exporter(hasService ? "metrics" : "metrics-" + exporters.size(), host, settings.security()));

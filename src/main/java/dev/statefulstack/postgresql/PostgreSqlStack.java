@@ -29,7 +29,6 @@ import dev.statefulstack.stack.BackupGap;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.GrantTargets;
-import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.LoadBalancer;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
@@ -53,20 +52,6 @@ import org.jspecify.annotations.Nullable;
 @CheckReturnValue
 public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
         implements SupportsBackup<PostgreSqlStack>, SupportsWriteLoss<PostgreSqlStack> {
-    static final Option<Env.SecretKey> REPLICATION = Option.of("replicationPassword");
-    static final Option<Database> DATABASE = Option.holding("database", "roles", database -> List.of(database.owner()));
-    static final Option<KeyValue> CONFIG = Option.of("config");
-    static final Option<String> HBA = Option.of("hba", Option.Order.MATTERS);
-    static final Option<Boolean> SYNCHRONOUS_REPLICATION = Option.of("synchronousReplication");
-    static final Option<ClientView> ETCD = Option.of("leaderIn");
-    static final Option<Extension> EXTENSION = Option.of("extension");
-    static final Option<KeyValue> POOLER_CONFIG = Option.of("poolerConfig");
-
-    /** The number of the pooler's pods. */
-    static final Option<Integer> POOLER = Option.of("pooler");
-
-    static final Option<Env.SecretKey> POOLER_PASSWORD =
-            Option.<Env.SecretKey>of("pooler").recordedAs(_ -> List.of());
 
     private static final String OF_SUPERUSER = "the password of the superuser postgres";
     private static final String OF_REPLICATION = "the replication password";
@@ -83,7 +68,7 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
                         options,
                         new Env.SecretKey(secret, chart == null ? "password" : chart.superuserKey, OF_SUPERUSER))
                 .withDefault(
-                        REPLICATION,
+                        PostgreSqlOptions.REPLICATION,
                         new Env.SecretKey(
                                 secret, chart == null ? "replication-password" : chart.replicationKey, OF_REPLICATION));
     }
@@ -100,7 +85,7 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
     public PostgreSqlStack database(String name, String owner, String secret, String key) {
         Env.SecretKey password = Env.SecretKey.of(secret, key, "the password of the role " + owner);
         return put(
-                DATABASE,
+                PostgreSqlOptions.DATABASE,
                 name == null || owner == null || password == null ? null : new Database(name, owner, password),
                 name,
                 owner,
@@ -110,7 +95,7 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
 
     /** Removes the declaration of a {@link #database} and of its locale and extensions. A running cluster keeps the data. */
     public PostgreSqlStack withoutDatabase(String name) {
-        return discard(EXTENSION, name).discard(DatabaseLocale.OPTION, name).unset(DATABASE, name, "withoutDatabase");
+        return discard(PostgreSqlOptions.EXTENSION, name).discard(DatabaseLocale.OPTION, name).unset(PostgreSqlOptions.DATABASE, name, "withoutDatabase");
     }
 
     /**
@@ -183,7 +168,7 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
      * of the Secret named after the stack.
      */
     public PostgreSqlStack replicationPassword(String secret, String key) {
-        return record(REPLICATION, Env.SecretKey.of(secret, key, OF_REPLICATION), secret, key);
+        return record(PostgreSqlOptions.REPLICATION, Env.SecretKey.of(secret, key, OF_REPLICATION), secret, key);
     }
 
     /**
@@ -194,12 +179,12 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
      * @param name as in {@code CREATE EXTENSION}, such as {@code vector}
      */
     public PostgreSqlStack extension(String database, String name) {
-        return add(EXTENSION, database == null || name == null ? null : new Extension(database, name), database, name);
+        return add(PostgreSqlOptions.EXTENSION, database == null || name == null ? null : new Extension(database, name), database, name);
     }
 
     /** Removes the declaration of an {@link #extension}. A running cluster does not drop it. */
     public PostgreSqlStack withoutExtension(String database, String name) {
-        return unsetMatching(EXTENSION, new Extension(database, name)::equals, "withoutExtension", database, name);
+        return unsetMatching(PostgreSqlOptions.EXTENSION, new Extension(database, name)::equals, "withoutExtension", database, name);
     }
 
     /**
@@ -207,17 +192,17 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
      * {@code <name>-pooler}.
      */
     public PostgreSqlStack pooler() {
-        return record(POOLER, 2).withPoolerPassword();
+        return record(PostgreSqlOptions.POOLER, 2).withPoolerPassword();
     }
 
     /** Like {@link #pooler()}, with this number of pods. Each opens its own connections to the primary. */
     public PostgreSqlStack pooler(int replicas) {
-        return set(POOLER, replicas).withPoolerPassword();
+        return set(PostgreSqlOptions.POOLER, replicas).withPoolerPassword();
     }
 
     private PostgreSqlStack withPoolerPassword() {
         return record(
-                POOLER_PASSWORD,
+                PostgreSqlOptions.POOLER_PASSWORD,
                 new Env.SecretKey(Pooler.name(name()), SecurePaths.PASSWORD, "the password of the pooler's user"));
     }
 
@@ -248,9 +233,9 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
 
     /** Undoes {@link #pooler} and all options of the pooler. */
     public PostgreSqlStack withoutPooler() {
-        return unset(POOLER)
-                .unset(POOLER_PASSWORD)
-                .unset(POOLER_CONFIG)
+        return unset(PostgreSqlOptions.POOLER)
+                .unset(PostgreSqlOptions.POOLER_PASSWORD)
+                .unset(PostgreSqlOptions.POOLER_CONFIG)
                 .unset(Pooler.CPU)
                 .unset(Pooler.MEMORY)
                 .withoutExternalPooler();
@@ -258,12 +243,12 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
 
     /** Sets the mode, a limit or a timeout in {@code pgbouncer.ini}, such as {@code default_pool_size}. It restarts only the pooler. */
     public PostgreSqlStack poolerConfig(String key, String value) {
-        return put(POOLER_CONFIG, entry(key, value), key, value);
+        return put(PostgreSqlOptions.POOLER_CONFIG, entry(key, value), key, value);
     }
 
     /** Removes a setting that {@link #poolerConfig} added. */
     public PostgreSqlStack withoutPoolerConfig(String key) {
-        return unset(POOLER_CONFIG, key, "withoutPoolerConfig");
+        return unset(PostgreSqlOptions.POOLER_CONFIG, key, "withoutPoolerConfig");
     }
 
     /**
@@ -300,12 +285,12 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
     /** Sets a {@code postgresql.conf} parameter, overriding a computed or earlier value. Write the value without quotes. */
     public PostgreSqlStack config(String key, String value) {
         String name = PostgreSqlConfig.canonicalName(key);
-        return put(CONFIG, entry(name, value), name, value);
+        return put(PostgreSqlOptions.CONFIG, entry(name, value), name, value);
     }
 
     /** Removes a setting that {@link #config} added. */
     public PostgreSqlStack withoutConfig(String key) {
-        return unset(CONFIG, PostgreSqlConfig.canonicalName(key), "withoutConfig");
+        return unset(PostgreSqlOptions.CONFIG, PostgreSqlConfig.canonicalName(key), "withoutConfig");
     }
 
     /**
@@ -315,12 +300,12 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
      * @param line such as {@code host all reports all reject}
      */
     public PostgreSqlStack hba(String line) {
-        return put(HBA, line, line);
+        return put(PostgreSqlOptions.HBA, line, line);
     }
 
     /** Removes a line that {@link #hba} added. */
     public PostgreSqlStack withoutHba(String line) {
-        return unset(HBA, line, "withoutHba");
+        return unset(PostgreSqlOptions.HBA, line, "withoutHba");
     }
 
     /**
@@ -329,7 +314,7 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
      */
     @Override
     public PostgreSqlStack mayLoseWrites() {
-        return cancel(SYNCHRONOUS_REPLICATION, "mayLoseWrites()").record(WriteLoss.ACCEPTED, true);
+        return cancel(PostgreSqlOptions.SYNCHRONOUS_REPLICATION, "mayLoseWrites()").record(WriteLoss.ACCEPTED, true);
     }
 
     /** Undoes {@link #mayLoseWrites}, also that of the environment. */
@@ -343,12 +328,12 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
      * three members, and overrides {@link #mayLoseWrites}. Default: the primary commits alone until then.
      */
     public PostgreSqlStack synchronousReplication() {
-        return record(SYNCHRONOUS_REPLICATION, true);
+        return record(PostgreSqlOptions.SYNCHRONOUS_REPLICATION, true);
     }
 
     /** Replicates asynchronously, as {@link #mayLoseWrites} does, and cancels {@link #synchronousReplication} without a warning. */
     public PostgreSqlStack withoutSynchronousReplication() {
-        return unset(SYNCHRONOUS_REPLICATION).record(WriteLoss.ACCEPTED.called("withoutSynchronousReplication"), true);
+        return unset(PostgreSqlOptions.SYNCHRONOUS_REPLICATION).record(WriteLoss.ACCEPTED.called("withoutSynchronousReplication"), true);
     }
 
     /**
@@ -405,12 +390,12 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
      * @param etcd the {@code clientView()} of an etcd stack. A secure one needs a login with the name of this stack
      */
     public PostgreSqlStack leaderIn(ClientView etcd) {
-        return set(ETCD, etcd);
+        return set(PostgreSqlOptions.ETCD, etcd);
     }
 
     /** Undoes {@link #leaderIn}. */
     public PostgreSqlStack withoutLeaderIn() {
-        return unset(ETCD);
+        return unset(PostgreSqlOptions.ETCD);
     }
 
     /**
@@ -442,7 +427,7 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
     protected GrantTargets grantTargets(Settings settings, Set<String> logins) {
         return GrantTargets.of(
                 "database",
-                settings.options().values(DATABASE).stream().map(Database::name).toList(),
+                settings.options().values(PostgreSqlOptions.DATABASE).stream().map(Database::name).toList(),
                 ".login(\"%s\") or .database(...)");
     }
 
@@ -512,11 +497,11 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
     @Override
     protected DevelopmentShape development(DevelopmentShape shape) {
         // The address of etcd lists members that are removed too, so the leader lock moves to the Kubernetes API.
-        return (shape.options().find(POOLER) == null ? shape : shape.set(POOLER, 1))
+        return (shape.options().find(PostgreSqlOptions.POOLER) == null ? shape : shape.set(PostgreSqlOptions.POOLER, 1))
                 .size("512Mi")
-                .reset(SYNCHRONOUS_REPLICATION, ETCD, Pooler.CPU, Pooler.MEMORY)
+                .reset(PostgreSqlOptions.SYNCHRONOUS_REPLICATION, PostgreSqlOptions.ETCD, Pooler.CPU, Pooler.MEMORY)
                 .resetKeys(
-                        CONFIG, "(shared|wal)_buffers|effective_cache_size|.*work_mem|huge_pages|.*wal_(keep_)?size");
+                        PostgreSqlOptions.CONFIG, "(shared|wal)_buffers|effective_cache_size|.*work_mem|huge_pages|.*wal_(keep_)?size");
     }
 
     @Override

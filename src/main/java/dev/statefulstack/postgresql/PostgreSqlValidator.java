@@ -67,22 +67,22 @@ final class PostgreSqlValidator extends ChecksBase {
     }
 
     void run() {
-        options.given(PostgreSqlStack.CONFIG).forEach(this::parameter);
+        options.given(PostgreSqlOptions.CONFIG).forEach(this::parameter);
         databases();
         checkReadLag();
-        if (options.find(PostgreSqlStack.ETCD) != null && (Pooler.isIn(settings) || settings.isExternal())) {
+        if (options.find(PostgreSqlOptions.ETCD) != null && (Pooler.isIn(settings) || settings.isExternal())) {
             add(
                     ILLEGAL,
-                    options.setting(PostgreSqlStack.ETCD),
+                    options.setting(PostgreSqlOptions.ETCD),
                     (Pooler.isIn(settings) ? ".pooler()" : ".external(...)")
                             + " needs the primary's Service, and with etcd there is none",
                     "remove one of the two calls");
         }
-        if (options.find(PostgreSqlStack.SYNCHRONOUS_REPLICATION) != null
+        if (options.find(PostgreSqlOptions.SYNCHRONOUS_REPLICATION) != null
                 && settings.replicas() < Replication.LEAST_FOR_STRICT) {
             add(
                     TOO_FEW,
-                    options.setting(PostgreSqlStack.SYNCHRONOUS_REPLICATION),
+                    options.setting(PostgreSqlOptions.SYNCHRONOUS_REPLICATION),
                     settings.replicas() == 2
                             ? "with two members, writes stop whenever one of them restarts"
                             : "there is no standby",
@@ -207,7 +207,7 @@ final class PostgreSqlValidator extends ChecksBase {
 
     private void databases() {
         Map<String, Env.SecretKey> passwords = new TreeMap<>();
-        for (Setting<Database> setting : options.given(PostgreSqlStack.DATABASE)) {
+        for (Setting<Database> setting : options.given(PostgreSqlOptions.DATABASE)) {
             Database database = setting.get();
             secretName(setting, database.password().secret());
             key(setting, database.password().secret(), database.password().key());

@@ -42,7 +42,7 @@ final class PreloadValidator extends ChecksBase {
 
     void run() {
         Set<String> checked = new HashSet<>();
-        for (Setting<KeyValue> line : settings.options().given(PostgreSqlStack.CONFIG)) {
+        for (Setting<KeyValue> line : settings.options().given(PostgreSqlOptions.CONFIG)) {
             String key = line.get().key();
             String library = libraryOf(key);
             if (needsPreload(library)

@@ -27,7 +27,7 @@ enum Replication {
     private static final String QUORUM = "quorum";
 
     static Replication of(Options options) {
-        if (options.find(PostgreSqlStack.SYNCHRONOUS_REPLICATION) != null) {
+        if (options.find(PostgreSqlOptions.SYNCHRONOUS_REPLICATION) != null) {
             return STRICT;
         }
         return WriteLoss.isAccepted(options) ? ASYNCHRONOUS : SYNCHRONOUS;

@@ -68,7 +68,7 @@ final class SlotValidator extends ChecksBase {
                     "with .mayLoseWrites(), a consumer can be ahead of the next primary",
                     "call .withoutMayLoseWrites() on " + settings.name());
         }
-        options.given(PostgreSqlStack.CONFIG).forEach(this::checkParameter);
+        options.given(PostgreSqlOptions.CONFIG).forEach(this::checkParameter);
         Set<List<String>> checked = new HashSet<>();
         options.given(Publication.OPTION).stream()
                 .filter(each ->
@@ -105,7 +105,7 @@ final class SlotValidator extends ChecksBase {
     }
 
     private void checkCapture(Setting<Publication> call) {
-        if (settings.options().find(PostgreSqlStack.ETCD) != null) {
+        if (settings.options().find(PostgreSqlOptions.ETCD) != null) {
             add(
                     UNFIT,
                     call,

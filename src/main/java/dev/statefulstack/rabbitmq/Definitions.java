@@ -183,7 +183,7 @@ record Definitions(Document source, List<MapNode> files) {
 
     /** Whether the StatefulSet is that of a stack without {@code definitions}. */
     static boolean areOff(Workload set) {
-        return set.document().isGenerated() && !Nodes.contains(set.mainContainer(), RabbitMqStack.DEFINITIONS_FOLDER);
+        return set.document().isGenerated() && !Nodes.contains(set.mainContainer(), RabbitMqOptions.DEFINITIONS_FOLDER);
     }
 
     Definitions emptied() {

@@ -49,7 +49,7 @@ enum PluginProtocol {
      * their own settings and Services for them. A WebSocket plugin also starts the plugin of its protocol.
      */
     static List<PluginProtocol> of(Settings settings) {
-        List<String> plugins = settings.options().values(RabbitMqStack.PLUGIN);
+        List<String> plugins = settings.options().values(RabbitMqOptions.PLUGIN);
         boolean isSecure = RabbitMqSecurityMode.of(settings.security()).refusesAnonymous();
         List<PluginProtocol> protocols = new ArrayList<>();
         for (PluginProtocol each : values()) {

@@ -77,7 +77,7 @@ final class RabbitMqAdministration implements Administration {
                         "port",
                         Integer.toString(ports.endpoints().getFirst().port()),
                         "ca",
-                        KubectlText.word(ports.caSecret().isEmpty() ? "" : RabbitMqStack.TLS_FOLDER + "/ca.crt"));
+                        KubectlText.word(ports.caSecret().isEmpty() ? "" : RabbitMqOptions.TLS_FOLDER + "/ca.crt"));
         return LoginShell.inPod(ClientShell.bash(script, "amqp", "check"))
                 .with("AMQP_PROGRAM", Template.load("rabbitmq/amqp.erl").fill())
                 .with("AMQP_USER", account.user())
@@ -94,7 +94,7 @@ final class RabbitMqAdministration implements Administration {
     @Override
     public Forwarding forwarding(Workload set, String pod, @Nullable Account account) {
         Server server = Server.of(set);
-        String ca = BackupJobs.secretAt(set, RabbitMqStack.TLS_FOLDER);
+        String ca = BackupJobs.secretAt(set, RabbitMqOptions.TLS_FOLDER);
         String host = ca.isEmpty() ? "" : server.host(pod);
         String user = account == null ? server.env("RABBITMQ_DEFAULT_USER") : account.user();
         String local = (user.isEmpty() ? "" : user + "@") + Forwarding.LOOPBACK + ":" + Forwarding.PORT

@@ -24,7 +24,7 @@ final class RabbitMqBackup {
     private RabbitMqBackup() {}
 
     static BackupMethod method(Settings settings, Group nodes) {
-        List<String> plugins = new ArrayList<>(settings.options().values(RabbitMqStack.PLUGIN));
+        List<String> plugins = new ArrayList<>(settings.options().values(RabbitMqOptions.PLUGIN));
         plugins.removeIf(plugin -> plugin.matches(NOT_IN_TEST));
         Map<String, String> files = new TreeMap<>();
         files.put(
@@ -34,10 +34,10 @@ final class RabbitMqBackup {
                                 "volume",
                                 nodes.storage().claims().getFirst().mountPath(),
                                 "port",
-                                Integer.toString(RabbitMqStack.DISTRIBUTION_PORT),
+                                Integer.toString(RabbitMqOptions.DISTRIBUTION_PORT),
                                 "has-data",
-                                RabbitMqStack.HAS_DATA));
-        files.put(PROGRAM, Template.load("rabbitmq/" + PROGRAM).fill("declared", RabbitMqStack.DEFINITIONS_FOLDER));
+                                RabbitMqOptions.HAS_DATA));
+        files.put(PROGRAM, Template.load("rabbitmq/" + PROGRAM).fill("declared", RabbitMqOptions.DEFINITIONS_FOLDER));
         files.put("enabled_plugins", "[" + String.join(",", plugins) + "].\n");
         if (RabbitMqSecurityMode.of(settings.security()).hasDistributionTls()) {
             files.put(Distribution.TLS_FILE, Distribution.tlsOptions());
@@ -45,7 +45,7 @@ final class RabbitMqBackup {
         AdminClient client = RabbitMqLogins.client(settings, nodes, BackupPaths.SCRIPTS + "/" + Distribution.TLS_FILE);
         // A Job is named by its template, so the variable runs it again.
         boolean restoresLinks = settings.restore() != null
-                && Boolean.TRUE.equals(settings.options().find(RabbitMqStack.RESTORES_LINKS));
+                && Boolean.TRUE.equals(settings.options().find(RabbitMqOptions.RESTORES_LINKS));
         return new BackupMethod(
                 "rabbitmq",
                 restoresLinks ? withLinks(client, nodes) : client,

@@ -66,7 +66,7 @@ final class RabbitMqConfig {
     /** The text of {@code enabled_plugins}. */
     String plugins() {
         Set<String> plugins = new LinkedHashSet<>(List.of("rabbitmq_management", "rabbitmq_prometheus"));
-        plugins.addAll(settings.options().values(RabbitMqStack.PLUGIN));
+        plugins.addAll(settings.options().values(RabbitMqOptions.PLUGIN));
         return "[" + String.join(",", plugins) + "].\n";
     }
 
@@ -101,7 +101,7 @@ final class RabbitMqConfig {
         lines.put("auth_mechanisms.1", "PLAIN");
         lines.put("auth_mechanisms.2", "AMQPLAIN");
         if (mode.clientTls().acceptsTls()) {
-            encryption(RabbitMqStack.servesPlaintext(settings));
+            encryption(RabbitMqOptions.servesPlaintext(settings));
         }
         if (mode.refusesAnonymous()) {
             refuseAnonymousClients();
@@ -116,10 +116,10 @@ final class RabbitMqConfig {
             }
             lines.put("prometheus.tcp.ip", "::");
         }
-        if (options.find(RabbitMqStack.DEFINITIONS) != null) {
-            lines.put("load_definitions", RabbitMqStack.DEFINITIONS_FOLDER);
+        if (options.find(RabbitMqOptions.DEFINITIONS) != null) {
+            lines.put("load_definitions", RabbitMqOptions.DEFINITIONS_FOLDER);
         }
-        for (KeyValue line : options.values(RabbitMqStack.CONFIG)) {
+        for (KeyValue line : options.values(RabbitMqOptions.CONFIG)) {
             lines.put(line.key(), line.value());
         }
         return lines;
@@ -147,7 +147,7 @@ final class RabbitMqConfig {
     /** Returns the value that {@code config} gives a setting, or 0 unless it is a number of up to nine digits. */
     private int number(String key) {
         int number = 0;
-        for (KeyValue line : settings.options().values(RabbitMqStack.CONFIG)) {
+        for (KeyValue line : settings.options().values(RabbitMqOptions.CONFIG)) {
             if (line.key().equals(key)) {
                 String value = line.value().strip();
                 number = Names.isDecimal(value, 9) ? Integer.parseInt(value) : 0;
@@ -179,7 +179,7 @@ final class RabbitMqConfig {
     }
 
     private void encryption(boolean isPlainToo) {
-        listener("listeners.tcp", "listeners.ssl.default", isPlainToo, RabbitMqStack.AMQPS);
+        listener("listeners.tcp", "listeners.ssl.default", isPlainToo, RabbitMqOptions.AMQPS);
         List<String> withCertificate = new ArrayList<>(List.of("ssl_options", "management.ssl"));
         for (PluginProtocol protocol : PluginProtocol.of(settings)) {
             listener(protocol.plaintextKey(), protocol.tlsPortKey(), isPlainToo, protocol.encrypted);
@@ -191,13 +191,13 @@ final class RabbitMqConfig {
             }
         }
         if (mode.clientTls().acceptsPlaintext()) {
-            lines.put("management.tcp.port", Integer.toString(RabbitMqStack.MANAGEMENT_PLAIN));
+            lines.put("management.tcp.port", Integer.toString(RabbitMqOptions.MANAGEMENT_PLAIN));
         }
-        lines.put("management.ssl.port", Integer.toString(RabbitMqStack.MANAGEMENT_TLS));
+        lines.put("management.ssl.port", Integer.toString(RabbitMqOptions.MANAGEMENT_TLS));
         for (String listener : withCertificate) {
-            lines.put(listener + ".cacertfile", RabbitMqStack.TLS_FOLDER + "/ca.crt");
-            lines.put(listener + ".certfile", RabbitMqStack.TLS_FOLDER + "/tls.crt");
-            lines.put(listener + ".keyfile", RabbitMqStack.TLS_FOLDER + "/tls.key");
+            lines.put(listener + ".cacertfile", RabbitMqOptions.TLS_FOLDER + "/ca.crt");
+            lines.put(listener + ".certfile", RabbitMqOptions.TLS_FOLDER + "/tls.crt");
+            lines.put(listener + ".keyfile", RabbitMqOptions.TLS_FOLDER + "/tls.key");
         }
     }
 

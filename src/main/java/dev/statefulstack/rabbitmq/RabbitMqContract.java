@@ -20,7 +20,7 @@ final class RabbitMqContract {
 
     static ConfigContract of(Settings settings) {
         ConfigContract contract = new ConfigContract(RabbitMqSizing.DECIMAL_UNITS);
-        Map<String, String> custom = settings.options().sorted(RabbitMqStack.CONFIG);
+        Map<String, String> custom = settings.options().sorted(RabbitMqOptions.CONFIG);
         Map<String, String> effective = new RabbitMqConfig(settings).lines();
         contract.impairs(
                 "distribution\\.listener\\.port_range\\.min",
@@ -38,10 +38,10 @@ final class RabbitMqContract {
             contract.impairs(
                     "cluster_formation\\.classic_config\\.nodes\\..*", ANY, "the stack lists the nodes itself");
         }
-        if (settings.options().find(RabbitMqStack.DEFINITIONS) != null) {
+        if (settings.options().find(RabbitMqOptions.DEFINITIONS) != null) {
             contract.impairs(
                     "load_definitions|definitions\\.local\\.path",
-                    otherThan(RabbitMqStack.DEFINITIONS_FOLDER),
+                    otherThan(RabbitMqOptions.DEFINITIONS_FOLDER),
                     "it replaces the files of .definitions");
             contract.impairs(
                     "cluster_formation\\.target_cluster_size_hint",

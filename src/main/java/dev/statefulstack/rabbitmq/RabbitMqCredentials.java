@@ -26,12 +26,12 @@ final class RabbitMqCredentials {
                                     + " stays until rabbitmqctl delete_user"),
             // rabbitmq/rabbitmq-website docs/definitions.md: an import at boot is documented to overwrite nothing.
             Credential.of("definitions file with the users", Read.STORED_IN_SERVER)
-                    .files(RabbitMqStack.DEFINITIONS_FOLDER + "/2-users.json")
+                    .files(RabbitMqOptions.DEFINITIONS_FOLDER + "/2-users.json")
                     .how(
                             "nodes import new users when they restart. Change the passwords of existing users with rabbitmqctl"
                                     + " change_password, and delete removed users with rabbitmqctl delete_user"),
             Credential.of("certificate", Read.RELOAD)
-                    .files(RabbitMqStack.TLS_FOLDER + "/tls.crt", RabbitMqStack.TLS_FOLDER + "/tls.key")
+                    .files(RabbitMqOptions.TLS_FOLDER + "/tls.crt", RabbitMqOptions.TLS_FOLDER + "/tls.key")
                     .generated(Format.CERTIFICATE)
                     .how("nodes reload it without a restart")
                     // RabbitMQ documentation: TLS support, certificate and private key rotation.

@@ -51,7 +51,7 @@ final class RabbitMqLogins {
                                 "secrets",
                                 SecurePaths.LOGINS,
                                 "definitions",
-                                RabbitMqStack.DEFINITIONS_FILE));
+                                RabbitMqOptions.DEFINITIONS_FILE));
         if (RabbitMqSecurityMode.of(settings.security()).hasDistributionTls()) {
             files.put(Distribution.TLS_FILE, Distribution.tlsOptions());
         }
@@ -62,7 +62,7 @@ final class RabbitMqLogins {
                 .forEach(member -> command.add("rabbit@" + member.host()));
         AdminClient client = client(settings, nodes, DesiredState.path(Distribution.TLS_FILE));
         List<Storage.Files> definitions = nodes.storage().files().stream()
-                .filter(file -> file.mountPath().equals(RabbitMqStack.DEFINITIONS_FILE))
+                .filter(file -> file.mountPath().equals(RabbitMqOptions.DEFINITIONS_FILE))
                 .toList();
         Storage storage = client.storage().with(new Storage(List.of(), List.of(), definitions));
         return new DesiredState(new AdminClient(client.container(), storage, client.reaches()), files, command);
@@ -109,7 +109,7 @@ final class RabbitMqLogins {
 
     static AdminClient client(Settings settings, Group nodes, String tlsOptions) {
         Security security = settings.security();
-        Env.SecretKey cookie = settings.options().get(RabbitMqStack.COOKIE);
+        Env.SecretKey cookie = settings.options().get(RabbitMqOptions.COOKIE);
         List<Storage.Files> files = new ArrayList<>(List.of(new Storage.Files(
                 "cookie", RabbitMq.COOKIE, Storage.Files.Source.PRIVATE_SECRET, cookie.secret(), cookie.key())));
         List<Env> env = new ArrayList<>();
@@ -129,7 +129,7 @@ final class RabbitMqLogins {
                 new Container.Security(nodes.container().security().user(), true));
         List<Port> ports = nodes.ports().stream()
                 .filter(port ->
-                        List.of(RabbitMqStack.EPMD, RabbitMqStack.DISTRIBUTION).contains(port.name()))
+                        List.of(RabbitMqOptions.EPMD, RabbitMqOptions.DISTRIBUTION).contains(port.name()))
                 .toList();
         return new AdminClient(container, new Storage(List.of(), List.of(), files), ports);
     }

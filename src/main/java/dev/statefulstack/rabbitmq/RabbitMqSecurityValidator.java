@@ -20,14 +20,14 @@ final class RabbitMqSecurityValidator extends ChecksBase {
 
     void run() {
         Options options = settings.options();
-        refuseInSecureStack(options.setting(RabbitMqStack.ALSO_WITHOUT_TLS), "opens ports without TLS");
-        for (Setting<String> plugin : options.given(RabbitMqStack.PLUGIN)) {
+        refuseInSecureStack(options.setting(RabbitMqOptions.ALSO_WITHOUT_TLS), "opens ports without TLS");
+        for (Setting<String> plugin : options.given(RabbitMqOptions.PLUGIN)) {
             if (plugin.get().matches("rabbitmq_web_(mqtt|stomp)_examples")) {
                 refuseInSecureStack(plugin, "opens a port without TLS");
             }
         }
-        options.given(RabbitMqStack.CONFIG).forEach(this::line);
-        String admin = options.find(RabbitMqStack.ADMIN);
+        options.given(RabbitMqOptions.CONFIG).forEach(this::line);
+        String admin = options.find(RabbitMqOptions.ADMIN);
         for (Setting<Login> login : settings.loginSettings()) {
             String name = login.get().name();
             // The shared validator reserves the name admin.

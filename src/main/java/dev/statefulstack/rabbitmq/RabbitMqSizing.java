@@ -136,6 +136,6 @@ record RabbitMqSizing(Settings settings) implements Sizing {
     }
 
     private Map<String, String> custom() {
-        return settings.options().sorted(RabbitMqStack.CONFIG);
+        return settings.options().sorted(RabbitMqOptions.CONFIG);
     }
 }

@@ -36,7 +36,6 @@ import dev.statefulstack.stack.BackupGap;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.GrantTargets;
-import dev.statefulstack.stack.KeyValue;
 import dev.statefulstack.stack.LoadBalancer;
 import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
@@ -48,7 +47,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,37 +56,14 @@ import org.jspecify.annotations.Nullable;
  */
 @CheckReturnValue
 public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
-    static final Option<Env.SecretKey> COOKIE = Option.of("cookie");
-    static final Option<String> ADMIN = Option.holding("admin", "users", List::of);
-    static final Option<String> DEFINITIONS = Option.holding("definitions", "definitions", RabbitMqStack::namesIn);
     private static final Option<Env.SecretKey> USERS = Option.of("definitions");
-    static final Option<Boolean> ALSO_WITHOUT_TLS = Option.of("alsoWithoutTls");
-    static final Option<Boolean> RESTORES_LINKS =
-            Option.<Boolean>of("definitionsAndLinksRestoredFrom").recordedAs(_ -> List.of());
-    static final Option<String> PLUGIN = Option.of("plugin");
-    static final Option<KeyValue> CONFIG = Option.of("config");
 
     private static final String MANAGEMENT = "management";
-    static final String EPMD = "epmd";
-    static final String DISTRIBUTION = "cluster-rpc";
-    static final int DISTRIBUTION_PORT = 25672;
-
-    /** A shell command that succeeds if a node has run on the volume. */
-    static final String HAS_DATA = "ls -d \"$volume\"/*@*/ >/dev/null 2>&1";
-
-    static final int AMQPS = 5671;
-    static final int MANAGEMENT_TLS = 15671;
-    static final int MANAGEMENT_PLAIN = 15672;
 
     private static final String COOKIE_DESCRIPTION = "the Erlang cookie: a long random string that all nodes share";
     private static final String PASSWORD_DESCRIPTION = "the password of the default user, an administrator";
     private static final String USERS_DESCRIPTION =
             "JSON with users and permissions, as rabbitmqctl export_definitions writes it";
-
-    private static final String FOLDER = "/etc/rabbitmq/";
-    static final String TLS_FOLDER = FOLDER + "tls";
-    static final String DEFINITIONS_FOLDER = FOLDER + "definitions";
-    static final String DEFINITIONS_FILE = DEFINITIONS_FOLDER + "/1-definitions.json";
 
     /** Quorum queues store absolute paths, so the mount path must not change. Source: tested with 3.10.8. */
     private static final String BITNAMI_DATA_DIRECTORY = "/opt/bitnami/rabbitmq/.rabbitmq/mnesia";
@@ -106,8 +81,8 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
         boolean ofChart = isTakenOver(options);
         String prefix = ofChart ? "rabbitmq-" : "";
         return withDefaultAdminPassword(options, new Env.SecretKey(name, prefix + "password", PASSWORD_DESCRIPTION))
-                .withDefault(COOKIE, new Env.SecretKey(name, prefix + "erlang-cookie", COOKIE_DESCRIPTION))
-                .withDefault(ADMIN, ofChart ? "user" : "admin");
+                .withDefault(RabbitMqOptions.COOKIE, new Env.SecretKey(name, prefix + "erlang-cookie", COOKIE_DESCRIPTION))
+                .withDefault(RabbitMqOptions.ADMIN, ofChart ? "user" : "admin");
     }
 
     /** Creates a RabbitMQ stack. Its client Service and StatefulSet are also called {@code name}. */
@@ -120,7 +95,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
      * Default: the key {@code erlang-cookie} of the Secret with the stack's name.
      */
     public RabbitMqStack cookie(String secret, String key) {
-        return record(COOKIE, Env.SecretKey.of(secret, key, COOKIE_DESCRIPTION), secret, key);
+        return record(RabbitMqOptions.COOKIE, Env.SecretKey.of(secret, key, COOKIE_DESCRIPTION), secret, key);
     }
 
     /**
@@ -134,13 +109,13 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
 
     /** Like {@link #adminPassword}, and also names the default user. Default: {@code admin}. */
     public RabbitMqStack admin(String name, String secret, String key) {
-        return record(ADMIN, name, name, secret, key)
+        return record(RabbitMqOptions.ADMIN, name, name, secret, key)
                 .recordAdminPassword("admin", Env.SecretKey.of(secret, key, PASSWORD_DESCRIPTION), name, secret, key);
     }
 
     /** Undoes {@link #admin}, so that the administrator has the default name and Secret. */
     public RabbitMqStack withoutAdmin() {
-        return unset(ADMIN).withoutAdminPassword();
+        return unset(RabbitMqOptions.ADMIN).withoutAdminPassword();
     }
 
     /**
@@ -155,22 +130,13 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     public RabbitMqStack definitions(String json, String secret, String key) {
         // Some editors write a byte order mark, which JSON does not allow.
         String text = json != null && json.startsWith("\uFEFF") ? json.substring(1) : json;
-        return record(DEFINITIONS, text, text, secret, key)
+        return record(RabbitMqOptions.DEFINITIONS, text, text, secret, key)
                 .record(USERS, Env.SecretKey.of(secret, key, USERS_DESCRIPTION), text, secret, key);
     }
 
     /** Undoes {@link #definitions}. */
     public RabbitMqStack withoutDefinitions() {
-        return unset(DEFINITIONS).unset(USERS);
-    }
-
-    /** Virtual hosts, policies, exchanges and queues each have a {@code name}. */
-    private static List<String> namesIn(String definitions) {
-        return Pattern.compile("\"name\"\\s*:\\s*\"([^\"]*)\"")
-                .matcher(definitions)
-                .results()
-                .map(name -> name.group(1))
-                .toList();
+        return unset(RabbitMqOptions.DEFINITIONS).unset(USERS);
     }
 
     /**
@@ -200,13 +166,13 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
      * Keeps the plaintext ports, such as 5672, open next to those of {@link #tls}, until all clients have migrated to TLS.
      */
     public RabbitMqStack alsoWithoutTls() {
-        return record(ALSO_WITHOUT_TLS, true);
+        return record(RabbitMqOptions.ALSO_WITHOUT_TLS, true);
     }
 
     /** Undoes {@link #tls}, {@link #certificateFrom} and {@link #alsoWithoutTls}. */
     @Override
     public RabbitMqStack withoutTls() {
-        return super.withoutTls().unset(ALSO_WITHOUT_TLS);
+        return super.withoutTls().unset(RabbitMqOptions.ALSO_WITHOUT_TLS);
     }
 
     /**
@@ -241,22 +207,22 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
      * the client ports, and a secure stack does so for {@code rabbitmq_web_mqtt} and {@code rabbitmq_web_stomp}.
      */
     public RabbitMqStack plugin(String name) {
-        return put(PLUGIN, name, name);
+        return put(RabbitMqOptions.PLUGIN, name, name);
     }
 
     /** Removes a plugin that {@link #plugin} added. */
     public RabbitMqStack withoutPlugin(String name) {
-        return unset(PLUGIN, name, "withoutPlugin");
+        return unset(RabbitMqOptions.PLUGIN, name, "withoutPlugin");
     }
 
     /** Sets a setting in {@code rabbitmq.conf}, or overrides a computed or earlier value. Write the value without quotes. */
     public RabbitMqStack config(String key, String value) {
-        return put(CONFIG, entry(key, value), key, value);
+        return put(RabbitMqOptions.CONFIG, entry(key, value), key, value);
     }
 
     /** Removes a setting that {@link #config} added. */
     public RabbitMqStack withoutConfig(String key) {
-        return unset(CONFIG, key, "withoutConfig");
+        return unset(RabbitMqOptions.CONFIG, key, "withoutConfig");
     }
 
     /**
@@ -288,7 +254,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
 
     @Override
     protected GrantTargets grantTargets(Settings settings, Set<String> logins) {
-        String definitions = settings.options().find(DEFINITIONS);
+        String definitions = settings.options().find(RabbitMqOptions.DEFINITIONS);
         return GrantTargets.of(
                 "virtual host",
                 definitions == null ? List.of() : Definitions.virtualHosts(definitions),
@@ -313,7 +279,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
         Security security = settings.security();
         return RabbitMqSecurityMode.of(security).alwaysHasJob()
                         || !security.logins().isEmpty()
-                        || settings.options().find(DEFINITIONS) != null
+                        || settings.options().find(RabbitMqOptions.DEFINITIONS) != null
                 ? RabbitMqLogins.desiredState(settings, model)
                 : null;
     }
@@ -332,7 +298,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     @Override
     protected StackModel complete(StackModel members, Settings settings) {
         TlsMode tls = RabbitMqSecurityMode.of(settings.security()).clientTls();
-        StackModel nodes = gate(tls.acceptsTls() ? AMQPS : 5672)
+        StackModel nodes = gate(tls.acceptsTls() ? RabbitMqOptions.AMQPS : 5672)
                 .applyTo(members)
                 .withPeerPorts(new RabbitMqConfig(settings).streamReplication());
         return settings.hasIpv6() ? nodes.withIpv6Members() : nodes;
@@ -341,8 +307,8 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     /** A node has a directory with its name, and opens the AMQP port only after it has joined. */
     private static BootstrapGate gate(int amqp) {
         return new BootstrapGate(
-                HAS_DATA,
-                DISTRIBUTION,
+                RabbitMqOptions.HAS_DATA,
+                RabbitMqOptions.DISTRIBUTION,
                 "is_open 127.0.0.1 " + amqp + " || is_open \"${RABBITMQ_NODENAME#*@}\" " + amqp,
                 true,
                 Template.load("rabbitmq/recover.sh").fill());
@@ -368,17 +334,17 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
 
     /** Imports the definitions of a backup once into a new cluster, without shovels and federation links. Users that exist keep their passwords. */
     public RabbitMqStack definitionsRestoredFrom(BackupSource source) {
-        return restoredFrom("definitionsRestoredFrom", source).unset(RESTORES_LINKS);
+        return restoredFrom("definitionsRestoredFrom", source).unset(RabbitMqOptions.RESTORES_LINKS);
     }
 
     /** Like {@link #definitionsRestoredFrom}, and also starts the backup's shovels and federation links, which take messages from other brokers. */
     public RabbitMqStack definitionsAndLinksRestoredFrom(BackupSource source) {
-        return restoredFrom("definitionsAndLinksRestoredFrom", source).record(RESTORES_LINKS, true, source);
+        return restoredFrom("definitionsAndLinksRestoredFrom", source).record(RabbitMqOptions.RESTORES_LINKS, true, source);
     }
 
     @Override
     public RabbitMqStack withoutRestore() {
-        return super.withoutRestore().unset(RESTORES_LINKS);
+        return super.withoutRestore().unset(RabbitMqOptions.RESTORES_LINKS);
     }
 
     @Override
@@ -395,7 +361,7 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     protected DevelopmentShape development(DevelopmentShape shape) {
         return shape.size("512Mi")
                 .resetKeys(
-                        CONFIG,
+                        RabbitMqOptions.CONFIG,
                         "vm_memory_high_watermark\\.absolute|disk_free_limit\\..*|total_memory_available_override_value"
                                 + "|.*\\.(initial_cluster_size|target_group_size|target_cluster_size_hint)");
     }
@@ -408,9 +374,9 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
         boolean isManagement = port.name().equals(MANAGEMENT);
         boolean hasTls = isManagement || port.name().endsWith("s");
         String tls = hasTls ? security.tlsSecret() : null;
-        boolean hasDefinitions = options.find(DEFINITIONS) != null;
+        boolean hasDefinitions = options.find(RabbitMqOptions.DEFINITIONS) != null;
         Map<String, ClientNeeds.User> users = security.users(null);
-        users.putAll(ClientNeeds.only(options.get(ADMIN), hasDefinitions ? null : security.adminPassword()));
+        users.putAll(ClientNeeds.only(options.get(RabbitMqOptions.ADMIN), hasDefinitions ? null : security.adminPassword()));
         return ClientNeeds.of(
                 isManagement ? tls == null ? "http" : "https" : port.name().startsWith("web-") ? "wss" : port.name(),
                 tls,
@@ -461,19 +427,19 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     protected CustomStack members(CustomStack members, Settings settings) {
         Options options = settings.options();
         String tls = settings.security().tlsSecret();
-        String definitions = options.find(DEFINITIONS);
+        String definitions = options.find(RabbitMqOptions.DEFINITIONS);
         RabbitMqConfig config = new RabbitMqConfig(settings);
         String amqp = tls == null ? "amqp" : "amqps";
-        Env.SecretKey cookie = options.get(COOKIE);
+        Env.SecretKey cookie = options.get(RabbitMqOptions.COOKIE);
         CustomStack node = members.user(settings.user(999))
                 // Each node has a subdirectory with its full node name.
                 .data(isTakenOver(options) ? BITNAMI_DATA_DIRECTORY : RabbitMq.HOME + "/mnesia")
                 // The image's default command, spelled out because the bootstrap gate wraps it.
                 .command(OpenFiles.raisedFor("docker-entrypoint.sh", "rabbitmq-server"))
-                .port(amqp, tls == null ? 5672 : AMQPS)
-                .port(MANAGEMENT, tls == null ? MANAGEMENT_PLAIN : MANAGEMENT_TLS)
-                .port(EPMD, 4369, Port.Role.PEER)
-                .port(DISTRIBUTION, DISTRIBUTION_PORT, Port.Role.PEER)
+                .port(amqp, tls == null ? 5672 : RabbitMqOptions.AMQPS)
+                .port(MANAGEMENT, tls == null ? RabbitMqOptions.MANAGEMENT_PLAIN : RabbitMqOptions.MANAGEMENT_TLS)
+                .port(RabbitMqOptions.EPMD, 4369, Port.Role.PEER)
+                .port(RabbitMqOptions.DISTRIBUTION, RabbitMqOptions.DISTRIBUTION_PORT, Port.Role.PEER)
                 // Nodes connect back to rabbitmqctl in other pods on this port. Source: RabbitMQ documentation,
                 // networking.
                 .port("cli", 35672, Port.Role.PEER)
@@ -482,38 +448,38 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
                 .env(RabbitMq.NODE_NAME, Peers.self("rabbit@{host}"))
                 // Erlang rejects a cookie file that is group-readable.
                 .secretFile(RabbitMq.COOKIE, cookie.secret(), cookie.key())
-                .file(FOLDER + "enabled_plugins", config.plugins())
-                .file(FOLDER + "conf.d/90-stack.conf", config.text(), config.nodes())
+                .file(RabbitMqOptions.FOLDER + "enabled_plugins", config.plugins())
+                .file(RabbitMqOptions.FOLDER + "conf.d/90-stack.conf", config.text(), config.nodes())
                 .beforeStop("sh", "-c", stop(settings))
                 // Without a majority, the hook's drain waits until its write to Khepri times out.
                 .grace(QUORUM_WAIT_SECONDS + config.longestMetadataWrite() + 30);
         ImageReference image = settings.imageReference();
         node = settings.replicas() > 1 && QueueReplicas.areReportedBy(image == null ? null : image.version())
-                ? QueueReplicas.awaitedBy(node, tls == null ? 5672 : AMQPS)
+                ? QueueReplicas.awaitedBy(node, tls == null ? 5672 : RabbitMqOptions.AMQPS)
                 : node.readiness(Probe.tcp(amqp));
         if (isTakenOver(options)) {
             node = node.env("RABBITMQ_MNESIA_BASE", BITNAMI_DATA_DIRECTORY);
         }
         TlsMode clientTls = RabbitMqSecurityMode.of(settings.security()).clientTls();
-        boolean isPlain = servesPlaintext(settings);
+        boolean isPlain = RabbitMqOptions.servesPlaintext(settings);
         for (PluginProtocol protocol : PluginProtocol.of(settings)) {
             node = isPlain ? node.port(protocol.portName(), protocol.plain) : node;
             node = tls == null ? node : node.port(protocol.portName() + "s", protocol.encrypted);
         }
         if (tls != null) {
-            node = node.secretFolder(TLS_FOLDER, tls);
+            node = node.secretFolder(RabbitMqOptions.TLS_FOLDER, tls);
             node = isPlain ? node.port("amqp", 5672) : node;
-            node = clientTls.acceptsPlaintext() ? node.port("http", MANAGEMENT_PLAIN) : node;
+            node = clientTls.acceptsPlaintext() ? node.port("http", RabbitMqOptions.MANAGEMENT_PLAIN) : node;
         }
         node = Distribution.addTo(node, settings);
         if (definitions == null) {
-            return node.env("RABBITMQ_DEFAULT_USER", options.get(ADMIN))
+            return node.env("RABBITMQ_DEFAULT_USER", options.get(RabbitMqOptions.ADMIN))
                     .env("RABBITMQ_DEFAULT_PASS", settings.security().adminPassword());
         }
         // The files are imported in alphabetical order, and permissions refer to the virtual hosts.
         Env.SecretKey users = options.get(USERS);
-        return node.file(DEFINITIONS_FILE, definitions)
-                .secretFile(DEFINITIONS_FOLDER + "/2-users.json", users.secret(), users.key());
+        return node.file(RabbitMqOptions.DEFINITIONS_FILE, definitions)
+                .secretFile(RabbitMqOptions.DEFINITIONS_FOLDER + "/2-users.json", users.secret(), users.key());
     }
 
     /**
@@ -523,12 +489,6 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     private static String stop(Settings settings) {
         String wait = "rabbitmq-upgrade await_online_quorum_plus_one -t " + QUORUM_WAIT_SECONDS + "; ";
         return (settings.replicas() > 1 ? wait : "") + "rabbitmq-upgrade drain || true";
-    }
-
-    /** Returns whether AMQP and the plugins have plaintext listeners. {@link #alsoWithoutTls} does not apply to the management API. */
-    static boolean servesPlaintext(Settings settings) {
-        return RabbitMqSecurityMode.of(settings.security()).clientTls().acceptsPlaintext()
-                || settings.options().find(ALSO_WITHOUT_TLS) != null;
     }
 
     @Override

@@ -55,7 +55,7 @@ final class RabbitMqValidator extends ChecksBase {
 
     void run() {
         Options options = settings.options();
-        for (Setting<String> plugin : options.given(RabbitMqStack.PLUGIN)) {
+        for (Setting<String> plugin : options.given(RabbitMqOptions.PLUGIN)) {
             if (!plugin.get().matches("[a-z][a-z0-9_]*")) {
                 String what = "'" + plugin.get() + "' is not a valid plugin name";
                 add(LINE, plugin, what, "use a name such as \"rabbitmq_shovel\"");
@@ -63,12 +63,12 @@ final class RabbitMqValidator extends ChecksBase {
                 known(plugin, PLUGIN + plugin.get(), plugin.get());
             }
         }
-        for (Setting<String> user : options.given(RabbitMqStack.ADMIN)) {
+        for (Setting<String> user : options.given(RabbitMqOptions.ADMIN)) {
             if (!user.get().matches("\\P{Cntrl}+")) {
                 add(LINE, user, "the user name is empty or contains a control character", "use a name such as admin");
             }
         }
-        for (Setting<String> json : options.given(RabbitMqStack.DEFINITIONS)) {
+        for (Setting<String> json : options.given(RabbitMqOptions.DEFINITIONS)) {
             definitions(json);
             reportNoEffect(
                     settings.explicitAdminPassword(),
@@ -78,11 +78,11 @@ final class RabbitMqValidator extends ChecksBase {
         if (settings.tlsSetting() == null
                 && !RabbitMqSecurityMode.of(settings.security()).clientTls().acceptsTls()) {
             reportNoEffect(
-                    options.explicit(RabbitMqStack.ALSO_WITHOUT_TLS),
+                    options.explicit(RabbitMqOptions.ALSO_WITHOUT_TLS),
                     "without .tls, no port has TLS",
                     "call .tls(secret), or remove the call");
         }
-        options.given(RabbitMqStack.CONFIG).forEach(this::line);
+        options.given(RabbitMqOptions.CONFIG).forEach(this::line);
     }
 
     private void definitions(Setting<String> json) {
@@ -183,7 +183,7 @@ final class RabbitMqValidator extends ChecksBase {
     private boolean isDefined(String name) {
         return name.matches("HOSTNAME|HOME|POD_NAME|RABBITMQ_.*")
                 || settings.hasEnv(name)
-                || settings.options().sorted(RabbitMqStack.CONFIG).containsKey(name)
+                || settings.options().sorted(RabbitMqOptions.CONFIG).containsKey(name)
                 || name.equals("cluster_name");
     }
 

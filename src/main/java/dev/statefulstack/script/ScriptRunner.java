@@ -1,4 +1,5 @@
 package dev.statefulstack.script;
+import java.util.Objects;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Finding;
@@ -148,11 +149,11 @@ public final class ScriptRunner {
 
     private static Emissions run(Evaluation evaluation, String environment) throws Problem {
         Emissions emissions = new Emissions(evaluation, environment);
-        Receiver before = Scripts.redirect(emissions);
+        Receiver before = Objects.requireNonNull(Receiver.CURRENT.getAndSet(emissions));
         try {
             evaluation.run();
         } finally {
-            Scripts.redirect(before);
+            Receiver.CURRENT.set(before);
         }
         return emissions;
     }

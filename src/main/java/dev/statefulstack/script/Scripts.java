@@ -1,4 +1,5 @@
 package dev.statefulstack.script;
+import java.util.Objects;
 
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Environment;
@@ -26,7 +27,6 @@ import java.util.function.Supplier;
  * standard output immediately, always as UTF-8. Warnings and infos are written to standard error.
  */
 public final class Scripts {
-    private static volatile Receiver receiver = new StandardOutput();
 
     private Scripts() {}
 
@@ -59,13 +59,6 @@ public final class Scripts {
                 throw new NullPointerException("emit was given null instead of a stack");
             }
         }
-        receiver.take(Environments.resolve(stacks));
-    }
-
-    /** Sends emitted stacks to {@code next}, and returns the previous receiver. */
-    static Receiver redirect(Receiver next) {
-        Receiver before = receiver;
-        receiver = next;
-        return before;
+        Objects.requireNonNull(Receiver.CURRENT.get()).take(Environments.resolve(stacks));
     }
 }

@@ -10,7 +10,7 @@ final class ApplicationOptions {
     static final Option<Framework> FRAMEWORK = Option.of("springBoot");
 
     /** Set when the environment resolves {@link #USES}. */
-    static final Option<Wiring.Result> WIRING = Option.of("uses");
+    static final Option<Connections.Resolved> WIRING = Option.of("uses");
 
     /** Set on a server when the environment resolves {@link #USES}. */
     static final Option<List<Settings>> USED_BY = Option.of("uses");

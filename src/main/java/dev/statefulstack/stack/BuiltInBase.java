@@ -38,12 +38,12 @@ public abstract class BuiltInBase<S extends BuiltInBase<S>> extends StackBase<S>
 
     /** Replaces the members' startup probe, which restarts a member that has not started in time. */
     public S startup(Probe probe) {
-        return set(MemberTimes.STARTUP, probe);
+        return set(CommonOptions.STARTUP, probe);
     }
 
     /** Undoes {@link #startup}. */
     public S withoutStartup() {
-        return unset(MemberTimes.STARTUP);
+        return unset(CommonOptions.STARTUP);
     }
 
     /** Sets the members' termination grace period: the seconds for the handover and the shutdown, before a member is killed. */
@@ -59,8 +59,8 @@ public abstract class BuiltInBase<S extends BuiltInBase<S>> extends StackBase<S>
     public S helperResources(String helper, String cpu, String memory) {
         boolean isComplete = helper != null && cpu != null && memory != null;
         return put(
-                HelperResources.OPTION,
-                isComplete ? new HelperResources.Size(helper, cpu, memory) : null,
+                CommonOptions.HELPER_RESOURCES,
+                isComplete ? new CommonOptions.HelperSize(helper, cpu, memory) : null,
                 helper,
                 cpu,
                 memory);
@@ -68,6 +68,6 @@ public abstract class BuiltInBase<S extends BuiltInBase<S>> extends StackBase<S>
 
     /** Undoes {@link #helperResources} for one helper. */
     public S withoutHelperResources(String helper) {
-        return unset(HelperResources.OPTION, helper, "withoutHelperResources");
+        return unset(CommonOptions.HELPER_RESOURCES, helper, "withoutHelperResources");
     }
 }

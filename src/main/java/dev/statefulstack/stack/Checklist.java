@@ -1,6 +1,5 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.model.stack.Certificate;
 import dev.statefulstack.stack.Requirement.Kind;
 import java.util.ArrayList;
@@ -13,8 +12,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 
 /** Formats the prerequisites of the first apply as a checklist. */
-@Internal
-public final class Checklist {
+final class Checklist {
     private static final String INTRODUCTION = """
             Prerequisites for the first apply. Each command creates the item, or checks that it exists.
             Replace each <...> with your value, in single quotes.
@@ -34,7 +32,7 @@ public final class Checklist {
      *
      * @return an empty string if there are no requirements
      */
-    public static String text(Map<String, List<Requirement>> environments) {
+    static String text(Map<String, List<Requirement>> environments) {
         Map<List<Object>, Requirement.Joined> all = new LinkedHashMap<>();
         Map<List<Object>, List<String>> users = new LinkedHashMap<>();
         environments.forEach((environment, requirements) -> {

@@ -39,6 +39,20 @@ public abstract class ChecksBase {
     protected static final Rule BACKUP_ILLEGAL =
             Rule.fatal("backup-illegal", "the backup or the restore would fail in the cluster", "statefulstack");
 
+    static final Rule ORDINAL_LABEL = Rule.fatal(
+            "pod-index-label-missing",
+            "without the label, the variable is empty, so all members get the same ID",
+            "kubernetes/enhancements KEP-4017");
+    static final Rule IMAGE = Rule.fatal("image-illegal", "no node can pull it", "distribution/reference grammar");
+
+    /** Reported by systems whose options would create pods that the release does not have. */
+    public static final Rule OTHER_PODS = Rule.fatal(
+            "release-pods-differ",
+            "a PVC is matched to its pod by name, so pods with other names get new, empty volumes",
+            "Kubernetes documentation: StatefulSet, stable storage");
+
+
+
     protected final Settings settings;
     protected final Report report;
 
@@ -177,7 +191,7 @@ public abstract class ChecksBase {
     protected final void image(Setting<?> setting, String name) {
         if (ImageReference.parse(name) == null) {
             add(
-                    OptionValidator.IMAGE,
+                    IMAGE,
                     setting,
                     "'" + name + "' is not a valid image name",
                     "use the format registry/path/name:tag, with a path in lower case");
@@ -189,7 +203,7 @@ public abstract class ChecksBase {
         KubernetesVersion version = settings.kubernetesVersion();
         if (version != null && !version.isAtLeast(KubernetesVersion.POD_INDEX_LABEL)) {
             add(
-                    OptionValidator.ORDINAL_LABEL,
+                    ORDINAL_LABEL,
                     setting,
                     "Kubernetes " + version + " does not label pods with their ordinal",
                     "call .kubernetesVersion(\"" + KubernetesVersion.POD_INDEX_LABEL

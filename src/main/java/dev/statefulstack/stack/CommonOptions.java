@@ -1,4 +1,5 @@
 package dev.statefulstack.stack;
+import dev.statefulstack.plan.Probe;
 
 import dev.statefulstack.internal.model.stack.BackupSettings;
 import dev.statefulstack.internal.model.stack.BackupStore;
@@ -131,6 +132,12 @@ final class CommonOptions {
     private static final List<Option<?>> MERGED = List.of(
             LABEL, ANNOTATION, POD_ANNOTATION, NODE_SELECTOR, TOLERATION, PULL_SECRET, SINGLE_REGISTRY, EDIT_PODS);
 
+    static final Option<HelperSize> HELPER_RESOURCES = Option.of("helperResources");
+
+    static final Option<Probe> STARTUP = Option.of("startup");
+
+
+
     /** A volume's size and StorageClass; null for the default StorageClass. */
     record Disk(String size, @Nullable String storageClass) {}
 
@@ -201,4 +208,7 @@ final class CommonOptions {
                 .orElse(BUDGET, true)
                 .orElse(NETWORK_POLICY, true);
     }
+
+
+    record HelperSize(String helper, String cpu, String memory) {}
 }

@@ -19,6 +19,22 @@ public final class ConfigContract {
     public static final String ANY = ".*";
     public static final String LOOPBACK = "localhost|127\\..*|::1";
 
+    private static final String SOURCE = "the stack's scripts, probes and Jobs";
+
+    static final Rule BREAKS =
+            Rule.error("setting-breaks-stack", "the stack's pods cannot become ready with this value", SOURCE);
+    static final Rule IMPAIRS = Rule.warning(
+            "setting-impairs-stack",
+            "the stack depends on this setting, and its pods can be ready while a part of it fails",
+            SOURCE);
+
+    /** Never an error: a buffer may not fill, and some volumes are larger than their PVC requests. */
+    static final Rule TOO_LARGE = Rule.warning(
+            "setting-exceeds-capacity",
+            "the server uses the size as it is, regardless of its memory and volume",
+            "statefulstack");
+
+
     /** What a size must fit into. */
     public enum Capacity {
         MEMORY,
@@ -62,7 +78,7 @@ public final class ConfigContract {
     }
 
     public void breaks(String keys, Predicate<String> values, String effect) {
-        dependencies.add(new Dependency(ConfigContractValidator.BREAKS, keys, values, effect));
+        dependencies.add(new Dependency(BREAKS, keys, values, effect));
     }
 
     /** Declares values with which the stack may run, but loses a function such as failover. They are warnings. */
@@ -71,12 +87,12 @@ public final class ConfigContract {
     }
 
     public void impairs(String keys, Predicate<String> values, String effect) {
-        dependencies.add(new Dependency(ConfigContractValidator.IMPAIRS, keys, values, effect));
+        dependencies.add(new Dependency(IMPAIRS, keys, values, effect));
     }
 
     /** Declares sizes whose sum must not exceed this share of the capacity. */
     public void limits(Capacity capacity, int percent, String effect, Size... sizes) {
-        limits(ConfigContractValidator.TOO_LARGE, capacity, percent, effect, sizes);
+        limits(TOO_LARGE, capacity, percent, effect, sizes);
     }
 
     /** The same with a rule of the system. */

@@ -1,7 +1,6 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.stack.ConfigContract.Budget;
 import dev.statefulstack.stack.ConfigContract.Capacity;
@@ -16,20 +15,6 @@ import java.util.stream.Stream;
 
 /** Checks the calls of {@code config} against the system's {@link ConfigContract}. It runs only with valid options. */
 final class ConfigContractValidator extends ChecksBase {
-    private static final String SOURCE = "the stack's scripts, probes and Jobs";
-
-    static final Rule BREAKS =
-            Rule.error("setting-breaks-stack", "the stack's pods cannot become ready with this value", SOURCE);
-    static final Rule IMPAIRS = Rule.warning(
-            "setting-impairs-stack",
-            "the stack depends on this setting, and its pods can be ready while a part of it fails",
-            SOURCE);
-
-    /** Never an error: a buffer may not fill, and some volumes are larger than their PVC requests. */
-    static final Rule TOO_LARGE = Rule.warning(
-            "setting-exceeds-capacity",
-            "the server uses the size as it is, regardless of its memory and volume",
-            "statefulstack");
 
     private final ServerBase<?> stack;
     private final ConfigContract contract;

@@ -1,4 +1,5 @@
 package dev.statefulstack.stack;
+import dev.statefulstack.check.Finding;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Report;
@@ -39,20 +40,21 @@ public final class Connections {
             "the server requires something that .uses cannot give the application",
             "statefulstack");
 
+    static final Rule MISSING = Rule.fatal(
+            "server-not-in-environment",
+            "the application's variables, and the server's user and NetworkPolicy, are generated together",
+            "statefulstack");
+
+
     private final Settings settings;
     private final List<Connection> connections;
     private final @Nullable Framework framework;
 
     public Connections(Settings settings) {
         this.settings = settings;
-        Wiring.Result result = settings.options().find(ApplicationOptions.WIRING);
+        Connections.Resolved result = settings.options().find(ApplicationOptions.WIRING);
         connections = result == null ? List.of() : result.connections();
         framework = settings.options().find(ApplicationOptions.FRAMEWORK);
-    }
-
-    /** Returns the rules that {@link #check} reports. */
-    public static List<Rule> rules() {
-        return Rule.in(Connections.class, Wiring.class, ServerCopies.class);
     }
 
     /** Returns what a worker uses its servers for, even before the environment resolves them. */
@@ -66,7 +68,7 @@ public final class Connections {
 
     /** Returns the same with their servers, except those that are missing or have errors. */
     public <P> List<Purpose.Wired<P>> wired(Class<P> type) {
-        Wiring.Result result = settings.options().find(ApplicationOptions.WIRING);
+        Connections.Resolved result = settings.options().find(ApplicationOptions.WIRING);
         return result == null
                 ? List.of()
                 : result.purposes().stream()
@@ -113,11 +115,11 @@ public final class Connections {
     }
 
     public void check(Report report) {
-        Wiring.Result result = settings.options().find(ApplicationOptions.WIRING);
+        Connections.Resolved result = settings.options().find(ApplicationOptions.WIRING);
         if (result == null) {
             for (Setting<Use> call : settings.options().given(ApplicationOptions.USES)) {
                 report.add(settings.finding(
-                        Wiring.MISSING,
+                        MISSING,
                         call,
                         "the application is generated without its server",
                         "generate them together: Environment.only(" + call.get().name() + ", ...).yaml(), or emit("
@@ -204,4 +206,8 @@ public final class Connections {
             }
         }
     }
+
+
+    /** What the environment found for one application. */
+    record Resolved(List<Connection> connections, List<Purpose.Wired<Purpose>> purposes, List<Finding> findings) {}
 }

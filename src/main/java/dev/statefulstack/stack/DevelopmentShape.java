@@ -37,7 +37,7 @@ public final class DevelopmentShape {
                 .set(CommonOptions.CPU, new CommonOptions.Cpu(CPU, null))
                 // The nodes of a local Kubernetes cluster have no zone label.
                 .reset(CommonOptions.ZONES)
-                .reset(CommonOptions.BACKUP, HelperResources.OPTION, LoadBalancer.OPTION, LoadBalancer.OF_POOLER);
+                .reset(CommonOptions.BACKUP, CommonOptions.HELPER_RESOURCES, LoadBalancer.OPTION, LoadBalancer.OF_POOLER);
         return stack.copy(stack.development(shared).options);
     }
 

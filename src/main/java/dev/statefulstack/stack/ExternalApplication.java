@@ -42,7 +42,7 @@ public final class ExternalApplication {
     /** Returns the stack's own calls that describe a workload. Servers count connections by {@code replicas}, so that has an effect. */
     public static List<Setting<?>> callsWithoutEffect(Settings settings) {
         StackBase<?> declared = settings.options().find(CommonOptions.FULL_SIZE);
-        Options rest = declared == null ? settings.options() : declared.options();
+        Options rest = declared == null ? settings.options() : StackValues.options(declared);
         for (Option<?> effective : List.of(
                 POD_SELECTOR,
                 ApplicationOptions.USES,

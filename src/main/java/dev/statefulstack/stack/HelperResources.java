@@ -20,14 +20,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies {@code helperResources} to the sidecars, exporters, Jobs and helper pods of a finished model. */
 final class HelperResources extends ChecksBase {
-    static final Option<Size> OPTION = Option.of("helperResources");
 
     private static final Rule TOO_SMALL = Rule.warning(
             "helper-memory-low",
             "an OOM-killed helper does not do its work: without a passed restore test, for example, no backup expires",
             "statefulstack");
-
-    record Size(String helper, String cpu, String memory) {}
 
     /** The default resources of each helper that the model has. */
     private final Map<String, Resources> helpers = new TreeMap<>();
@@ -37,7 +34,7 @@ final class HelperResources extends ChecksBase {
     }
 
     StackModel applyTo(StackModel model, BuiltInBase<?> stack) {
-        List<Setting<Size>> calls = settings.options().given(OPTION);
+        List<Setting<CommonOptions.HelperSize>> calls = settings.options().given(CommonOptions.HELPER_RESOURCES);
         if (calls.isEmpty()) {
             return model;
         }
@@ -46,7 +43,7 @@ final class HelperResources extends ChecksBase {
                         .toList())
                 .withTasks(model.parts().tasks().stream().map(this::sized).toList())
                 .withExporters(this::sized);
-        for (Setting<Size> call : calls) {
+        for (Setting<CommonOptions.HelperSize> call : calls) {
             Resources byDefault = helpers.get(call.get().helper());
             if (byDefault != null) {
                 checkMemory(call, byDefault, stack);
@@ -61,7 +58,7 @@ final class HelperResources extends ChecksBase {
     }
 
     /** The defaults have room to spare, so only less than half is suspect, unless the helper starts a server that is sized like a member. */
-    private void checkMemory(Setting<Size> call, Resources byDefault, BuiltInBase<?> stack) {
+    private void checkMemory(Setting<CommonOptions.HelperSize> call, Resources byDefault, BuiltInBase<?> stack) {
         long given = bytes(call.get().memory());
         MemoryUse server = stack.sizing(settings).resident();
         boolean startsServer =

@@ -36,7 +36,7 @@ final class ImageListValidator {
             if (line == null) {
                 report.add(
                         call.finding(
-                                OptionValidator.IMAGE,
+                                ChecksBase.IMAGE,
                                 "environment",
                                 "the line neither pins nor replaces an image",
                                 "write NAME:TAG@sha256:DIGEST, or OLD NEW; a digest needs a tag. For a file, pass Files.readString(path)"));

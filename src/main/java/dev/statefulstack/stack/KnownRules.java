@@ -35,7 +35,8 @@ public final class KnownRules {
                 GrantTargets.class,
                 LoadBalancerValidator.class,
                 LoadBalancerRules.class,
-                ConfigContractValidator.class,
+                ConfigContract.class,
+ConfigContractValidator.class,
                 BackupValidator.class,
                 BackupCoverage.class,
                 ReleaseValidator.class,
@@ -92,5 +93,10 @@ public final class KnownRules {
                 GeneratedSecrets.class);
         rules.addAll(FieldTypes.rules());
         return rules;
+    }
+
+    /** Returns the additional rules of a stack that uses servers. */
+    public static List<Rule> ofConnections() {
+        return Rule.in(Connections.class, Wiring.class, ServerCopies.class);
     }
 }

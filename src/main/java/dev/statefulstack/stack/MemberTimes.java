@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies {@code startup} and {@code grace} to the members of a built-in system. */
 final class MemberTimes extends ChecksBase {
-    static final Option<Probe> STARTUP = Option.of("startup");
     static final Option<Integer> GRACE = Option.of("grace");
 
     /** Most defaults allow a day. A shorter limit can be a choice, but not one below the time after which a start counts as slow. */
@@ -24,7 +23,7 @@ final class MemberTimes extends ChecksBase {
     }
 
     StackModel applyTo(StackModel model, BuiltInBase<?> stack) {
-        Setting<Probe> startup = settings.options().setting(STARTUP);
+        Setting<Probe> startup = settings.options().setting(CommonOptions.STARTUP);
         Setting<Integer> grace = settings.options().setting(GRACE);
         if (startup == null && grace == null) {
             return model;
@@ -63,7 +62,7 @@ final class MemberTimes extends ChecksBase {
         long needed = Math.min(byDefault, SLOW_START_SECONDS);
         if (probe.period() > 0 && probe.failures() > 0 && seconds(probe) < needed) {
             add(
-                    ConfigContractValidator.IMPAIRS,
+                    ConfigContract.IMPAIRS,
                     startup,
                     "a member that needs more than " + seconds(probe)
                             + " seconds to recover its data is restarted, and never starts; the default allows "
@@ -84,7 +83,7 @@ final class MemberTimes extends ChecksBase {
                 .orElse(0);
         if (grace.get() >= 0 && grace.get() < needed) {
             add(
-                    ConfigContractValidator.IMPAIRS,
+                    ConfigContract.IMPAIRS,
                     grace,
                     "a member can be killed before it has handed over and shut down",
                     "use at least the default of " + needed + " seconds");
@@ -92,7 +91,7 @@ final class MemberTimes extends ChecksBase {
     }
 
     private Lifecycle changed(Lifecycle old) {
-        Probe startup = settings.options().find(STARTUP);
+        Probe startup = settings.options().find(CommonOptions.STARTUP);
         Lifecycle.Probes probes = old.probes();
         Lifecycle.Stop stop = old.stop();
         int grace = Objects.requireNonNullElse(settings.options().find(GRACE), stop.grace());

@@ -52,10 +52,6 @@ final class OptionValidator extends ChecksBase {
             "the manifests depend on the version, and Kubernetes before " + KubernetesVersion.FLOOR
                     + " lacks spec.ordinals and the PVC retention policy",
             "kubernetes/enhancements KEP-3335, KEP-1847");
-    static final Rule ORDINAL_LABEL = Rule.fatal(
-            "pod-index-label-missing",
-            "without the label, the variable is empty, so all members get the same ID",
-            "kubernetes/enhancements KEP-4017");
     private static final Rule LABEL =
             Rule.fatal("label-illegal", "the API server rejects it", "apimachinery pkg/util/validation/validation.go");
     private static final Rule ALERT_LABEL = Rule.fatal(
@@ -66,7 +62,6 @@ final class OptionValidator extends ChecksBase {
             "label-computed",
             "selectors and tools depend on this label, and a StatefulSet's selector is immutable",
             "statefulstack");
-    static final Rule IMAGE = Rule.fatal("image-illegal", "no node can pull it", "distribution/reference grammar");
 
     /** Far above the newest version, so a higher number is a typo. */
     private static final int NEWEST_MINOR = 99;
@@ -259,7 +254,7 @@ final class OptionValidator extends ChecksBase {
             add(disk, AmountRules.checkSize(disk.get().size(), "100Gi"));
             storageClass(disk, disk.get().storageClass());
         }
-        for (Setting<HelperResources.Size> helper : options.given(HelperResources.OPTION)) {
+        for (Setting<CommonOptions.HelperSize> helper : options.given(CommonOptions.HELPER_RESOURCES)) {
             cores(helper, helper.get().cpu(), true);
             add(helper, AmountRules.checkSize(helper.get().memory(), "512Mi"));
         }
@@ -436,7 +431,7 @@ final class OptionValidator extends ChecksBase {
             if (ImageReference.parse(registry.get().key() + "/image") == null
                     || registry.get().key().indexOf('/') >= 0) {
                 add(
-                        IMAGE,
+                        ChecksBase.IMAGE,
                         registry,
                         "'" + registry.get().key() + "' is not a registry host",
                         "use the host that the image names start with, such as quay.io, or docker.io for images without a host");
@@ -471,7 +466,7 @@ final class OptionValidator extends ChecksBase {
     private void registry(Setting<?> setting, String mirror) {
         if (!Registries.isHost(mirror.split("/", 2)[0]) || ImageReference.parse(mirror + "/image") == null) {
             add(
-                    IMAGE,
+                    ChecksBase.IMAGE,
                     setting,
                     "'" + mirror + "' is not a valid registry mirror",
                     "use a host with an optional path, such as registry.example.com/hub, without https://, a tag, or a"

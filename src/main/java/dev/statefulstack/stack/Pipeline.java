@@ -63,7 +63,7 @@ record Pipeline(
         if (stack instanceof BuiltInBase<?> builtIn) {
             model = new HelperResources(settings, report)
                     .applyTo(new MemberTimes(settings, report).applyTo(model, builtIn), builtIn);
-            if (settings.options().find(MemberTimes.STARTUP) != null && hasUnusable(report.findings())) {
+            if (settings.options().find(CommonOptions.STARTUP) != null && hasUnusable(report.findings())) {
                 return withoutPlan(stack, settings, report);
             }
         }

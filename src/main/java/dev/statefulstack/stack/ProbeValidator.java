@@ -77,7 +77,7 @@ final class ProbeValidator extends ChecksBase {
                     "use a TCP port, or run a command: Probe.exec(...)");
         } else if (port != null
                 && ports.stream().noneMatch(known -> known.name().equals(port))) {
-            if (options.setting(MemberTimes.STARTUP) != null) {
+            if (options.setting(CommonOptions.STARTUP) != null) {
                 add(
                         PROBE_PORT,
                         setting,

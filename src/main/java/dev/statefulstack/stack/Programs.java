@@ -41,7 +41,7 @@ public final class Programs {
 
     /** Returns the YAML of the programs' ConfigMaps, or else of all other objects; empty for none. */
     public static String yaml(Manifests manifests, boolean ofPrograms) {
-        return YamlWriter.write(manifests.documents().stream()
+        return YamlWriter.write(StackValues.documents(manifests).stream()
                 .filter(each -> ConfigNames.hasPrograms(each) == ofPrograms)
                 .map(Document::root)
                 .toList());

@@ -1,6 +1,5 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Report;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.internal.analysis.rules.NameRules;
@@ -11,13 +10,7 @@ import dev.statefulstack.plan.BitnamiRelease;
 import java.util.List;
 
 /** Validates that a stack matches the Helm release that it takes over. */
-@Internal
-public final class ReleaseValidator extends ChecksBase {
-    /** Reported by systems whose options would create pods that the release does not have. */
-    public static final Rule OTHER_PODS = Rule.fatal(
-            "release-pods-differ",
-            "a PVC is matched to its pod by name, so pods with other names get new, empty volumes",
-            "Kubernetes documentation: StatefulSet, stable storage");
+final class ReleaseValidator extends ChecksBase {
 
     private static final Rule NAME = Rule.warning(
             "release-name-differs",
@@ -62,7 +55,7 @@ public final class ReleaseValidator extends ChecksBase {
         }
         Setting<Integer> ordinal = settings.options().explicit(CommonOptions.FIRST_ORDINAL);
         if (ordinal != null && ordinal.value() != null && ordinal.value() != 0) {
-            add(OTHER_PODS, ordinal, "the release's pod ordinals start at 0", "remove the call");
+            add(ChecksBase.OTHER_PODS, ordinal, "the release's pod ordinals start at 0", "remove the call");
         }
     }
 

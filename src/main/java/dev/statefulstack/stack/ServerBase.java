@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +56,7 @@ public abstract class ServerBase<S extends ServerBase<S>> extends BuiltInBase<S>
 
     /** For the constructor of a system whose defaults depend on {@link #secure()}. */
     protected static SecureState secureState(Options options) {
-        return Objects.requireNonNullElse(options.find(CommonOptions.SECURE), SecureState.NONE);
+        return Settings.secureState(options);
     }
 
     /** For the constructor of a system that has its own default for {@link #adminPassword}. */

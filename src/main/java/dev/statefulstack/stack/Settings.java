@@ -57,7 +57,7 @@ public final class Settings {
 
     /** Returns a stack's image without validating the stack. */
     public static String imageOf(StackBase<?> stack) {
-        return stack.options().get(CommonOptions.IMAGE);
+        return StackValues.options(stack).get(CommonOptions.IMAGE);
     }
 
     /** Returns all options, for reading the system-specific ones. */
@@ -163,7 +163,7 @@ public final class Settings {
                 logins.add(new Login(login.getKey(), login.getValue(), generations.get(login.getKey())));
             }
             Env.SecretKey tls = options.find(CommonOptions.TLS);
-            SecureState state = ServerBase.secureState(options);
+            SecureState state = secureState(options);
             ServerBase.Preparation preparation = options.find(CommonOptions.PREPARATION);
             boolean waitsForSwitch = preparation == ServerBase.Preparation.NONE
                     || (preparation == ServerBase.Preparation.ONLY_WITH_TLS && tls == null);
@@ -278,7 +278,7 @@ public final class Settings {
 
     /** Returns the resources that the user has given to a helper. */
     public Optional<Resources> helperResources(String helper) {
-        return options.values(HelperResources.OPTION).stream()
+        return options.values(CommonOptions.HELPER_RESOURCES).stream()
                 .filter(size -> size.helper().equals(helper))
                 .findFirst()
                 .map(size -> new Resources(size.cpu(), null, size.memory()));
@@ -483,10 +483,14 @@ public final class Settings {
 
     /** Returns whether the stack has one load balancer for clients outside the Kubernetes cluster. */
     public boolean isExternal() {
-        return options.find(LoadBalancer.OPTION) != null;
+        return options.find(StackValues.EXTERNAL) != null;
     }
 
     public @Nullable Setting<?> externalPoolerSetting() {
-        return options.setting(LoadBalancer.OF_POOLER);
+        return options.setting(StackValues.EXTERNAL_POOLER);
+    }
+
+    static SecureState secureState(Options options) {
+        return Objects.requireNonNullElse(options.find(CommonOptions.SECURE), SecureState.NONE);
     }
 }

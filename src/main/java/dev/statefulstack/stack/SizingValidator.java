@@ -48,13 +48,13 @@ final class SizingValidator extends ChecksBase {
             sum += (double) Math.max(0, part.bytes());
         }
         if (sum <= (double) limit
-                || report.has(ConfigContractValidator.TOO_LARGE)
+                || report.has(ConfigContract.TOO_LARGE)
                 || sizing.ownRules().stream().anyMatch(report::has)) {
             return;
         }
         Setting<?> call = largestCall(parts);
         add(
-                ConfigContractValidator.TOO_LARGE,
+                ConfigContract.TOO_LARGE,
                 call == null ? settings.memorySetting() : call,
                 "a full server can " + effect + ", because it needs " + (long) Math.ceil(sum / Sizing.MIB)
                         + "Mi and has "

@@ -29,14 +29,14 @@ record Use(
     }
 
     static Use of(ServerBase<?> server, List<Grant> grants, @Nullable Purpose purpose) {
-        boolean hasNamespace = server.options().explicit(CommonOptions.NAMESPACE) != null;
+        boolean hasNamespace = StackValues.options(server).explicit(CommonOptions.NAMESPACE) != null;
         return new Use(
                 server.getClass(),
                 hasNamespace ? server.namespace() : null,
                 server.name(),
                 List.copyOf(grants),
                 purpose,
-                server.options());
+                StackValues.options(server));
     }
 
     /** Returns the arguments of a call, for findings to quote. */

@@ -23,19 +23,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Resolves the calls of {@code uses} among the stacks of one environment: servers get logins and clients, and applications connections. */
 final class Wiring {
-    static final Rule MISSING = Rule.fatal(
-            "server-not-in-environment",
-            "the application's variables, and the server's user and NetworkPolicy, are generated together",
-            "statefulstack");
     private static final Rule SHARED_LOGIN =
             Rule.fatal("login-of-two-applications", "both applications would own the same data", "statefulstack");
     private static final Rule NOT_COPIED = Rule.fatal(
             "server-in-other-namespace",
             "pods read Secrets only in their own namespace, and a generator would give a copy another value",
             "external-secrets/external-secrets docs/api/generator/password.md");
-
-    /** What the environment found for one application. */
-    record Result(List<Connection> connections, List<Purpose.Wired<Purpose>> purposes, List<Finding> findings) {}
 
     /** A server with what its applications add. */
     private static final class Server {
@@ -109,8 +102,8 @@ final class Wiring {
             if (found != null) {
                 StackBase<?> application = inWaveOfServers((StackBase<?>) stack);
                 Map<String, Connection> connections = connections(application);
-                Result result =
-                        new Result(List.copyOf(connections.values()), purposes(application, connections), found);
+                Connections.Resolved result =
+                        new Connections.Resolved(List.copyOf(connections.values()), purposes(application, connections), found);
                 all.add(application.copy(application.options().orElse(ApplicationOptions.WIRING, result)));
             } else {
                 all.add(server != null && server.declared.equals(stack) ? server.wired : stack);
@@ -199,7 +192,7 @@ final class Wiring {
             fix = "pass the stack that the environment has: " + other + " in the namespace " + other.namespace();
         }
         return call.finding(
-                MISSING,
+                Connections.MISSING,
                 application.name(),
                 "the environment has no " + use.system().getSimpleName() + " " + id(application, use),
                 fix);

@@ -26,7 +26,7 @@ final class ValkeyBackup {
         Map<String, String> config = new TreeMap<>();
         // A server needs these to load the file.
         StringBuilder forTest = new StringBuilder();
-        for (KeyValue line : settings.options().values(ValkeyStack.CONFIG)) {
+        for (KeyValue line : settings.options().values(ValkeyOptions.CONFIG)) {
             String key = line.key().toLowerCase(Locale.ROOT);
             config.put(key, line.value().replaceAll("^[\"']|[\"']$", ""));
             if (key.equals("loadmodule") || key.equals("databases")) {

@@ -18,7 +18,7 @@ final class ValkeyConnection {
     private ValkeyConnection() {}
 
     static Connection of(Settings settings, Connection common) {
-        boolean asksSentinel = settings.replicas() > 1 && settings.options().find(ValkeyStack.PROXY) == null;
+        boolean asksSentinel = settings.replicas() > 1 && settings.options().find(ValkeyOptions.PROXY) == null;
         Connection plain = common.withHostAndPort()
                 .with(KEY_PREFIX, ValkeyUsers.prefix(common.login().name()));
         return withQuarkus(withSpringBoot(asksSentinel ? plain.with(MASTER, settings.name()) : plain));

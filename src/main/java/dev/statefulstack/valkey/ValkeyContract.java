@@ -18,7 +18,7 @@ final class ValkeyContract {
         contract.breaks("daemonize", "yes", "the container exits when the server detaches");
         contract.impairs(
                 "user",
-                startingWith(ValkeyStack.ADMINISTRATOR),
+                startingWith(ValkeyOptions.ADMINISTRATOR),
                 "it replaces the password and the permissions with which probes, replicas and Sentinels connect");
         contract.impairs(
                 "logfile",
@@ -47,7 +47,7 @@ final class ValkeyContract {
         }
 
         contract.limits(MEMORY, 50, "the backlog leaves little memory for data", Size.inBytes("repl-backlog-size"));
-        if (settings.options().find(ValkeyStack.WITHOUT_DISK) == null) {
+        if (settings.options().find(ValkeyOptions.WITHOUT_DISK) == null) {
             contract.impairs(
                     "auto-aof-rewrite-percentage",
                     "0",
@@ -79,10 +79,10 @@ final class ValkeyContract {
                 "writes stop whenever one server restarts");
         String looksEmpty = "the start script does not find these files, and treats the volume as empty";
         contract.impairs("append(dir|file)name", "\\..*", looksEmpty);
-        if ("no".equalsIgnoreCase(settings.options().sorted(ValkeyStack.CONFIG).get("appendonly"))) {
+        if ("no".equalsIgnoreCase(settings.options().sorted(ValkeyOptions.CONFIG).get("appendonly"))) {
             contract.impairs("dbfilename", otherThan("[^.].*\\.rdb"), looksEmpty);
         }
-        if (files.requiresReplica() && settings.options().find(ValkeyStack.PROXY) != null) {
+        if (files.requiresReplica() && settings.options().find(ValkeyOptions.PROXY) != null) {
             contract.breaks(
                     "min-(replicas|slaves)-(to-write|max-lag)",
                     "0",
@@ -105,7 +105,7 @@ final class ValkeyContract {
                     startingWith("config|client|multi|exec|slaveof|replicaof|publish|subscribe"),
                     "failover depends on this command, which Sentinel or the stack's scripts send");
         }
-        if (settings.options().find(ValkeyStack.WITHOUT_DISK) == null) {
+        if (settings.options().find(ValkeyOptions.WITHOUT_DISK) == null) {
             contract.impairs(
                     rename,
                     startingWith("select|multi|exec"),

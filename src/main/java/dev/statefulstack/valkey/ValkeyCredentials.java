@@ -46,7 +46,7 @@ final class ValkeyCredentials {
         Credential served = Credential.of("certificate", read)
                 .files(certificate)
                 .how(how)
-                .certificateFor(ValkeyStack::certificateNames);
+                .certificateFor(ValkeyOptions::certificateNames);
         boolean isSecure = Nodes.maps(container, "volumeMounts").stream()
                 .anyMatch(mount -> Nodes.text(mount, "mountPath").equals(ValkeyUsers.ADMIN_FOLDER));
         // With the script, Sentinels restart by themselves over minutes. A rolling update is faster.

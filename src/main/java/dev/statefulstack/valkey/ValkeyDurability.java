@@ -18,9 +18,9 @@ final class ValkeyDurability {
 
     /** Returns false for a cache, and for a server whose files are only snapshots: waiting for those would save no write. */
     static boolean isDurable(Options options) {
-        Map<String, String> config = options.sorted(ValkeyStack.CONFIG);
+        Map<String, String> config = options.sorted(ValkeyOptions.CONFIG);
         return !WriteLoss.isAccepted(options)
-                && options.find(ValkeyStack.WITHOUT_DISK) == null
+                && options.find(ValkeyOptions.WITHOUT_DISK) == null
                 && !evicts(config.getOrDefault("maxmemory-policy", ""))
                 && !is("no", config.getOrDefault("appendonly", ""));
     }

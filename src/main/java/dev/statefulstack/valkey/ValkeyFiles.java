@@ -74,7 +74,7 @@ final class ValkeyFiles {
         this.folder = "/etc/" + system + "/";
         this.settings = settings;
         this.mode = ValkeySecurityMode.of(settings.security());
-        this.hasDisk = settings.options().find(ValkeyStack.WITHOUT_DISK) == null;
+        this.hasDisk = settings.options().find(ValkeyOptions.WITHOUT_DISK) == null;
         this.isDurable = ValkeyDurability.isDurable(settings.options());
         ImageReference image = settings.imageReference();
         this.program = image != null && image.lastSegment().equals("redis") ? "redis" : "valkey";
@@ -220,7 +220,7 @@ final class ValkeyFiles {
             return durability + BackupMethod.setting("maxclients", sizing.sentinelClients());
         }
         String priority = "100";
-        for (KeyValue line : settings.options().values(ValkeyStack.CONFIG)) {
+        for (KeyValue line : settings.options().values(ValkeyOptions.CONFIG)) {
             priority = line.key().matches("(?i)(replica|slave)-priority") ? line.value() : priority;
         }
         return durability
@@ -326,9 +326,9 @@ final class ValkeyFiles {
             lines.put("min-replicas-to-write", "1");
             lines.put("min-replicas-max-lag", "5");
         }
-        for (KeyValue line : settings.options().values(ValkeyStack.CONFIG)) {
+        for (KeyValue line : settings.options().values(ValkeyOptions.CONFIG)) {
             // Repeatable directives are told apart by their values.
-            String key = line.key().matches(ValkeyStack.REPEATED) ? line.key() + " " + line.value() : line.key();
+            String key = line.key().matches(ValkeyOptions.REPEATED) ? line.key() + " " + line.value() : line.key();
             lines.put(key, key.equals(line.key()) ? line.value() : "");
         }
         StringBuilder text = new StringBuilder(mode.hasTls() ? listening(6379) : "port 6379").append('\n');

@@ -33,7 +33,7 @@ final class ValkeyProxy {
     /** Together, the proxies accept as many connections as the primary. One unit covers the default of maxclients. */
     private int units() {
         int clients = 0;
-        for (KeyValue line : settings.options().values(ValkeyStack.CONFIG)) {
+        for (KeyValue line : settings.options().values(ValkeyOptions.CONFIG)) {
             if (line.key().equals("maxclients") && Names.isDecimal(line.value(), 9)) {
                 clients = Integer.parseInt(line.value());
             }

@@ -64,7 +64,7 @@ record ValkeySizing(Settings settings) implements Sizing {
 
     @Override
     public List<MemoryUse> fullVolume() {
-        return settings.options().find(ValkeyStack.WITHOUT_DISK) == null
+        return settings.options().find(ValkeyOptions.WITHOUT_DISK) == null
                 ? List.of(
                         resident(),
                         new MemoryUse("its copy during a rewrite", resident().bytes()))
@@ -99,7 +99,7 @@ record ValkeySizing(Settings settings) implements Sizing {
 
     private boolean forks() {
         return settings.replicas() > 1
-                || settings.options().find(ValkeyStack.WITHOUT_DISK) == null
+                || settings.options().find(ValkeyOptions.WITHOUT_DISK) == null
                 || custom("save") != null
                 || custom("appendonly") != null;
     }
@@ -132,14 +132,14 @@ record ValkeySizing(Settings settings) implements Sizing {
     }
 
     private @Nullable String custom(String directive) {
-        return settings.options().sorted(ValkeyStack.CONFIG).get(directive);
+        return settings.options().sorted(ValkeyOptions.CONFIG).get(directive);
     }
 
     /** Returns the user's hard limit for replicas, or null. */
     @Nullable
     private String customBuffer() {
         String limit = null;
-        for (KeyValue line : settings.options().values(ValkeyStack.CONFIG)) {
+        for (KeyValue line : settings.options().values(ValkeyOptions.CONFIG)) {
             String[] words = line.value().strip().split("\\s+", -1);
             if (line.key().equals(BUFFER_LIMIT) && words.length > 1 && words[0].matches("(?i)replica|slave")) {
                 limit = words[1];

@@ -10,7 +10,6 @@ import dev.statefulstack.internal.model.stack.BackupMethod;
 import dev.statefulstack.internal.model.stack.Certificate;
 import dev.statefulstack.internal.model.stack.ClientNeeds;
 import dev.statefulstack.internal.model.stack.Connection;
-import dev.statefulstack.internal.model.stack.Dns;
 import dev.statefulstack.internal.model.stack.Encryption;
 import dev.statefulstack.internal.model.stack.GrantKind;
 import dev.statefulstack.internal.model.stack.Group;
@@ -37,8 +36,6 @@ import dev.statefulstack.plan.Probe;
 import dev.statefulstack.stack.BackupGap;
 import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
-import dev.statefulstack.stack.KeyValue;
-import dev.statefulstack.stack.Option;
 import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.Settings;
 import dev.statefulstack.stack.Sizing;
@@ -64,16 +61,9 @@ import org.jspecify.annotations.Nullable;
 @CheckReturnValue
 public final class ValkeyStack extends SystemStackBase<ValkeyStack>
         implements SupportsBackup<ValkeyStack>, SupportsWriteLoss<ValkeyStack> {
-    static final Option<Boolean> WITHOUT_DISK = Option.of("withoutDisk");
-    static final Option<String> PROXY = Option.of("proxy");
-    static final Option<String> METRICS = Option.of("metrics");
-    static final Option<KeyValue> CONFIG = Option.of("config", Option.Order.MATTERS);
 
     /** The Redis series with the longest upstream support. */
     private static final String REDIS_IMAGE = Valkey.REDIS_RELEASES.defaultImage();
-
-    /** The built-in user that has all permissions. */
-    static final String ADMINISTRATOR = "default";
 
     /** Each probe starts the CLI several times, which is most of what an idle stack costs. */
     private static final int PROBE_SECONDS = 30;
@@ -82,9 +72,6 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack>
 
     private static final String OF_PASSWORD =
             "the password of servers and clients, without quotes, spaces, # and backslashes";
-
-    /** Directives that may appear several times. */
-    static final String REPEATED = "rename-command|loadmodule|client-output-buffer-limit|user";
 
     /** What the objects are named after. It does not follow the image, because selectors are immutable. */
     private final SystemSpec system;
@@ -121,7 +108,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack>
     }
 
     /**
-     * Enables TLS for client, replication and Sentinel traffic. {@link #certificateNames} lists the DNS names that the certificate
+     * Enables TLS for client, replication and Sentinel traffic. {@code certificateNames} lists the DNS names that the certificate
      * must cover.
      *
      * @param secret an existing Secret of type {@code kubernetes.io/tls} with the keys {@code tls.crt}, {@code tls.key}
@@ -147,7 +134,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack>
      * keys are evicted ({@code allkeys-lru}). It implies {@link #mayLoseWrites}.
      */
     public ValkeyStack withoutDisk() {
-        return record(WITHOUT_DISK, true);
+        return record(ValkeyOptions.WITHOUT_DISK, true);
     }
 
     /**
@@ -172,12 +159,12 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack>
      * @param image an official HAProxy image, such as {@code haproxy:3.2.27}
      */
     public ValkeyStack proxy(String image) {
-        return set(PROXY, image);
+        return set(ValkeyOptions.PROXY, image);
     }
 
     /** Undoes {@link #proxy}. */
     public ValkeyStack withoutProxy() {
-        return unset(PROXY);
+        return unset(ValkeyOptions.PROXY);
     }
 
     /**
@@ -187,12 +174,12 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack>
      * @param image a redis_exporter image, such as {@code oliver006/redis_exporter:v1.86.0}
      */
     public ValkeyStack metrics(String image) {
-        return set(METRICS, image);
+        return set(ValkeyOptions.METRICS, image);
     }
 
     /** Undoes {@link #metrics}. */
     public ValkeyStack withoutMetrics() {
-        return unset(METRICS);
+        return unset(ValkeyOptions.METRICS);
     }
 
     /**
@@ -202,14 +189,14 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack>
      * @param value the directive's arguments as in that file, where spaces separate them and quotes group them
      */
     public ValkeyStack config(String key, String value) {
-        return key != null && key.matches(REPEATED)
-                ? add(CONFIG, entry(key, value), key, value)
-                : put(CONFIG, entry(key, value), key, value);
+        return key != null && key.matches(ValkeyOptions.REPEATED)
+                ? add(ValkeyOptions.CONFIG, entry(key, value), key, value)
+                : put(ValkeyOptions.CONFIG, entry(key, value), key, value);
     }
 
     /** Removes a setting that {@link #config} added. */
     public ValkeyStack withoutConfig(String key) {
-        return unset(CONFIG, key, "withoutConfig");
+        return unset(ValkeyOptions.CONFIG, key, "withoutConfig");
     }
 
     /**
@@ -232,7 +219,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack>
     protected Encryption encryption(Settings settings) {
         // Servers use the same certificate as TLS servers and as TLS clients.
         return new Encryption(
-                certificateNames(settings.name(), settings.dns()),
+                ValkeyOptions.certificateNames(settings.name(), settings.dns()),
                 EnumSet.of(Certificate.Need.CLIENT, Certificate.Need.ISSUER),
                 false);
     }
@@ -244,7 +231,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack>
 
     @Override
     protected Set<String> reservedLogins() {
-        return Collections.singleton(ADMINISTRATOR);
+        return Collections.singleton(ValkeyOptions.ADMINISTRATOR);
     }
 
     @Override
@@ -255,16 +242,6 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack>
     @Override
     protected boolean hasGrant(GrantKind kind) {
         return kind == GrantKind.ALL_KEYS || kind == GrantKind.LIST_KEYS;
-    }
-
-    /** Includes Sentinels and proxies even if there are none, so that the certificate stays valid when they are added. */
-    static List<String> certificateNames(String name, Dns dns) {
-        String sentinel = name + "-sentinel";
-        List<String> headless = List.of(Identity.headless(name), Identity.headless(sentinel));
-        List<String> names = dns.certificateNames(headless, name, sentinel, name + "-proxy");
-        // Scripts connect to the server in their own pod.
-        names.addAll(List.of("localhost", "127.0.0.1"));
-        return names;
     }
 
     @Override
@@ -286,7 +263,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack>
 
     @Override
     protected @Nullable BackupGap backupGap(Settings settings) {
-        return settings.options().find(WITHOUT_DISK) == null
+        return settings.options().find(ValkeyOptions.WITHOUT_DISK) == null
                 ? null
                 : new BackupGap(
                         true, "a cache without a disk has no backups", "remove .withoutDisk() if its data matters");
@@ -305,9 +282,9 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack>
     @Override
     protected DevelopmentShape development(DevelopmentShape shape) {
         return shape.size("256Mi")
-                .reset(PROXY)
+                .reset(ValkeyOptions.PROXY)
                 .resetKeys(
-                        CONFIG,
+                        ValkeyOptions.CONFIG,
                         "maxmemory|maxclients|client-output-buffer-limit|min-(replicas|slaves)-to-write|repl-backlog-size");
     }
 
@@ -316,7 +293,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack>
     protected ClientNeeds clientNeeds(Settings settings, Port port) {
         Security security = settings.security();
         Map<String, ClientNeeds.User> users = security.users(null);
-        users.putAll(ClientNeeds.only(ADMINISTRATOR, security.adminPassword()));
+        users.putAll(ClientNeeds.only(ValkeyOptions.ADMINISTRATOR, security.adminPassword()));
         String tls = security.tlsSecret();
         return ClientNeeds.of(
                 tls == null ? "redis" : "rediss",
@@ -381,7 +358,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack>
                 .file(files.settingsFile(), files.configuration())
                 .file(files.path(ValkeyFiles.RESPONDS), files.responds());
         // Even without persistence, a replica writes the RDB of a full sync to a file first.
-        boolean hasDisk = settings.options().find(WITHOUT_DISK) == null;
+        boolean hasDisk = settings.options().find(ValkeyOptions.WITHOUT_DISK) == null;
         server = hasDisk
                 ? server.data("/data").file(files.path("aof.sh"), files.aof())
                 : server.scratch("/data", settings.resources().memory());
@@ -457,7 +434,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack>
     /** Clients query Sentinel for the primary, or use the proxies: no Service selector can tell the primary from the replicas. */
     @Override
     protected StackModel complete(StackModel members, Settings settings) {
-        String exporter = settings.options().find(METRICS);
+        String exporter = settings.options().find(ValkeyOptions.METRICS);
         if (exporter == null && settings.monitoring() != null) {
             exporter = ValkeySignals.EXPORTER;
         }
@@ -474,7 +451,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack>
             return model;
         }
         model = model.without(ServiceModel.Kind.CLIENTS);
-        String proxy = settings.options().find(PROXY);
+        String proxy = settings.options().find(ValkeyOptions.PROXY);
         if (proxy != null) {
             model = model.with(mount(planOf(proxies(proxy, settings)), ca).stateless());
         }
@@ -513,7 +490,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack>
                         .failures(3))
                 .grace(10);
         sentinel = files.withCommand(sentinel, Role.SENTINEL, SH, files.path("sentinel.sh"));
-        return settings.options().find(WITHOUT_DISK) == null
+        return settings.options().find(ValkeyOptions.WITHOUT_DISK) == null
                 ? sentinel.storage("1Gi").data("/data")
                 : sentinel.scratch("/data");
     }

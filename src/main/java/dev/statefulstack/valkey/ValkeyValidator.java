@@ -77,14 +77,14 @@ final class ValkeyValidator extends ChecksBase {
 
     void run() {
         Options options = settings.options();
-        options.given(ValkeyStack.CONFIG).forEach(this::line);
-        for (Setting<String> proxy : options.given(ValkeyStack.PROXY)) {
+        options.given(ValkeyOptions.CONFIG).forEach(this::line);
+        for (Setting<String> proxy : options.given(ValkeyOptions.PROXY)) {
             helper(proxy, "haproxy", Valkey.PROXY_IMAGE);
             if (settings.replicas() == 1) {
                 reportNoEffect(proxy, "clients connect to the single server", "remove the call");
             }
         }
-        for (Setting<String> exporter : options.given(ValkeyStack.METRICS)) {
+        for (Setting<String> exporter : options.given(ValkeyOptions.METRICS)) {
             helper(exporter, "redis_exporter", ValkeySignals.EXPORTER);
             exporterVersion(exporter);
             ordinal(exporter, "remove the call");
@@ -96,7 +96,7 @@ final class ValkeyValidator extends ChecksBase {
         if (settings.replicas() == 2 && !ValkeyDurability.isDurable(options)) {
             add(TWO, settings.replicasSetting(), "there are two servers", "use .replicas(3), or .replicas(1)");
         }
-        if (options.find(ValkeyStack.WITHOUT_DISK) != null) {
+        if (options.find(ValkeyOptions.WITHOUT_DISK) != null) {
             reportNoEffect(settings.explicitStorage(), "the servers have no disk", "remove one of the two calls");
         }
     }
@@ -114,11 +114,11 @@ final class ValkeyValidator extends ChecksBase {
     }
 
     private void security() {
-        Setting<?> metrics = settings.options().setting(ValkeyStack.METRICS);
+        Setting<?> metrics = settings.options().setting(ValkeyOptions.METRICS);
         Setting<?> exporter = metrics == null ? settings.monitoring() : metrics;
-        Setting<?> proxy = settings.replicas() == 1 ? null : settings.options().setting(ValkeyStack.PROXY);
+        Setting<?> proxy = settings.replicas() == 1 ? null : settings.options().setting(ValkeyOptions.PROXY);
         String fix = "call .secure()";
-        reportExporterAsAdministrator(exporter, ValkeyStack.ADMINISTRATOR, fix + ", which gives it a read-only user");
+        reportExporterAsAdministrator(exporter, ValkeyOptions.ADMINISTRATOR, fix + ", which gives it a read-only user");
         ValkeySecurityMode mode = ValkeySecurityMode.of(settings.security());
         if (!mode.hasMonitoringUser() && settings.tlsSetting() != null) {
             if (exporter != null) {
@@ -156,7 +156,7 @@ final class ValkeyValidator extends ChecksBase {
 
     private static boolean isComputedUser(String name, Security security) {
         return (ValkeySecurityMode.of(security).hasMonitoringUser()
-                        && (name.equals(ValkeyStack.ADMINISTRATOR) || name.equals(Security.MONITORING_USER)))
+                        && (name.equals(ValkeyOptions.ADMINISTRATOR) || name.equals(Security.MONITORING_USER)))
                 || security.logins().stream().anyMatch(login -> login.name().equals(name));
     }
 

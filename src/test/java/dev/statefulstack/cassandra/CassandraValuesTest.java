@@ -74,7 +74,7 @@ class CassandraValuesTest {
         "registry.example.com:5000/mirror/cassandra:5.0.8@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef, 5.0.8"
     })
     void anImageIsRecognisedByItsLastSegmentAndTag(String image, String version) {
-        CassandraImage recognised = CassandraImage.recognise(Objects.requireNonNull(ImageReference.parse(image)));
+        CassandraDistribution recognised = CassandraDistribution.recognise(Objects.requireNonNull(ImageReference.parse(image)));
         assertThat(recognised).isNotNull();
         assertThat(recognised.version()).hasToString(version);
     }
@@ -90,7 +90,7 @@ class CassandraValuesTest {
                 "k8ssandra/cass-management-api:5.0.5"
             })
     void otherImagesAreNot(String image) {
-        assertThat(CassandraImage.recognise(Objects.requireNonNull(ImageReference.parse(image))))
+        assertThat(CassandraDistribution.recognise(Objects.requireNonNull(ImageReference.parse(image))))
                 .isNull();
     }
 

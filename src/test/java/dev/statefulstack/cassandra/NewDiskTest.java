@@ -264,7 +264,7 @@ class NewDiskTest {
                             programs.resolve(file.getKey()),
                             file.getValue()
                                     .replace(
-                                            CassandraImage.DATA,
+                                            CassandraDistribution.DATA,
                                             folder.resolve("disk").toString()));
                 }
             }
@@ -274,7 +274,7 @@ class NewDiskTest {
         List<String> words = container.getCommand();
         for (String word : words.subList(BootstrapGate.COMMAND.size(), words.size())) {
             command.add(word.replace(CassandraModeler.SCRIPTS, programs.toString())
-                    .replace(CassandraImage.DATA, folder.resolve("disk").toString()));
+                    .replace(CassandraDistribution.DATA, folder.resolve("disk").toString()));
         }
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         Map<String, String> environment = builder.environment();

@@ -181,7 +181,7 @@ class CatalogueTest {
                 shown.add(verdict.substring(verdict.indexOf(' ') + 1));
             }
         }
-        List<Rule> rules = new ArrayList<>(Change.rules());
+        List<Rule> rules = new ArrayList<>(VersionComparison.rules());
         for (SystemComparison system : Systems.changes()) {
             rules.addAll(system.rules());
         }

@@ -47,7 +47,7 @@ class ElasticsearchPeersTest {
         expected.put("xpack.security.enabled", "false");
         expected.put(
                 "ES_JAVA_OPTS",
-                "-Xms2048m -Xmx2048m " + ElasticsearchImage.GC_LOG + " -XX:-HeapDumpOnOutOfMemoryError"
+                "-Xms2048m -Xmx2048m " + ElasticsearchDistribution.GC_LOG + " -XX:-HeapDumpOnOutOfMemoryError"
                         + " -Des.networkaddress.cache.ttl=1 -Des.networkaddress.cache.negative.ttl=1");
         expected.put("transport.tcp.keep_count", "4");
         expected.put("transport.tcp.keep_idle", "5");

@@ -29,7 +29,7 @@ class ScriptsTest {
 
     @BeforeEach
     void catchOutput() {
-        before = Scripts.redirect(new StandardOutput());
+        before = Receiver.CURRENT.getAndSet(new StandardOutput());
         System.setOut(new PrintStream(out, false, StandardCharsets.US_ASCII));
         System.setErr(new PrintStream(err, true, StandardCharsets.US_ASCII));
     }
@@ -38,7 +38,7 @@ class ScriptsTest {
     void releaseOutput() {
         System.setOut(systemOut);
         System.setErr(systemErr);
-        Scripts.redirect(before);
+        Receiver.CURRENT.set(before);
     }
 
     private String written() {

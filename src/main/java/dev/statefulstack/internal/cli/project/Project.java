@@ -10,7 +10,7 @@ import dev.statefulstack.internal.text.files.OutputFolder;
 import dev.statefulstack.internal.text.values.Registries;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.script.Problem;
-import dev.statefulstack.stack.Checklist;
+import dev.statefulstack.stack.StackValues;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.Links;
 import dev.statefulstack.stack.Requirement;
@@ -173,7 +173,7 @@ public final class Project {
                 validated(planned(environments), environments).entrySet()) {
             all.put(environment.getKey(), environment.getValue().joined().requirements());
         }
-        return Printable.text(Checklist.text(all));
+        return Printable.text(StackValues.checklist(all));
     }
 
     /**

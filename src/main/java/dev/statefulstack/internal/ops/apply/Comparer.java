@@ -1,4 +1,5 @@
 package dev.statefulstack.internal.ops.apply;
+import dev.statefulstack.change.VersionComparison;
 
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.ProcedureKind;
@@ -30,7 +31,7 @@ record Comparer(List<SystemComparison> systems, KubernetesVersion version, Strin
 
     /** Takes the API server's answer to the dry run of each manifest. */
     Change change(Snapshot live, Snapshot manifests, Map<Document, String> answers) {
-        return Change.between(live, manifests, systems, version, version)
+        return VersionComparison.between(live, manifests, systems, version, version)
                 .withDryRun(answers)
                 .inContext(context);
     }

@@ -1,8 +1,8 @@
 package dev.statefulstack.internal.systems.catalog;
+import dev.statefulstack.change.VersionComparison;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.application.ApplicationStack;
-import dev.statefulstack.change.Change;
 import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.check.Nearest;
 import dev.statefulstack.check.Rule;
@@ -29,7 +29,7 @@ public final class RuleCatalog {
     public RuleCatalog() {
         add(SystemChecks.lint().rules(), Reporter.LINT);
         add(Lint.rulesOfTheRun(), Reporter.LINT);
-        add(Change.rules(), Reporter.PLAN);
+        add(VersionComparison.rules(), Reporter.PLAN);
         for (SystemComparison system : Systems.changes()) {
             add(system.rules(), Reporter.PLAN);
         }

@@ -1,4 +1,5 @@
 package dev.statefulstack.internal.systems.catalog;
+import dev.statefulstack.change.VersionComparison;
 
 import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.cassandra.Cassandra;
@@ -212,8 +213,8 @@ public final class Systems {
         return imports;
     }
 
-    /** Compares two versions of manifests. See {@link Change#between}. */
+    /** Compares two versions of manifests. See {@link VersionComparison#between}. */
     public static Change change(Snapshot old, Snapshot now, KubernetesVersion from, KubernetesVersion to) {
-        return Change.between(old, now, changes(), from, to);
+        return VersionComparison.between(old, now, changes(), from, to);
     }
 }

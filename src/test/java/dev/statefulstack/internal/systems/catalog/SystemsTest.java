@@ -1,8 +1,8 @@
 package dev.statefulstack.internal.systems.catalog;
+import dev.statefulstack.change.VersionComparison;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.change.Change;
 import dev.statefulstack.check.Rule;
 import dev.statefulstack.connect.KafkaConnect;
 import dev.statefulstack.connect.KafkaConnectStack;
@@ -75,7 +75,7 @@ class SystemsTest {
         }
         add(rulesOf(KafkaConnect.SPEC), KafkaConnectStack.class, stacksById);
         add(SharedVerdicts.rulesWith(), CustomStack.class, stacksById);
-        Change.rules().forEach(rule -> stacksById.put(id(rule), Set.of()));
+        VersionComparison.rules().forEach(rule -> stacksById.put(id(rule), Set.of()));
         StringBuilder text = new StringBuilder();
         stacksById.forEach((id, stacks) ->
                 text.append((id + " " + String.join(" ", stacks)).strip()).append('\n'));

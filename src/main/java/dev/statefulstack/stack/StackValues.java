@@ -1,0 +1,28 @@
+package dev.statefulstack.stack;
+
+import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.model.manifest.Document;
+import java.util.List;
+import java.util.Map;
+
+/** Reads this package's API types for internal code, so that they need no public getters, which users' code completion would show. */
+@Internal
+public final class StackValues {
+    public static final Option<LoadBalancer> EXTERNAL = LoadBalancer.OPTION;
+    public static final Option<LoadBalancer> EXTERNAL_POOLER = LoadBalancer.OF_POOLER;
+
+    private StackValues() {}
+
+    public static Options options(StackBase<?> stack) {
+        return stack.options();
+    }
+
+    public static List<Document> documents(Manifests manifests) {
+        return manifests.documents();
+    }
+
+    /** Returns the text of {@code requirements} for these environments. */
+    public static String checklist(Map<String, List<Requirement>> environments) {
+        return Checklist.text(environments);
+    }
+}
