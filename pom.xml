@@ -397,7 +397,7 @@
           <goalPrefix>statefulstack</goalPrefix>
           <!-- The default is the patch release that the goals are compiled against. -->
           <requiredMavenVersion>3.10.0</requiredMavenVersion>
-          <helpPackageName>dev.statefulstack.maven</helpPackageName>
+          <helpPackageName>dev.statefulstack.internal.maven</helpPackageName>
           <!-- Without it, the goals do nothing in a project whose packaging is not maven-plugin. -->
           <packagingTypes>
             <packagingType>jar</packagingType>

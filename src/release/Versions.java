@@ -1,8 +1,8 @@
-import dev.statefulstack.internal.model.stack.Advisory;
-import dev.statefulstack.internal.model.stack.Releases;
+import dev.statefulstack.internal.model.Advisory;
+import dev.statefulstack.internal.model.Releases;
 import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.internal.systems.catalog.Systems;
-import dev.statefulstack.valkey.Valkey;
+import dev.statefulstack.internal.systems.valkey.Valkey;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -17,7 +17,7 @@ Main.run(System.out, System.err, "lint", "-");
 
 // No kubectl runs: this one returns the manifests, and one running pod for each stack.
 import dev.statefulstack.internal.ops.cluster.Kube;
-import dev.statefulstack.internal.ops.daily.Status;
+import dev.statefulstack.internal.ops.status.Status;
 import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.systems.catalog.Systems;
 Main.run(System.out, System.err, "status", "--help");

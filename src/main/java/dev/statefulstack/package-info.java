@@ -1,4 +1,8 @@
-/** The entry points: {@link dev.statefulstack.StatefulStack} builds stacks, and {@link dev.statefulstack.Changes} compares manifests. */
+/**
+ * The entry points: {@link dev.statefulstack.StatefulStack} builds stacks, {@link dev.statefulstack.Changes} compares
+ * manifests, and {@code Main} runs the CLI. The other top-level packages hold the rest of the API. Nothing below
+ * {@code internal} is API.
+ */
 @NullMarked
 package dev.statefulstack;
 

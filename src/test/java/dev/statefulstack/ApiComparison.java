@@ -1,6 +1,6 @@
 package dev.statefulstack;
 
-import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.Internal;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
@@ -26,8 +26,8 @@ import javassist.Modifier;
 import javassist.NotFoundException;
 
 /**
- * Compares the API of two jars with japicmp, for binary and source compatibility. The API is the public top-level types without
- * {@link Internal}, and their nested types. A member is ignored if its signature names an internal type.
+ * Compares the API of two jars with japicmp, for binary and source compatibility. The API is the public types outside
+ * {@code internal} without {@link Internal}, and their nested types. A member is ignored if its signature names an internal type.
  *
  * <p>Protected members are ignored too. They are hooks for the built-in stacks, and {@code versions.md} lets them change.
  */
@@ -112,7 +112,10 @@ final class ApiComparison {
     }
 
     private static boolean isInternal(CtClass topLevel) {
-        return topLevel.hasAnnotation(Internal.class);
+        // By name, because the annotation of 0.3.0 is in another package.
+        return topLevel.getName().startsWith("dev.statefulstack.internal.")
+                || topLevel.hasAnnotation("dev.statefulstack.annotation.Internal")
+                || topLevel.hasAnnotation(Internal.class);
     }
 
     /** Returns a type from the same jar as {@code neighbor}. */

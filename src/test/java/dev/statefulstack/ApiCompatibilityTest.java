@@ -61,7 +61,7 @@ class ApiCompatibilityTest {
     private Path compile(String version, String declaration) throws IOException {
         Path classes = Files.createDirectory(folder.resolve(version));
         String header = "package dev.statefulstack.sample; import java.util.List;"
-                + " import dev.statefulstack.annotation.Internal; public ";
+                + " import dev.statefulstack.internal.Internal; public ";
         String inherited = declaration.contains("/*") ? declaration.replaceAll(".*/\\*(.*)\\*/", "public $1") : "";
         Path api = Files.writeString(classes.resolve("Api.java"), header + declaration);
         Path base =

@@ -2,148 +2,148 @@ package dev.statefulstack;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
-import com.tngtech.archunit.library.dependencies.SliceAssignment;
-import com.tngtech.archunit.library.dependencies.SliceIdentifier;
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.stack.SecureState;
-import dev.statefulstack.internal.model.stack.Security;
+import com.tngtech.archunit.lang.ConditionEvents;
+import com.tngtech.archunit.lang.SimpleConditionEvent;
+import dev.statefulstack.internal.Internal;
+import dev.statefulstack.internal.model.SecureState;
+import dev.statefulstack.internal.model.Security;
+import java.io.File;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * Which package may use which. A package is named by the last part of its name, whatever its layer is.
- *
- * <p>A system is every package that is not in the list of shared packages, so a new one needs no line here.
- */
+/** Which package may use which, and which classes may use a library or the outside world. */
 @AnalyzeClasses(packages = "dev.statefulstack", importOptions = ImportOption.DoNotIncludeTests.class)
 @ArchTag("exhaustive")
 class ArchitectureTest {
     private static final String ROOT = "dev.statefulstack";
 
-    private static final Set<String> SHARED = Set.of(
-            "annotation",
-            "tree",
-            "redact",
-            "values",
-            "model",
-            "yaml",
-            "files",
-            "resources",
-            "monitoring",
-            "check",
-            "manifest",
-            "action",
-            "health",
-            "credential",
-            "cluster",
-            "kustomize",
-            "rules",
-            "diagram",
-            "diff",
-            "input",
-            "report",
-            "change",
-            "stored",
-            "drift",
-            "live",
-            "gitops",
-            "daily",
-            "doctor",
-            "secrets",
-            "record",
-            "engine",
-            "preflight",
-            "members",
-            "rollout",
-            "rotate",
-            "apply",
-            "backups",
-            "stack",
-            "script",
-            "project",
-            "maven",
-            "lint",
-            "system",
-            "catalog",
-            "custom",
-            "adopt",
-            "command");
+    /** From the bottom up. A package may use the packages in its own line and in earlier lines. */
+    private static final List<String> LAYERS = """
+            internal
+            tree internal.text.tree
+            internal.text.values
+            internal.text.redact
+            internal.text.files
+            internal.text.yaml
+            check internal.findings
+            plan internal.model internal.model.backup
+            internal.model.resources
+            internal.manifest
+            internal.manifest.credential
+            internal.manifest.kustomize
+            internal.manifest.diagram
+            internal.lint.checks internal.lint.fields internal.lint.settings
+            internal.systems.spec
+            internal.generate.monitoring
+            stack internal.generate internal.generate.options
+            custom application deployment
+            SYSTEM internal.systems.SYSTEM internal.systems.SYSTEM.lint
+            internal.plan.action
+            internal.ops.health
+            internal.plan.diff
+            internal.plan.input
+            internal.plan.report
+            change internal.plan internal.plan.checks internal.plan.steps internal.plan.summary
+            internal.plan.system
+            internal.stored
+            lint internal.lint
+            internal.importer
+            internal.systems.SYSTEM.plan
+            internal.systems.SYSTEM.ops
+            internal.systems.SYSTEM.importer
+            internal.systems.others
+            internal.systems.catalog
+            internal.ops.cluster
+            internal.ops.live
+            internal.ops.drift
+            internal.ops.gitops
+            internal.ops.doctor
+            internal.ops.secrets
+            internal.ops.backups
+            internal.ops.record
+            internal.ops.engine
+            internal.ops.preflight
+            internal.ops.runner
+            internal.ops.switchover
+            internal.ops.replace
+            internal.ops.rebalance
+            internal.ops.rollout
+            internal.ops.rotate
+            internal.ops.apply
+            internal.ops.status
+            internal.ops.shell
+            script internal.cli.script
+            internal.cli.project
+            internal.cli.command
+            ROOT
+            internal.maven
+            """.lines().toList();
+
+    /** A system is a folder with a folder {@code ops} in it, so a new one needs no line here. */
+    private static final List<String> SYSTEMS = Stream.of(
+                    new File("src/main/java/dev/statefulstack/internal/systems").listFiles())
+            .filter(folder -> new File(folder, "ops").exists())
+            .map(File::getName)
+            .toList();
 
     @ArchTest
-    static final ArchRule packagesHaveNoCycles = slices().assignedFrom(new SliceAssignment() {
-                @Override
-                public SliceIdentifier getIdentifierOf(JavaClass type) {
-                    return leaf(type).isEmpty() ? SliceIdentifier.ignore() : SliceIdentifier.of(leaf(type));
-                }
+    static final ArchRule packagesUseOnlyLowerLayers =
+            mayUse("no higher layer", (from, to) -> layer(to) <= layer(from));
 
-                @Override
-                public String getDescription() {
-                    return "packages";
-                }
-            })
-            .should()
-            .beFreeOfCycles();
+    /** Connect joins two systems. */
+    @ArchTest
+    static final ArchRule onlyTheCatalogKnowsTheSystems = mayUse(
+            "no other system",
+            (from, to) -> system(to).isEmpty()
+                    || system(to).equals(system(from))
+                    || (system(from).equals("connect")
+                            && Set.of("kafka", "postgresql").contains(system(to)))
+                    || Set.of("ROOT", "internal.systems.catalog").contains(folder(from)));
 
     @ArchTest
-    static final ArchRule treeUsesNoOtherPackage = onlyUses("tree");
+    static final ArchRule onlyTheFrontEndsUseTheCatalog = mayUse(
+            "the systems that they are given",
+            (from, to) -> !folder(to).matches("internal.systems.(catalog|others)")
+                    || folder(from).matches("ROOT|internal.cli.command|internal.systems.(catalog|others)"));
 
     @ArchTest
-    static final ArchRule redactionUsesTheTree = onlyUses("redact", "tree");
+    static void packagesAreSmall(JavaClasses classes) {
+        assertThat(sources(classes).collect(groupingBy(JavaClass::getPackageName, counting())))
+                .allSatisfy((name, files) -> assertThat(files).as(name).isLessThan(65));
+    }
+
+    /** Two classes with one name play the same role in different systems. */
+    @ArchTest
+    static void namesAreUnique(JavaClasses classes) {
+        assertThat(sources(classes).collect(groupingBy(JavaClass::getSimpleName)))
+                .allSatisfy((name, types) -> assertThat(types.size() == 1
+                                || types.stream().noneMatch(type -> system(type).isEmpty()))
+                        .as(name)
+                        .isTrue());
+    }
 
     @ArchTest
-    static final ArchRule theModelUsesNoOtherPackage = onlyUses("model");
-
-    @ArchTest
-    static final ArchRule valuesUseNoOtherPackage = onlyUses("values");
-
-    @ArchTest
-    static final ArchRule yamlUsesTheTree = onlyUses("yaml", "tree", "files");
-
-    @ArchTest
-    static final ArchRule resourcesUseTheModelAndTheTree = onlyUses("resources", "model", "tree");
-
-    @ArchTest
-    static final ArchRule monitoringAddsToModelsAndKnowsNoSystem = onlyUses("monitoring", "model", "yaml", "tree");
-
-    @ArchTest
-    static final ArchRule findingsKnowNoManifest = onlyUses("check", "tree");
-
-    @ArchTest
-    static final ArchRule readersOfManifestsKnowNoRules =
-            onlyUses("manifest", "check", "tree", "yaml", "model", "resources");
-
-    @ArchTest
-    static final ArchRule kustomizeKnowsNoRules = onlyUses("kustomize", "manifest", "tree", "yaml", "files");
-
-    @ArchTest
-    static final ArchRule rulesLookAtManifests = onlyUses("rules", "manifest", "check", "tree", "model");
-
-    @ArchTest
-    static final ArchRule diagramsUseTheIndexOfManifests = onlyUses("diagram", "manifest", "tree", "model");
-
-    @ArchTest
-    static final ArchRule actionsAreData = onlyUses("action", "tree", "yaml", "manifest", "check", "model");
-
-    @ArchTest
-    static final ArchRule healthChecksAreData = onlyUses("health", "action", "manifest", "tree");
-
-    @ArchTest
-    static final ArchRule credentialsAreReadFromManifests = onlyUses("credential", "manifest", "tree", "model");
-
-    @ArchTest
-    static final ArchRule theKubectlClientKnowsNoCommand =
-            onlyUses("cluster", "change", "manifest", "check", "tree", "yaml", "model", "files");
+    static final ArchRule internalPathsNeedNoAnnotation =
+            noClasses().that().resideInAPackage(ROOT + ".internal..").should().beAnnotatedWith(Internal.class);
 
     /** Kustomize and git have their own callers. */
     @ArchTest
@@ -151,7 +151,7 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackages("..cluster", "..kustomize", "..files")
             .and()
-            .doNotHaveFullyQualifiedName(ROOT + ".internal.analysis.input.Git")
+            .doNotHaveFullyQualifiedName(ROOT + ".internal.plan.input.Git")
             .should()
             .dependOnClassesThat()
             .haveSimpleName("Subprocess");
@@ -165,100 +165,6 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAnyPackage("org.zeroturnaround..", "org.slf4j..");
 
-    @ArchTest
-    static final ArchRule differencesKnowNoVerdict = onlyUses("diff", "manifest", "tree", "yaml", "model");
-
-    @ArchTest
-    static final ArchRule inputsKnowNoVerdict =
-            onlyUses("input", "diff", "kustomize", "manifest", "tree", "yaml", "files");
-
-    @ArchTest
-    static final ArchRule reportsKnowNoVerdictAndNoAction =
-            onlyUses("report", "input", "diff", "manifest", "check", "tree", "yaml");
-
-    @ArchTest
-    static final ArchRule changesUseFindingsAndTheTreeAndKnowNoSystem = onlyUses(
-            "change",
-            "diff",
-            "input",
-            "report",
-            "action",
-            "health",
-            "credential",
-            "kustomize",
-            "rules",
-            "manifest",
-            "check",
-            "tree",
-            "yaml",
-            "model",
-            "files");
-
-    @ArchTest
-    static final ArchRule readersOfStoredDataKnowNoCommand = onlyUses("stored", "change", "manifest", "tree", "model");
-
-    @ArchTest
-    static final ArchRule theDoctorKnowsNoSystem =
-            onlyUses("doctor", "cluster", "action", "health", "change", "manifest", "check", "tree", "model");
-
-    @ArchTest
-    static final ArchRule gitOpsKnowsNoCommand =
-            onlyUses("gitops", "cluster", "change", "manifest", "check", "tree", "yaml", "model");
-
-    @ArchTest
-    static final ArchRule liveStacksKnowNoSystem =
-            onlyUses("live", "stored", "cluster", "action", "check", "health", "change", "manifest", "tree", "model");
-
-    @ArchTest
-    static final ArchRule driftKnowsNoSystem =
-            onlyUses("drift", "live", "cluster", "action", "change", "manifest", "check", "tree", "yaml", "model");
-
-    @ArchTest
-    static final ArchRule dailyOperationsKnowNoSystem = operates("daily", "drift", "gitops", "doctor", "secrets");
-
-    @ArchTest
-    static final ArchRule secretsKnowNoSystem = onlyUses(
-            "secrets", "cluster", "action", "credential", "change", "manifest", "check", "tree", "yaml", "model");
-
-    @ArchTest
-    static final ArchRule recordsKnowNoCommand = operates("record");
-
-    @ArchTest
-    static final ArchRule theEngineKnowsNoCommand = operates("engine", "record", "drift", "gitops", "doctor");
-
-    @ArchTest
-    static final ArchRule thePreflightKnowsNoCommand = operates("preflight", "record", "engine");
-
-    @ArchTest
-    static final ArchRule membersKnowNoSystem = operates("members", "record", "engine", "preflight");
-
-    @ArchTest
-    static final ArchRule rolloutsKnowNoSystem =
-            operates("rollout", "record", "engine", "preflight", "members", "gitops");
-
-    @ArchTest
-    static final ArchRule rotationsKnowNoSystem =
-            operates("rotate", "record", "engine", "preflight", "rollout", "credential", "secrets");
-
-    @ArchTest
-    static final ArchRule applyKnowsNoSystem = operates(
-            "apply",
-            "stored",
-            "record",
-            "engine",
-            "preflight",
-            "members",
-            "rollout",
-            "rotate",
-            "backups",
-            "gitops",
-            "credential",
-            "secrets");
-
-    @ArchTest
-    static final ArchRule backupsKnowNoSystem =
-            onlyUses("backups", "stored", "action", "cluster", "change", "manifest", "check", "tree", "yaml", "model");
-
     /** It is an optional dependency, so everything else must work without it. */
     @ArchTest
     static final ArchRule onlyTheCaUsesBouncyCastle = noClasses()
@@ -268,184 +174,21 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAPackage("org.bouncycastle..");
 
-    @ArchTest
-    static final ArchRule stackUsesTheWholeLine = onlyUses(
-            "stack",
-            "credential",
-            "monitoring",
-            "tree",
-            "model",
-            "yaml",
-            "files",
-            "resources",
-            "rules",
-            "manifest",
-            "check",
-            "change",
-            "diagram");
-
-    @ArchTest
-    static final ArchRule theLintKnowsNoSystem = onlyUses(
-            "lint",
-            "stored",
-            "kustomize",
-            "rules",
-            "manifest",
-            "check",
-            "diagram",
-            "yaml",
-            "tree",
-            "model",
-            "resources",
-            "files");
-
-    @ArchTest
-    static final ArchRule scriptsUseStacksAndFindings = onlyUses("script", "stack", "check", "files", "yaml");
-
-    @ArchTest
-    static final ArchRule filesUseNoOtherPackage = onlyUses("files");
-
-    @ArchTest
-    static final ArchRule projectsUseStacksAndScripts =
-            onlyUses("project", "stored", "files", "stack", "script", "manifest", "check", "yaml", "tree", "model");
-
-    @ArchTest
-    static final ArchRule theCommandLineIsThin = onlyUses(
-            "command",
-            "drift",
-            "live",
-            "daily",
-            "health",
-            "cluster",
-            "action",
-            "kustomize",
-            "adopt",
-            "catalog",
-            "project",
-            "script",
-            "lint",
-            "files",
-            "change",
-            "doctor",
-            "secrets",
-            "engine",
-            "members",
-            "rollout",
-            "rotate",
-            "apply",
-            "backups",
-            "manifest",
-            "check",
-            "model");
-
     /** The library that a goal runs is another copy, so a reference to a class of ours would be to the wrong one. */
     @ArchTest
     static final ArchRule goalsUseMavenAndTheJdk = classes()
             .that()
-            .resideInAPackage(ROOT + ".maven..")
+            .resideInAPackage(ROOT + ".internal.maven..")
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
-                    ROOT + ".maven..",
+                    ROOT + ".internal.maven..",
                     "org.apache.maven..",
                     "java..",
                     "javax.xml..",
                     "org.w3c.dom..",
                     "org.xml..",
-                    "org.jspecify..",
-                    ROOT + ".annotation");
-
-    @ArchTest
-    static final ArchRule nobodyUsesTheGoals = noClasses()
-            .that()
-            .resideOutsideOfPackage(ROOT + ".maven..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage(ROOT + ".maven..");
-
-    /** Patroni's own files and answers are YAML and JSON. */
-    @ArchTest
-    static final ArchRule postgreSqlReadsAndWritesTextToo = onlyUses(
-            "postgresql",
-            "action",
-            "health",
-            "credential",
-            "monitoring",
-            "yaml",
-            "stack",
-            "model",
-            "rules",
-            "manifest",
-            "check",
-            "change",
-            "tree",
-            "system",
-            "custom",
-            "adopt");
-
-    /** Connect joins two systems, and its API speaks JSON. */
-    @ArchTest
-    static final ArchRule connectKnowsKafkaAndPostgreSql = onlyUses(
-            "connect",
-            "kafka",
-            "postgresql",
-            "health",
-            "monitoring",
-            "yaml",
-            "stack",
-            "model",
-            "rules",
-            "manifest",
-            "check",
-            "change",
-            "tree",
-            "system");
-
-    /** RabbitMQ's definitions are JSON. */
-    @ArchTest
-    static final ArchRule rabbitMqReadsTextToo = onlyUses(
-            "rabbitmq",
-            "action",
-            "health",
-            "credential",
-            "monitoring",
-            "yaml",
-            "stack",
-            "model",
-            "rules",
-            "manifest",
-            "check",
-            "change",
-            "tree",
-            "system",
-            "custom",
-            "adopt");
-
-    @ArchTest
-    static final ArchRule systemsKnowNeitherObjectsNorTextNorEachOther = classes()
-            .that(new DescribedPredicate<JavaClass>("belong to a system") {
-                @Override
-                public boolean test(JavaClass type) {
-                    return isOfSystem(type)
-                            && !Set.of("postgresql", "rabbitmq", "connect").contains(leaf(type));
-                }
-            })
-            .should(new OnlyUse(Set.of(
-                    "action",
-                    "health",
-                    "credential",
-                    "stack",
-                    "model",
-                    "rules",
-                    "manifest",
-                    "check",
-                    "change",
-                    "tree",
-                    "system",
-                    "custom",
-                    "adopt",
-                    "monitoring")))
-            .allowEmptyShould(false);
+                    "org.jspecify..");
 
     /**
      * A system maps the state of {@code secure} to its listeners, TLS and authentication in its {@code XSecurityMode}. Its plan rules ask
@@ -456,7 +199,7 @@ class ArchitectureTest {
             .that(new DescribedPredicate<JavaClass>("belong to a system, and are not its security mode") {
                 @Override
                 public boolean test(JavaClass type) {
-                    return isOfSystem(type) && !type.getName().matches(".*SecurityMode(\\$.*)?");
+                    return !system(type).isEmpty() && !type.getName().matches(".*SecurityMode(\\$.*)?");
                 }
             })
             .should()
@@ -468,61 +211,33 @@ class ArchitectureTest {
                             || (owner.isEquivalentTo(Security.class)
                                     && Set.of("state", "hasSecureCredentials", "tlsOr")
                                             .contains(access.getName()))
-                            || (leaf(owner).equals("manifest")
+                            || (folder(owner).equals("internal.manifest")
                                     && Set.of("secureState", "isInPhase").contains(access.getName()));
                 }
             });
-
-    @ArchTest
-    static final ArchRule descriptionsKnowNoSystem =
-            onlyUses("system", "action", "health", "credential", "manifest", "check", "change", "model", "tree");
-
-    @ArchTest
-    static final ArchRule theWordsForAnySystemKnowNone = onlyUses(
-            "custom",
-            "action",
-            "health",
-            "credential",
-            "system",
-            "stack",
-            "model",
-            "rules",
-            "manifest",
-            "check",
-            "change",
-            "tree");
-
-    /** It writes nothing, runs nothing and checks nothing. */
-    @ArchTest
-    static final ArchRule importKnowsNoSystem =
-            onlyUses("adopt", "system", "stack", "lint", "manifest", "check", "resources", "change", "model", "tree");
-
-    @ArchTest
-    static final ArchRule nobodyUsesTheRoot = noClasses()
-            .that()
-            .resideInAPackage(ROOT + ".(*)..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage(ROOT);
 
     @ArchTest
     static final ArchRule theLineIsDataOnly = noClasses()
             .that()
             .resideOutsideOfPackages(
                     "..command",
-                    ROOT + ".script..",
-                    ROOT + ".maven..",
+                    "..script",
+                    ROOT + ".internal.maven..",
                     "..files",
                     "..secrets",
                     "..backups",
                     "..doctor",
                     "..live",
-                    "..daily",
+                    "..status",
+                    "..shell",
                     "..cluster",
                     "..record",
                     "..engine",
                     "..preflight",
-                    "..members",
+                    "..runner",
+                    "..switchover",
+                    "..replace",
+                    "..rebalance",
                     "..rollout",
                     "..rotate",
                     "..apply")
@@ -548,7 +263,7 @@ class ArchitectureTest {
             // These wrap them in UTF-8 streams.
             .haveNameNotMatching(".*\\.(Main|Commands|StandardOutput|UserCode)")
             .and()
-            .doNotHaveFullyQualifiedName(ROOT + ".maven.Documents")
+            .doNotHaveFullyQualifiedName(ROOT + ".internal.maven.GoalOutput")
             .should()
             .accessField(System.class, "out")
             .orShould()
@@ -557,7 +272,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule mapsOnTheLineKeepTheirOrder = noClasses()
             .that()
-            .resideOutsideOfPackages("..command", ROOT + ".script..", ROOT + ".maven..")
+            .resideOutsideOfPackages("..command", "..script", ROOT + ".internal.maven..")
             .should()
             .callMethod(Map.class, "copyOf", Map.class)
             .orShould()
@@ -597,7 +312,14 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule whatWritesStacksDoesNotRead = noClasses()
             .that()
-            .resideInAnyPackage(ROOT + ".stack..", "..resources", "..manifest", "..rules", ROOT + ".check..")
+            .resideInAnyPackage(
+                    ROOT + ".stack",
+                    "..generate..",
+                    "..resources",
+                    "..manifest",
+                    ROOT + ".internal.lint.*",
+                    ROOT + ".check",
+                    "..findings")
             .or()
             .haveSimpleName("YamlWriter")
             .should()
@@ -619,88 +341,47 @@ class ArchitectureTest {
             .should()
             .haveModifier(com.tngtech.archunit.core.domain.JavaModifier.FINAL);
 
-    /** For a package that works on a cluster, and so may use all that reads one. */
-    private static ArchRule operates(String name, String... others) {
-        return onlyUses(
-                name,
-                Stream.concat(
-                                Stream.of(others),
-                                Stream.of(
-                                        "live",
-                                        "cluster",
-                                        "action",
-                                        "health",
-                                        "change",
-                                        "manifest",
-                                        "check",
-                                        "tree",
-                                        "yaml",
-                                        "model"))
-                        .toArray(String[]::new));
-    }
-
-    private static ArchRule onlyUses(String name, String... mayUse) {
-        return noClasses()
-                .that(DescribedPredicate.describe(
-                        "are in " + name, (JavaClass type) -> leaf(type).equals(name)))
-                .should()
-                .dependOnClassesThat(new DescribedPredicate<JavaClass>("are outside of " + String.join(", ", mayUse)) {
-                    @Override
-                    public boolean test(JavaClass type) {
-                        return isOurs(type) && !leaf(type).equals(name) && !isAllowed(type, Set.of(mayUse));
+    private static ArchRule mayUse(String what, BiPredicate<JavaClass, JavaClass> isAllowed) {
+        return classes().should(new ArchCondition<JavaClass>("use " + what) {
+            @Override
+            public void check(JavaClass type, ConditionEvents events) {
+                for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
+                    JavaClass used = dependency.getTargetClass().getBaseComponentType();
+                    if (used.getName().startsWith(ROOT + ".") && !isAllowed.test(type, used)) {
+                        events.add(SimpleConditionEvent.violated(type, dependency.getDescription()));
                     }
-                })
-                .allowEmptyShould(false);
+                }
+            }
+        });
     }
 
-    private static boolean isOfSystem(JavaClass type) {
-        return !leaf(type).isEmpty() && !SHARED.contains(leaf(type));
+    private static Stream<JavaClass> sources(JavaClasses classes) {
+        return classes.stream()
+                .filter(type -> type.isTopLevelClass() && !type.getSimpleName().equals("package-info"));
     }
 
-    /** Every package may redact a message and parse a value. Permission to use changes includes their differences and reports. */
-    private static boolean isAllowed(JavaClass type, Set<String> packages) {
-        return Set.of("redact", "values").contains(leaf(type))
-                || packages.contains(leaf(type))
-                || (Set.of("diff", "report").contains(leaf(type)) && packages.contains("change"));
+    private static int layer(JavaClass type) {
+        String name = system(type).isEmpty() ? folder(type) : folder(type).replace(system(type), "SYSTEM");
+        return IntStream.range(0, LAYERS.size())
+                .filter(line -> (" " + LAYERS.get(line) + " ").contains(" " + name + " "))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("LAYERS lacks the package " + name));
     }
 
-    private static boolean isOurs(JavaClass type) {
-        return !type.isEquivalentTo(Internal.class)
-                && (type.getPackageName().equals(ROOT) || type.getPackageName().startsWith(ROOT + "."));
+    private static String folder(JavaClass type) {
+        return type.getPackageName().equals(ROOT)
+                ? "ROOT"
+                : type.getPackageName().replace(ROOT + ".", "");
     }
 
-    /** The last part of the package's name; empty for the root. The option values and their implementation count as one package. */
-    private static String leaf(JavaClass type) {
-        if (Set.of(ROOT + ".plan", ROOT + ".internal.model.stack").contains(type.getPackageName())) {
-            return "model";
-        }
-        if (!type.getPackageName().startsWith(ROOT + ".")) {
-            return "";
-        }
-        return type.getPackageName().substring(type.getPackageName().lastIndexOf('.') + 1);
-    }
-
-    private static final class OnlyUse extends com.tngtech.archunit.lang.ArchCondition<JavaClass> {
-        private final Set<String> packages;
-
-        OnlyUse(Set<String> packages) {
-            super("use only " + packages);
-            this.packages = packages;
-        }
-
-        @Override
-        public void check(JavaClass type, com.tngtech.archunit.lang.ConditionEvents events) {
-            type.getDirectDependenciesFromSelf().stream()
-                    .filter(dependency -> isOurs(dependency.getTargetClass()))
-                    .filter(dependency -> !leaf(dependency.getTargetClass()).equals(leaf(type)))
-                    .filter(dependency -> !isAllowed(dependency.getTargetClass(), packages))
-                    .forEach(dependency -> events.add(com.tngtech.archunit.lang.SimpleConditionEvent.violated(
-                            type, dependency.getDescription())));
-        }
+    /** Returns the name of the system that a class belongs to; empty for shared code. */
+    private static String system(JavaClass type) {
+        String name = folder(type).replace("internal.systems.", "").split("\\.", -1)[0];
+        return SYSTEMS.contains(name) ? name : "";
     }
 
     /** {@code Map.of} and its kin have another order in every JVM. */
-    private static final class CallOf extends com.tngtech.archunit.lang.ArchCondition<JavaClass> {
+    private static final class CallOf extends ArchCondition<JavaClass> {
         private final Class<?> owner;
 
         CallOf(Class<?> owner) {
@@ -709,13 +390,12 @@ class ArchitectureTest {
         }
 
         @Override
-        public void check(JavaClass type, com.tngtech.archunit.lang.ConditionEvents events) {
+        public void check(JavaClass type, ConditionEvents events) {
             type.getMethodCallsFromSelf().stream()
                     .filter(call -> call.getTargetOwner().isEquivalentTo(owner))
                     .filter(call ->
                             call.getName().equals("of") || call.getName().equals("ofEntries"))
-                    .forEach(call -> events.add(
-                            com.tngtech.archunit.lang.SimpleConditionEvent.satisfied(type, call.getDescription())));
+                    .forEach(call -> events.add(SimpleConditionEvent.satisfied(type, call.getDescription())));
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.statefulstack;
 
 import dev.statefulstack.golden.GoldenFiles;
-import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.StackBase;
 import java.io.IOException;

@@ -3,9 +3,9 @@ package dev.statefulstack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.check.Violation;
-import dev.statefulstack.stack.Setting;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.findings.Violation;
+import dev.statefulstack.internal.generate.options.Setting;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.CodeElement;

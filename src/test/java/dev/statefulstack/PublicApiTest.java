@@ -6,10 +6,10 @@ import com.google.errorprone.annotations.CheckReturnValue;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.model.manifest.ManifestCheck;
+import dev.statefulstack.internal.Internal;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.manifest.ManifestCheck;
 import dev.statefulstack.internal.systems.catalog.SystemChecks;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.script.Scripts;
@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The options of commands, the parameters of goals and the IDs of rules stay as {@code golden/released} lists them. To add new ones:
- * {@code mvn test -Dtest=PublicApiTest -Dapi=accept}. The types that users can reach are exactly those without {@link Internal};
+ * {@code mvn test -Dtest=PublicApiTest -Dapi=accept}. The types that users can reach are exactly those in top-level packages without {@link Internal};
  * {@link ApiCompatibilityTest} checks that they stay compatible.
  */
 class PublicApiTest {
@@ -63,28 +63,11 @@ class PublicApiTest {
             // Maven's goals and builds with Gradle call it.
             Main.class);
 
-    /** A method with one of these is public only because another package of ours calls it. */
-    private static final Set<String> INTERNAL = Set.of(
-            "internal.model.action.Action",
-            "internal.model.manifest.Documents",
-            "change.Pair",
-            "change.ProcedureKind",
-            "change.Remedy",
-            "change.SystemComparison",
-            "check.Report",
-            "check.Rule",
-            "custom.SystemStackBase",
-            "stack.WorkerBase",
-            "internal.analysis.kustomize.Kustomize",
-            "internal.model.manifest.ManifestCheck",
-            "internal.model.manifest.Document",
-            "internal.model.manifest.Inventory",
-            "internal.model.stack.ClientNeeds",
-            "internal.model.stack.Group$Kind",
-            "internal.model.stack.Identity",
-            "internal.model.stack.StackModel");
-
     private static final String ROOT = "dev.statefulstack.";
+    /** A member with one of these types is public only because another package of ours calls it. */
+    private static final Pattern INTERNAL =
+            Pattern.compile("dev\\.statefulstack\\.(internal\\.|custom\\.SystemStackBase|stack\\.WorkerBase)");
+
     private static final Pattern OURS = Pattern.compile("dev\\.statefulstack(?:\\.[\\w$]+)+");
 
     @Test
@@ -96,12 +79,13 @@ class PublicApiTest {
                 .importPath("target/classes").stream()
                         .filter(type ->
                                 type.isTopLevelClass() && type.getModifiers().contains(JavaModifier.PUBLIC))
-                        .filter(type -> !type.isAnnotatedWith(Internal.class))
+                        .filter(type -> !type.isAnnotatedWith(Internal.class)
+                                && !type.getName().startsWith(ROOT + "internal."))
                         .map(JavaClass::getName)
                         .filter(name -> Files.exists(Path.of("src/main/java", name.replace('.', '/') + ".java")))
                         .toList();
         assertThat(unmarked)
-                .as("a public type needs @Internal, unless users can reach it")
+                .as("a public type belongs below internal, unless users can reach it")
                 .containsExactlyInAnyOrderElementsOf(api);
 
         assertThat(Pattern.compile("<include>(dev/statefulstack/[\\w/]+)\\.java</include>")
@@ -249,7 +233,7 @@ class PublicApiTest {
                             .results()
                             .map(MatchResult::group)
                             .toList();
-                    if (ours.stream().noneMatch(name -> INTERNAL.contains(name.substring(ROOT.length())))) {
+                    if (ours.stream().noneMatch(name -> INTERNAL.matcher(name).lookingAt())) {
                         for (String name : ours) {
                             next.add(Class.forName(name));
                         }

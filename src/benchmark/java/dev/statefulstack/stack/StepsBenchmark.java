@@ -1,16 +1,16 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.check.Report;
-import dev.statefulstack.internal.analysis.rules.GeneralChecks;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Inventory;
-import dev.statefulstack.internal.model.manifest.ManifestCheck;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.lint.checks.GeneralChecks;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Inventory;
+import dev.statefulstack.internal.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.resources.ModelWalker;
 import dev.statefulstack.internal.model.resources.ResourceFactory;
-import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.StackModel;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
-import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.internal.text.tree.MapNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,17 +1,17 @@
 package dev.statefulstack.application;
-import dev.statefulstack.stack.KnownRules;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.Autoscaled;
+import dev.statefulstack.internal.generate.ExternalApplication;
+import dev.statefulstack.internal.generate.ProcessValidator;
+import dev.statefulstack.internal.generate.options.Option;
+import dev.statefulstack.internal.generate.options.Options;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.StackModel;
 import dev.statefulstack.stack.ApplicationBase;
-import dev.statefulstack.stack.Autoscaled;
-import dev.statefulstack.stack.ExternalApplication;
-import dev.statefulstack.stack.Option;
-import dev.statefulstack.stack.Options;
-import dev.statefulstack.stack.ProcessValidator;
-import dev.statefulstack.stack.Settings;
+import dev.statefulstack.stack.KnownRules;
 import java.util.List;
 
 /**

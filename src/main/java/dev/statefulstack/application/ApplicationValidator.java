@@ -1,17 +1,17 @@
 package dev.statefulstack.application;
 
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.Autoscaled;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.Connections;
+import dev.statefulstack.internal.generate.ExternalApplication;
+import dev.statefulstack.internal.generate.ProcessValidator;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.Group;
 import dev.statefulstack.internal.text.values.CronSchedule;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.stack.Autoscaled;
-import dev.statefulstack.stack.ChecksBase;
-import dev.statefulstack.stack.Connections;
-import dev.statefulstack.stack.ExternalApplication;
-import dev.statefulstack.stack.ProcessValidator;
-import dev.statefulstack.stack.Setting;
-import dev.statefulstack.stack.Settings;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the options of an application. */

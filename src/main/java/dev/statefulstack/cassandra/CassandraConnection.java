@@ -1,11 +1,13 @@
 package dev.statefulstack.cassandra;
 
-import static dev.statefulstack.internal.model.stack.Framework.QUARKUS;
-import static dev.statefulstack.internal.model.stack.Framework.SPRING_BOOT;
+import static dev.statefulstack.internal.model.Framework.QUARKUS;
+import static dev.statefulstack.internal.model.Framework.SPRING_BOOT;
 
-import dev.statefulstack.internal.model.stack.Connection;
-import dev.statefulstack.stack.Settings;
-import dev.statefulstack.stack.WriteLoss;
+import dev.statefulstack.internal.generate.WriteLoss;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.Connection;
+import dev.statefulstack.internal.systems.cassandra.CassandraLogins;
+import dev.statefulstack.internal.systems.cassandra.RingLayout;
 
 /**
  * What an application gets from Cassandra: the first datacenter is its local one. Sources: Spring Boot 4.2.1 CassandraProperties;
@@ -21,7 +23,7 @@ final class CassandraConnection {
     static Connection of(Settings settings, Connection common) {
         Connection all = common.withHostAndPort()
                 .with(KEYSPACE, CassandraLogins.keyspace(common.login().name()))
-                .with(DATACENTER, Layout.of(settings).centers().getFirst().name())
+                .with(DATACENTER, RingLayout.of(settings).centers().getFirst().name())
                 .pass(SPRING_BOOT, "spring.cassandra.contact-points", Connection.ADDRESS)
                 .pass(SPRING_BOOT, "spring.cassandra.local-datacenter", DATACENTER)
                 .pass(SPRING_BOOT, "spring.cassandra.keyspace-name", KEYSPACE)

@@ -1,14 +1,17 @@
 package dev.statefulstack.cassandra;
 
-import static dev.statefulstack.stack.ConfigContract.Capacity.HEAP;
-import static dev.statefulstack.stack.ConfigContract.Capacity.MEMORY;
-import static dev.statefulstack.stack.ConfigContract.Capacity.VOLUME;
-import static dev.statefulstack.stack.ConfigContract.below;
-import static dev.statefulstack.stack.ConfigContract.otherThan;
+import static dev.statefulstack.internal.generate.ConfigContract.Capacity.HEAP;
+import static dev.statefulstack.internal.generate.ConfigContract.Capacity.MEMORY;
+import static dev.statefulstack.internal.generate.ConfigContract.Capacity.VOLUME;
+import static dev.statefulstack.internal.generate.ConfigContract.below;
+import static dev.statefulstack.internal.generate.ConfigContract.otherThan;
 
-import dev.statefulstack.stack.ConfigContract;
-import dev.statefulstack.stack.ConfigContract.Size;
-import dev.statefulstack.stack.Settings;
+import dev.statefulstack.internal.generate.ConfigContract;
+import dev.statefulstack.internal.generate.ConfigContract.Size;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.systems.cassandra.CassandraConfig;
+import dev.statefulstack.internal.systems.cassandra.CassandraSecurityMode;
+import dev.statefulstack.internal.systems.cassandra.Memory;
 
 /** What a Cassandra stack needs from the values of {@code config}. */
 final class CassandraContract {

@@ -1,5 +1,6 @@
 package dev.statefulstack.cassandra;
 
+import dev.statefulstack.internal.systems.cassandra.CassandraDistribution;
 
 /**
  * Declares the version of a custom Cassandra image that cannot be recognised by its name and tag.

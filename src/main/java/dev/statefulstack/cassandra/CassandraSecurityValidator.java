@@ -1,15 +1,21 @@
 package dev.statefulstack.cassandra;
 
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.model.stack.Login;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.JvmOptions;
+import dev.statefulstack.internal.generate.options.KeyValue;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.Login;
+import dev.statefulstack.internal.systems.cassandra.CassandraLogins;
+import dev.statefulstack.internal.systems.cassandra.CassandraModeler;
+import dev.statefulstack.internal.systems.cassandra.CassandraOptions;
+import dev.statefulstack.internal.systems.cassandra.CassandraSecurity;
+import dev.statefulstack.internal.systems.cassandra.CassandraSecurityMode;
+import dev.statefulstack.internal.systems.cassandra.CassandraValidator;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.stack.ChecksBase;
-import dev.statefulstack.stack.JvmOptions;
-import dev.statefulstack.stack.KeyValue;
-import dev.statefulstack.stack.Setting;
-import dev.statefulstack.stack.Settings;
 import java.util.regex.Pattern;
 
 /** Validates the TLS, authentication and grants of a Cassandra stack. */

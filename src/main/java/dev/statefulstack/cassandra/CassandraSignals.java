@@ -1,12 +1,13 @@
 package dev.statefulstack.cassandra;
 
-import dev.statefulstack.monitoring.Alert;
-import dev.statefulstack.monitoring.CapacityAlerts;
-import dev.statefulstack.monitoring.JmxAgent;
-import dev.statefulstack.monitoring.Panel;
-import dev.statefulstack.monitoring.Panel.Unit;
-import dev.statefulstack.monitoring.Signals;
-import dev.statefulstack.stack.Settings;
+import dev.statefulstack.internal.generate.monitoring.Alert;
+import dev.statefulstack.internal.generate.monitoring.CapacityAlerts;
+import dev.statefulstack.internal.generate.monitoring.JmxAgent;
+import dev.statefulstack.internal.generate.monitoring.Panel;
+import dev.statefulstack.internal.generate.monitoring.Panel.Unit;
+import dev.statefulstack.internal.generate.monitoring.Signals;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.systems.cassandra.CassandraSizing;
 import java.util.List;
 
 /** Alerts and panels, with the names of templates/cassandra/metrics.yaml. Source: Cassandra documentation, Operating: Monitoring. */

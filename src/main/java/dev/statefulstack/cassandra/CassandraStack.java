@@ -1,34 +1,50 @@
 package dev.statefulstack.cassandra;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.analysis.rules.SettingRules;
-import dev.statefulstack.internal.model.credential.CredentialSource;
-import dev.statefulstack.internal.model.manifest.ManifestCheck;
-import dev.statefulstack.internal.model.stack.BackupMethod;
-import dev.statefulstack.internal.model.stack.ClientNeeds;
-import dev.statefulstack.internal.model.stack.Connection;
-import dev.statefulstack.internal.model.stack.DesiredState;
-import dev.statefulstack.internal.model.stack.Encryption;
-import dev.statefulstack.internal.model.stack.Releases;
-import dev.statefulstack.internal.model.stack.StackModel;
-import dev.statefulstack.monitoring.Signals;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.ConfigContract;
+import dev.statefulstack.internal.generate.GrantTargets;
+import dev.statefulstack.internal.generate.JvmOptions;
+import dev.statefulstack.internal.generate.Sizing;
+import dev.statefulstack.internal.generate.WriteLoss;
+import dev.statefulstack.internal.generate.monitoring.Signals;
+import dev.statefulstack.internal.generate.options.Options;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.lint.settings.SettingRules;
+import dev.statefulstack.internal.manifest.ManifestCheck;
+import dev.statefulstack.internal.manifest.credential.CredentialSource;
+import dev.statefulstack.internal.model.ClientNeeds;
+import dev.statefulstack.internal.model.Connection;
+import dev.statefulstack.internal.model.DesiredState;
+import dev.statefulstack.internal.model.Releases;
+import dev.statefulstack.internal.model.StackModel;
+import dev.statefulstack.internal.model.backup.BackupMethod;
+import dev.statefulstack.internal.model.backup.Encryption;
+import dev.statefulstack.internal.systems.cassandra.BitnamiChart;
+import dev.statefulstack.internal.systems.cassandra.Cassandra;
+import dev.statefulstack.internal.systems.cassandra.CassandraBackup;
+import dev.statefulstack.internal.systems.cassandra.CassandraDistribution;
+import dev.statefulstack.internal.systems.cassandra.CassandraLogins;
+import dev.statefulstack.internal.systems.cassandra.CassandraModeler;
+import dev.statefulstack.internal.systems.cassandra.CassandraOptions;
+import dev.statefulstack.internal.systems.cassandra.CassandraSecurity;
+import dev.statefulstack.internal.systems.cassandra.CassandraSizing;
+import dev.statefulstack.internal.systems.cassandra.CassandraValidator;
+import dev.statefulstack.internal.systems.cassandra.DataCenterSettings;
+import dev.statefulstack.internal.systems.cassandra.Rack;
+import dev.statefulstack.internal.systems.cassandra.RingLayout;
+import dev.statefulstack.internal.systems.cassandra.TopologyValidator;
+import dev.statefulstack.internal.systems.cassandra.lint.CassandraLint;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.BackupSource;
 import dev.statefulstack.plan.BitnamiRelease;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
-import dev.statefulstack.stack.GrantTargets;
-import dev.statefulstack.stack.JvmOptions;
-import dev.statefulstack.stack.Options;
+import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.ServerBase;
-import dev.statefulstack.stack.Settings;
-import dev.statefulstack.stack.Sizing;
 import dev.statefulstack.stack.SupportsBackup;
 import dev.statefulstack.stack.SupportsWriteLoss;
-import dev.statefulstack.stack.WriteLoss;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -59,9 +75,10 @@ public final class CassandraStack extends ServerBase<CassandraStack>
 
     /** Creates a Cassandra stack. Without racks, its client Service and StatefulSet are also called {@code name}. */
     public static CassandraStack named(String name) {
-        return new CassandraStack(options(name, CassandraDistribution.RELEASES.defaultImage(), "10Gi", "1", DEFAULT_MEMORY)
-                .orElse(CassandraOptions.NUM_TOKENS, CassandraModeler.NUM_TOKENS)
-                .orElse(CassandraOptions.REPAIR_INTERVAL, CassandraOptions.DEFAULT_REPAIR_INTERVAL));
+        return new CassandraStack(
+                options(name, CassandraDistribution.RELEASES.defaultImage(), "10Gi", "1", DEFAULT_MEMORY)
+                        .orElse(CassandraOptions.NUM_TOKENS, CassandraModeler.NUM_TOKENS)
+                        .orElse(CassandraOptions.REPAIR_INTERVAL, CassandraOptions.DEFAULT_REPAIR_INTERVAL));
     }
 
     /**
@@ -102,7 +119,8 @@ public final class CassandraStack extends ServerBase<CassandraStack>
      * @param shape such as <code>dc -> dc.racks("r1", "r2", "r3").replicas(6)</code>
      */
     public CassandraStack dataCenter(String name, UnaryOperator<DataCenter> shape) {
-        DataCenter shaped = name == null || shape == null ? null : shape.apply(new DataCenter(DataCenterSettings.named(name)));
+        DataCenter shaped =
+                name == null || shape == null ? null : shape.apply(new DataCenter(DataCenterSettings.named(name)));
         DataCenterSettings described = shaped == null ? null : shaped.value;
         return put(
                 CassandraOptions.DATA_CENTERS,
@@ -283,7 +301,7 @@ public final class CassandraStack extends ServerBase<CassandraStack>
      */
     public String contactPoint() {
         Settings settings = settings();
-        return contactPoint(settings, Layout.of(settings).centers().getFirst());
+        return contactPoint(settings, RingLayout.of(settings).centers().getFirst());
     }
 
     /**
@@ -295,7 +313,7 @@ public final class CassandraStack extends ServerBase<CassandraStack>
     public String contactPoint(String dataCenter) {
         Settings settings = settings();
         StringJoiner names = new StringJoiner(", ");
-        for (Layout.Center center : Layout.of(settings).centers()) {
+        for (RingLayout.Center center : RingLayout.of(settings).centers()) {
             if (center.name().equals(dataCenter)) {
                 return contactPoint(settings, center);
             }
@@ -311,10 +329,10 @@ public final class CassandraStack extends ServerBase<CassandraStack>
      * @throws InvalidStackException if there is a finding of severity error
      */
     public String localDataCenter() {
-        return Layout.of(settings()).centers().getFirst().name();
+        return RingLayout.of(settings()).centers().getFirst().name();
     }
 
-    private static String contactPoint(Settings settings, Layout.Center center) {
+    private static String contactPoint(Settings settings, RingLayout.Center center) {
         return settings.dns().service(center.objectName()) + ":" + CassandraModeler.CQL.number();
     }
 
@@ -373,7 +391,8 @@ public final class CassandraStack extends ServerBase<CassandraStack>
             DataCenterSettings first = centers.getFirst();
             return small.set(
                     CassandraOptions.DATA_CENTERS,
-                    DataCenterSettings.named(first.name()).rack(first.racks().getFirst().name()));
+                    DataCenterSettings.named(first.name())
+                            .rack(first.racks().getFirst().name()));
         }
         List<Rack> racks = shape.options().values(CassandraOptions.RACKS);
         return racks.isEmpty()

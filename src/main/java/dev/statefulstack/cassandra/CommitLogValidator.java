@@ -1,12 +1,14 @@
 package dev.statefulstack.cassandra;
 
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.stack.ChecksBase;
-import dev.statefulstack.stack.KeyValue;
-import dev.statefulstack.stack.Setting;
-import dev.statefulstack.stack.Settings;
-import dev.statefulstack.stack.WriteLoss;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.WriteLoss;
+import dev.statefulstack.internal.generate.options.KeyValue;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.systems.cassandra.CassandraOptions;
+import dev.statefulstack.internal.systems.cassandra.CommitLog;
 import java.util.Map;
 
 /** Validates the user's settings for the {@link CommitLog}. */

@@ -1,6 +1,7 @@
 package dev.statefulstack.cassandra;
 
 import com.google.errorprone.annotations.CheckReturnValue;
+import dev.statefulstack.internal.systems.cassandra.DataCenterSettings;
 
 /**
  * The racks and size of one datacenter in a multi-datacenter cluster. Immutable: every method returns a copy.

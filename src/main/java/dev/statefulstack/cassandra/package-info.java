@@ -1,4 +1,7 @@
-/** The Apache Cassandra stack, with its manifest checks, change plans and diagnostics. */
+/**
+ * The API for Apache Cassandra, and the generation that nothing else needs. Start with
+ * {@link dev.statefulstack.cassandra.CassandraStack}. The rest is in {@code internal.systems.cassandra}.
+ */
 @NullMarked
 package dev.statefulstack.cassandra;
 

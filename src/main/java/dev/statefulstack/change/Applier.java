@@ -1,12 +1,13 @@
 package dev.statefulstack.change;
 
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.model.action.Actions;
-import dev.statefulstack.internal.model.action.Operation;
-import dev.statefulstack.internal.model.action.Wait;
-import dev.statefulstack.internal.model.action.Write;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Pruning;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Pruning;
+import dev.statefulstack.internal.plan.action.ActionKind;
+import dev.statefulstack.internal.plan.action.Actions;
+import dev.statefulstack.internal.plan.action.Wait;
+import dev.statefulstack.internal.plan.action.Write;
+import dev.statefulstack.internal.plan.steps.Fix;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -57,7 +58,7 @@ public record Applier(Tool tool, boolean prunes) {
     Verdict adapt(Verdict verdict) {
         String fix = verdict.remedy().fixWith(tool);
         if (!fix.isEmpty()) {
-            Remedy plannedFix = Remedy.of(fix).sequential(verdict.remedy().sequential());
+            Fix plannedFix = Fix.of(fix).sequential(verdict.remedy().sequential());
             return new Verdict(verdict.effect(), verdict.rule(), verdict.spot(), verdict.what(), plannedFix, 0);
         }
         Document document = verdict.spot().object().document();
@@ -76,10 +77,9 @@ public record Applier(Tool tool, boolean prunes) {
                 verdict.spot(),
                 "it was removed from the manifests, so " + tool + " deletes it",
                 isNeeded
-                        ? Remedy.of(
-                                "keep it in the manifests or exclude it from pruning. If you want it deleted, accept"
-                                        + " the risk with --fail-on")
-                        : Remedy.steps(),
+                        ? Fix.of("keep it in the manifests or exclude it from pruning. If you want it deleted, accept"
+                                + " the risk with --fail-on")
+                        : Fix.steps(),
                 0);
     }
 
@@ -116,7 +116,7 @@ public record Applier(Tool tool, boolean prunes) {
 
     private static boolean applies(Step step) {
         return step.actions().stream()
-                .anyMatch(action -> action.kind() instanceof Operation.Apply apply
+                .anyMatch(action -> action.kind() instanceof ActionKind.ApplyManifests apply
                         && !apply.source().isEmpty());
     }
 
@@ -136,19 +136,19 @@ public record Applier(Tool tool, boolean prunes) {
     }
 
     /** Whether the operation can run while the tool reconciles. */
-    private static boolean isHarmless(Operation operation, boolean followsManifests) {
+    private static boolean isHarmless(ActionKind operation, boolean followsManifests) {
         return switch (operation) {
             // Objects that are deleted afterwards are no longer in the manifests, and Jobs from CronJobs never were.
             case Write.Delete _, Write.CreateJob _ -> followsManifests;
             // With a comma it extends a list of options that the manifests set.
             case Write.Annotate annotate ->
                 annotate.annotations().values().stream().noneMatch(value -> value.contains(","));
-            case Operation.Text text -> text.line().isEmpty();
-            case Operation.Apply _,
-                    Operation.InPod _,
-                    Operation.Routine _,
-                    Operation.CheckSecrets _,
-                    Operation.Sleep _,
+            case ActionKind.ManualCommand text -> text.line().isEmpty();
+            case ActionKind.ApplyManifests _,
+                    ActionKind.InPod _,
+                    ActionKind.SystemProcedure _,
+                    ActionKind.CheckSecrets _,
+                    ActionKind.Sleep _,
                     Wait _ -> true;
             default -> false;
         };

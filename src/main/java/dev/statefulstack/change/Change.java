@@ -1,17 +1,28 @@
 package dev.statefulstack.change;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.internal.analysis.input.SkippedFile;
-import dev.statefulstack.internal.analysis.report.JsonReport;
-import dev.statefulstack.internal.analysis.report.MarkdownReport;
-import dev.statefulstack.internal.analysis.report.PlanText;
-import dev.statefulstack.internal.analysis.report.TextReport;
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.KubectlText;
-import dev.statefulstack.internal.model.action.Operation;
-import dev.statefulstack.internal.model.action.ShellLine;
-import dev.statefulstack.internal.model.action.Write;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.Internal;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.plan.Pair;
+import dev.statefulstack.internal.plan.action.Action;
+import dev.statefulstack.internal.plan.action.ActionKind;
+import dev.statefulstack.internal.plan.action.KubectlText;
+import dev.statefulstack.internal.plan.action.ShellLine;
+import dev.statefulstack.internal.plan.action.Write;
+import dev.statefulstack.internal.plan.checks.Invalid;
+import dev.statefulstack.internal.plan.input.SkippedFile;
+import dev.statefulstack.internal.plan.report.JsonReport;
+import dev.statefulstack.internal.plan.report.MarkdownReport;
+import dev.statefulstack.internal.plan.report.PlanText;
+import dev.statefulstack.internal.plan.report.TextReport;
+import dev.statefulstack.internal.plan.steps.Fix;
+import dev.statefulstack.internal.plan.steps.ProcedureKind;
+import dev.statefulstack.internal.plan.steps.StepGroup;
+import dev.statefulstack.internal.plan.steps.StepGroupOrder;
+import dev.statefulstack.internal.plan.steps.StepOrder;
+import dev.statefulstack.internal.plan.summary.EffectLabels;
+import dev.statefulstack.internal.plan.summary.Reports;
+import dev.statefulstack.internal.plan.summary.Summary;
 import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.internal.text.yaml.Json;
 import java.util.ArrayList;
@@ -46,7 +57,8 @@ public final class Change {
 
     private @Nullable Summary userChange;
 
-    Change(
+    @Internal
+    public Change(
             List<Verdict> verdicts,
             List<Document> applied,
             List<Document> manifests,
@@ -110,7 +122,7 @@ public final class Change {
                         Invalid.RULE,
                         new Pair(null, document).spot(),
                         "the API server responds: " + Redactor.text(answer),
-                        Remedy.of("fix the error that the API server reports"),
+                        Fix.of("fix the error that the API server reports"),
                         0));
             }
         });
@@ -118,12 +130,14 @@ public final class Change {
     }
 
     /** Returns the plan with verdicts that say more. */
-    Change withVerdicts(UnaryOperator<Verdict> completed) {
+    @Internal
+    public Change withVerdicts(UnaryOperator<Verdict> completed) {
         return with(verdicts.stream().map(completed).toList());
     }
 
     /** Returns the plan without some verdicts that have no steps. */
-    Change without(Predicate<Verdict> isDropped) {
+    @Internal
+    public Change without(Predicate<Verdict> isDropped) {
         return with(verdicts.stream().filter(isDropped.negate()).toList());
     }
 
@@ -139,7 +153,7 @@ public final class Change {
                 Invalid.RULE,
                 new Pair(null, first).spot(),
                 "the namespace " + first.namespace() + " does not exist, so none of its objects was validated",
-                Remedy.steps().first("create-namespace", "Create the namespace.", List.of(create)),
+                Fix.steps().first("create-namespace", "Create the namespace.", List.of(create)),
                 0);
     }
 
@@ -169,12 +183,12 @@ public final class Change {
 
     /** Whether the {@link #steps} apply the change. If not, they say what to change in the manifests instead. */
     public boolean isApplicable() {
-        return Procedure.stops(verdicts).isEmpty();
+        return StepOrder.stops(verdicts).isEmpty();
     }
 
     /** All steps, in a safe order; empty if there is nothing to do. */
     public List<Step> steps() {
-        List<Step> stops = Procedure.stops(verdicts);
+        List<Step> stops = StepOrder.stops(verdicts);
         List<Step> steps = stops.isEmpty() ? applier.adapt(inOrder()) : stops;
         return steps.stream().map(step -> step.printedBy(shell)).toList();
     }
@@ -186,24 +200,30 @@ public final class Change {
             if (together.stream()
                             .limit(1)
                             .flatMap(step -> step.actions().stream())
-                            .anyMatch(action -> action.kind() instanceof Operation.Apply)
+                            .anyMatch(action -> action.kind() instanceof ActionKind.ApplyManifests)
                     && Applier.needsNoPause(together)) {
                 return together;
             }
         }
-        return stepGroups().stream().flatMap(stepGroup -> stepGroup.steps().stream()).toList();
+        return stepGroups().stream()
+                .flatMap(stepGroup -> stepGroup.steps().stream())
+                .toList();
     }
 
     /** Returns the steps by step group; none for a change that must not be applied. */
-    List<Turn> stepGroups() {
+    @Internal
+    public List<StepGroup> stepGroups() {
         return isApplicable()
-                ? new TurnOrder(verdicts, applied, manifests)
-                        .stepGroups().stream().map(stepGroup -> stepGroup.printedBy(shell)).toList()
+                ? new StepGroupOrder(verdicts, applied, manifests)
+                        .stepGroups().stream()
+                                .map(stepGroup -> stepGroup.printedBy(shell))
+                                .toList()
                 : List.of();
     }
 
-    Turn inOneGroup() {
-        return new TurnOrder(verdicts, applied, manifests).inOne().printedBy(shell);
+    @Internal
+    public StepGroup inOneGroup() {
+        return new StepGroupOrder(verdicts, applied, manifests).inOne().printedBy(shell);
     }
 
     /** Notes about the comparison, such as objects that could not be read from the cluster; empty if there are none. */
@@ -233,7 +253,8 @@ public final class Change {
     }
 
     /** Returns what happens to each stack that changes. */
-    synchronized Summary userChange() {
+    @Internal
+    public synchronized Summary userChange() {
         if (userChange == null) {
             userChange = stacks.apply(verdicts);
         }
@@ -241,7 +262,8 @@ public final class Change {
     }
 
     /** The files of both versions that were not compared. */
-    List<SkippedFile.Compared> skippedFiles() {
+    @Internal
+    public List<SkippedFile.Compared> skippedFiles() {
         return skippedFiles;
     }
 

@@ -1,17 +1,20 @@
 package dev.statefulstack.change;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.internal.analysis.diff.StoredObject;
-import dev.statefulstack.internal.analysis.input.Git;
-import dev.statefulstack.internal.analysis.input.InputException;
-import dev.statefulstack.internal.analysis.input.RevisionTree;
-import dev.statefulstack.internal.analysis.input.SkippedFile;
-import dev.statefulstack.internal.analysis.input.VersionFiles;
-import dev.statefulstack.internal.analysis.kustomize.DiskTree;
-import dev.statefulstack.internal.analysis.kustomize.FileTree;
-import dev.statefulstack.internal.analysis.kustomize.Kustomize;
-import dev.statefulstack.internal.analysis.kustomize.Rendering;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.Internal;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.kustomize.DiskTree;
+import dev.statefulstack.internal.manifest.kustomize.FileTree;
+import dev.statefulstack.internal.manifest.kustomize.Kustomize;
+import dev.statefulstack.internal.manifest.kustomize.Rendering;
+import dev.statefulstack.internal.plan.KubectlOutput;
+import dev.statefulstack.internal.plan.RolloutHold;
+import dev.statefulstack.internal.plan.diff.StoredObject;
+import dev.statefulstack.internal.plan.input.Git;
+import dev.statefulstack.internal.plan.input.InputException;
+import dev.statefulstack.internal.plan.input.RevisionTree;
+import dev.statefulstack.internal.plan.input.SkippedFile;
+import dev.statefulstack.internal.plan.input.VersionFiles;
 import dev.statefulstack.internal.text.files.FileNames;
 import dev.statefulstack.internal.text.yaml.Source;
 import dev.statefulstack.internal.text.yaml.SourceText;
@@ -346,7 +349,8 @@ public final class Snapshot {
     }
 
     /** Runs a reader, and translates its failure to the API's exception. It gets no cause, which a script's error would print. */
-    static <T> T reading(Supplier<T> reader) {
+    @Internal
+    public static <T> T reading(Supplier<T> reader) {
         try {
             return reader.get();
         } catch (InputException e) {
@@ -408,7 +412,8 @@ public final class Snapshot {
     }
 
     /** One plan covers one Kubernetes cluster. */
-    static void refuseSeveral(Snapshot before, Snapshot after) {
+    @Internal
+    public static void refuseSeveral(Snapshot before, Snapshot after) {
         List<InCluster> clusters = byCluster(before, after);
         if (clusters.size() > 1) {
             throw new UnusableInputException(after.name + " has manifests of several clusters: "
@@ -427,7 +432,8 @@ public final class Snapshot {
                 || after.documents.stream().anyMatch(document -> keys.contains(document.key()));
     }
 
-    Snapshot only(VersionFiles.Content content) {
+    @Internal
+    public Snapshot only(VersionFiles.Content content) {
         return new Snapshot(name, content, null, revision, complete, part, whole);
     }
 
@@ -456,17 +462,20 @@ public final class Snapshot {
     }
 
     /** Returns a copy with other documents from the same files. */
-    Snapshot with(List<Document> others) {
+    @Internal
+    public Snapshot with(List<Document> others) {
         return new Snapshot(
                 name, new VersionFiles.Content(others, skippedFiles), null, revision, complete, part, whole);
     }
 
-    boolean hasWholeStackOf(Document workload) {
+    @Internal
+    public boolean hasWholeStackOf(Document workload) {
         return whole.test(workload.root().position().file());
     }
 
     /** Whether it is a single file, beside which there may be others. */
-    boolean isPart() {
+    @Internal
+    public boolean isPart() {
         return part;
     }
 
@@ -480,7 +489,8 @@ public final class Snapshot {
     }
 
     /** What is not compared. */
-    List<SkippedFile> skippedFiles() {
+    @Internal
+    public List<SkippedFile> skippedFiles() {
         return skippedFiles;
     }
 
@@ -490,28 +500,33 @@ public final class Snapshot {
     }
 
     /** Leaves out the kustomizations that are built in only one version: source files and output would differ everywhere. */
-    Snapshot comparableWith(Snapshot other) {
+    @Internal
+    public Snapshot comparableWith(Snapshot other) {
         VersionFiles rest = files == null || other.files == null ? null : files.comparableWith(other.files);
         return rest == null ? this : new Snapshot(name, rest.all(), rest, revision, complete, part, whole);
     }
 
     /** Whether it is one of several clusters, so that its folder determines its counterpart. */
-    boolean isOneOfSeveral() {
+    @Internal
+    public boolean isOneOfSeveral() {
         return files == null;
     }
 
     /** Whether it was read from a live cluster. */
-    boolean isCluster() {
+    @Internal
+    public boolean isCluster() {
         return complete || documents.stream().anyMatch(StoredObject::isStored);
     }
 
     /** Whether an object that it lacks is also absent from the cluster. */
-    boolean isComplete() {
+    @Internal
+    public boolean isComplete() {
         return complete;
     }
 
     /** Whether it is a commit, which is never newer than the working tree. */
-    boolean isRevision() {
+    @Internal
+    public boolean isRevision() {
         return revision;
     }
 }

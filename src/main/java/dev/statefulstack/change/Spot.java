@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import dev.statefulstack.internal.plan.Pair;
 import dev.statefulstack.tree.Position;
 
 /**

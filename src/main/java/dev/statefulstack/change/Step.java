@@ -1,9 +1,10 @@
 package dev.statefulstack.change;
 
-import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Actions;
-import dev.statefulstack.internal.model.action.ShellLine;
+import dev.statefulstack.internal.Internal;
+import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.plan.action.Action;
+import dev.statefulstack.internal.plan.action.Actions;
+import dev.statefulstack.internal.plan.action.ShellLine;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,8 @@ public final class Step {
     private final ShellLine shell;
 
     /** Without actions, a person does what the title says. */
-    Step(String key, String title, List<Action> actions) {
+    @Internal
+    public Step(String key, String title, List<Action> actions) {
         this(key, title, actions.isEmpty() ? List.of(Actions.manual("")) : actions, ShellLine.PLAIN);
     }
 
@@ -27,7 +29,8 @@ public final class Step {
         this.shell = shell;
     }
 
-    Step printedBy(ShellLine other) {
+    @Internal
+    public Step printedBy(ShellLine other) {
         return new Step(key, title, actions, other);
     }
 
@@ -40,7 +43,8 @@ public final class Step {
     }
 
     /** Returns a string about the step as one line, without secrets. */
-    String printable(String text) {
+    @Internal
+    public String printable(String text) {
         return Printable.line(shell.redaction().apply(text));
     }
 

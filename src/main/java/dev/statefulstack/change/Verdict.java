@@ -1,11 +1,14 @@
 package dev.statefulstack.change;
 
-import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.internal.model.action.KubectlText;
-import dev.statefulstack.internal.model.action.ShellLine;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.Internal;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.plan.action.KubectlText;
+import dev.statefulstack.internal.plan.action.ShellLine;
+import dev.statefulstack.internal.plan.steps.Fix;
+import dev.statefulstack.internal.plan.steps.ProcedureKind;
 import java.util.Optional;
 
 /**
@@ -14,7 +17,7 @@ import java.util.Optional;
  * @param what the old and new values, and their consequence; one or several lines
  * @param pods how many are replaced
  */
-public record Verdict(Effect effect, Rule rule, Spot spot, String what, Remedy remedy, int pods) {
+public record Verdict(Effect effect, Rule rule, Spot spot, String what, Fix remedy, int pods) {
     public String id() {
         return rule.id();
     }
@@ -37,17 +40,20 @@ public record Verdict(Effect effect, Rule rule, Spot spot, String what, Remedy r
     }
 
     /** Returns the {@link Document#stackId} of its object. */
-    String stackId() {
+    @Internal
+    public String stackId() {
         return spot.object().document().stackId();
     }
 
     /** Whether reports list it as a risk or a warning, unless it is allowed. */
-    boolean isFinding() {
+    @Internal
+    public boolean isFinding() {
         return Effect.FAILING.contains(effect) || (severity() != Severity.INFO && effect != Effect.LEFT_BEHIND);
     }
 
     /** Whether it is about a removed object that a step deletes. */
-    boolean isDeletion() {
+    @Internal
+    public boolean isDeletion() {
         return effect == Effect.LEFT_BEHIND && remedy.deletesObject();
     }
 
@@ -65,7 +71,7 @@ public record Verdict(Effect effect, Rule rule, Spot spot, String what, Remedy r
 
     /** The verdict for a predicted rejection that the server-side dry run did not confirm. */
     Verdict accepted() {
-        return new Verdict(Effect.IN_PLACE, rule, spot, what + "; the API server accepts it", Remedy.steps(), 0);
+        return new Verdict(Effect.IN_PLACE, rule, spot, what + "; the API server accepts it", Fix.steps(), 0);
     }
 
     /** Whether the API server would reject a plain apply, and the steps avoid that. */
@@ -74,17 +80,20 @@ public record Verdict(Effect effect, Rule rule, Spot spot, String what, Remedy r
     }
 
     /** The effect, as summaries name it. */
-    String label() {
+    @Internal
+    public String label() {
         return needsSteps() ? "needs steps" : effect.toString();
     }
 
     /** The rule's reason, as summaries give it. */
-    String why() {
+    @Internal
+    public String why() {
         return needsSteps() ? "kubectl apply alone cannot make this change, but the steps do" : rule.why();
     }
 
     /** Whether the change must not be applied as it is: the API server rejects it, or it loses data or the quorum. */
-    boolean blocksApply() {
+    @Internal
+    public boolean blocksApply() {
         return Effect.FAILING.contains(effect)
                 && (effect == Effect.REJECTED || severity() == Severity.ERROR)
                 && !remedy.hasSteps()

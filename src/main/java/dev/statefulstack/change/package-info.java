@@ -1,6 +1,6 @@
 /**
- * Implements the command {@code plan}: compares two versions of the manifests, predicts what Kubernetes does with each
- * difference, and orders the steps that apply the change safely.
+ * The API of {@code plan}: two versions of the manifests, and the verdicts and steps between them. Start with
+ * {@link dev.statefulstack.change.Change}. The work is done in {@code internal.plan}.
  */
 @NullMarked
 package dev.statefulstack.change;

@@ -1,6 +1,8 @@
 package dev.statefulstack.check;
 
 import com.google.errorprone.annotations.CheckReturnValue;
+import dev.statefulstack.internal.Internal;
+import dev.statefulstack.internal.findings.Rule;
 import dev.statefulstack.tree.Position;
 
 /**
@@ -37,7 +39,8 @@ public record Finding(Rule rule, String path, Position position, String what, St
     }
 
     /** Returns the file and the affected object, or an empty string for a stack option, which affects all its objects. */
-    String object() {
+    @Internal
+    public String object() {
         if (path.isEmpty() || !Character.isUpperCase(path.charAt(0))) {
             return "";
         }

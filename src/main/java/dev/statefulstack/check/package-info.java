@@ -1,4 +1,4 @@
-/** Findings, their severities, and the rules that they belong to. */
+/** The findings that stacks and {@code lint} return. Start with {@link dev.statefulstack.check.Finding}. */
 @NullMarked
 package dev.statefulstack.check;
 

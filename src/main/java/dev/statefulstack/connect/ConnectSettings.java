@@ -1,9 +1,11 @@
 package dev.statefulstack.connect;
 
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.check.Violation;
-import dev.statefulstack.internal.analysis.rules.ServerSettings;
-import dev.statefulstack.internal.analysis.rules.SettingRules;
+import dev.statefulstack.internal.findings.Violation;
+import dev.statefulstack.internal.lint.settings.ServerSettings;
+import dev.statefulstack.internal.lint.settings.SettingRules;
+import dev.statefulstack.internal.systems.connect.Capture;
+import dev.statefulstack.internal.systems.connect.Mirror;
 import dev.statefulstack.internal.text.values.Version;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,11 +1,11 @@
 package dev.statefulstack.connect;
 
-import dev.statefulstack.monitoring.Alert;
-import dev.statefulstack.monitoring.CapacityAlerts;
-import dev.statefulstack.monitoring.JmxAgent;
-import dev.statefulstack.monitoring.Panel;
-import dev.statefulstack.monitoring.Panel.Unit;
-import dev.statefulstack.monitoring.Signals;
+import dev.statefulstack.internal.generate.monitoring.Alert;
+import dev.statefulstack.internal.generate.monitoring.CapacityAlerts;
+import dev.statefulstack.internal.generate.monitoring.JmxAgent;
+import dev.statefulstack.internal.generate.monitoring.Panel;
+import dev.statefulstack.internal.generate.monitoring.Panel.Unit;
+import dev.statefulstack.internal.generate.monitoring.Signals;
 import java.util.List;
 
 /** Alerts and panels for the metrics that {@code templates/connect/metrics.yaml} names. */

@@ -1,22 +1,25 @@
 package dev.statefulstack.connect;
 
-import dev.statefulstack.check.Counts;
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.findings.Counts;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.ConfigContract;
+import dev.statefulstack.internal.generate.Connections;
+import dev.statefulstack.internal.generate.JvmOptions;
+import dev.statefulstack.internal.generate.ServerUse;
+import dev.statefulstack.internal.generate.options.KeyValue;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.systems.connect.ConnectOptions;
+import dev.statefulstack.internal.systems.connect.Mirror;
+import dev.statefulstack.internal.systems.connect.WorkerConfig;
+import dev.statefulstack.internal.systems.kafka.DeclaredTopics;
+import dev.statefulstack.internal.systems.kafka.Kafka;
+import dev.statefulstack.internal.systems.kafka.MirrorAccess;
 import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.internal.text.values.Version;
-import dev.statefulstack.kafka.DeclaredTopics;
-import dev.statefulstack.kafka.Kafka;
-import dev.statefulstack.kafka.MirrorAccess;
-import dev.statefulstack.stack.ChecksBase;
-import dev.statefulstack.stack.ConfigContract;
-import dev.statefulstack.stack.Connections;
-import dev.statefulstack.stack.JvmOptions;
-import dev.statefulstack.stack.KeyValue;
-import dev.statefulstack.stack.Purpose;
-import dev.statefulstack.stack.Setting;
-import dev.statefulstack.stack.Settings;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -136,7 +139,7 @@ final class ConnectValidator extends ChecksBase {
             add(KAFKA, null, "the workers use no Kafka stack", "call .uses(kafka)");
             return false;
         }
-        List<Purpose.Wired<ConnectOptions.Plain>> calls = ConnectOptions.kafka(settings);
+        List<ServerUse.Wired<ConnectOptions.Plain>> calls = ConnectOptions.kafka(settings);
         if (calls.isEmpty()) {
             if (report.findings().stream().allMatch(finding -> finding.rule().canBeSilenced())) {
                 add(KAFKA, null, "the Kafka stack has errors", "fix those first");
@@ -151,7 +154,7 @@ final class ConnectValidator extends ChecksBase {
                         each.call(),
                         "the workers already use " + own.name(),
                         "keep one call. To copy topics from the other stack, call .mirrors(source)"));
-        for (Purpose.Wired<Mirror> source : connections.wired(Mirror.class)) {
+        for (ServerUse.Wired<Mirror> source : connections.wired(Mirror.class)) {
             for (MirrorAccess access : source.server().options().values(MirrorAccess.OPTION)) {
                 if (access.isTarget()
                         && own.options()

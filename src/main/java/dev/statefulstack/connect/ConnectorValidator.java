@@ -1,15 +1,19 @@
 package dev.statefulstack.connect;
 
-import dev.statefulstack.check.Counts;
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.findings.Counts;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.Connections;
+import dev.statefulstack.internal.generate.ServerUse;
+import dev.statefulstack.internal.generate.options.KeyValue;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.systems.connect.Capture;
+import dev.statefulstack.internal.systems.connect.ConnectOptions;
+import dev.statefulstack.internal.systems.connect.Connector;
+import dev.statefulstack.internal.systems.connect.Mirror;
 import dev.statefulstack.internal.text.values.ImageReference;
-import dev.statefulstack.stack.ChecksBase;
-import dev.statefulstack.stack.Connections;
-import dev.statefulstack.stack.KeyValue;
-import dev.statefulstack.stack.Purpose;
-import dev.statefulstack.stack.Setting;
-import dev.statefulstack.stack.Settings;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,8 +45,8 @@ final class ConnectorValidator extends ChecksBase {
         Connections connections = new Connections(settings);
         connections.wired(Capture.class).forEach(this::checkTables);
         // A server with errors has no variables and no connector, and reports them itself.
-        if (connections.wired(Purpose.class).size()
-                < connections.purposes(Purpose.class).size()) {
+        if (connections.wired(ServerUse.class).size()
+                < connections.purposes(ServerUse.class).size()) {
             return;
         }
         List<Connector> all = Connector.in(settings);
@@ -75,7 +79,7 @@ final class ConnectorValidator extends ChecksBase {
         new DeliveryValidator(settings, report).run(all);
     }
 
-    private void checkTables(Purpose.Wired<Capture> use) {
+    private void checkTables(ServerUse.Wired<Capture> use) {
         if (use.purpose().tables().isEmpty()) {
             add(ILLEGAL, use.call(), "the call names no table", "add the tables, such as \"public.outbox\"");
         }

@@ -1,20 +1,24 @@
 package dev.statefulstack.connect;
 
-import dev.statefulstack.check.Counts;
-import dev.statefulstack.check.Nearest;
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.model.stack.Login;
-import dev.statefulstack.kafka.Acl;
-import dev.statefulstack.kafka.DeclaredTopics;
-import dev.statefulstack.kafka.MirrorAccess;
+import dev.statefulstack.internal.findings.Counts;
+import dev.statefulstack.internal.findings.Nearest;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.Connections;
+import dev.statefulstack.internal.generate.ServerUse;
+import dev.statefulstack.internal.generate.options.Option;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.Login;
+import dev.statefulstack.internal.systems.connect.Capture;
+import dev.statefulstack.internal.systems.connect.ConnectOptions;
+import dev.statefulstack.internal.systems.connect.Connector;
+import dev.statefulstack.internal.systems.connect.Mirror;
+import dev.statefulstack.internal.systems.kafka.Acl;
+import dev.statefulstack.internal.systems.kafka.DeclaredTopics;
+import dev.statefulstack.internal.systems.kafka.MirrorAccess;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.stack.ChecksBase;
-import dev.statefulstack.stack.Connections;
-import dev.statefulstack.stack.Option;
-import dev.statefulstack.stack.Purpose;
-import dev.statefulstack.stack.Setting;
-import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -72,7 +76,7 @@ final class DeliveryValidator extends ChecksBase {
     }
 
     void run(List<Connector> connectors) {
-        Map<String, Purpose.Wired<Mirror>> sources = new HashMap<>();
+        Map<String, ServerUse.Wired<Mirror>> sources = new HashMap<>();
         new Connections(settings)
                 .wired(Mirror.class)
                 .forEach(each -> sources.put(Mirror.KIND + "-" + each.server().name(), each));
@@ -145,7 +149,7 @@ final class DeliveryValidator extends ChecksBase {
     }
 
     /** @param source null for a cluster outside the environment */
-    private void checkMirror(Connector mirror, Purpose.@Nullable Wired<Mirror> source) {
+    private void checkMirror(Connector mirror, ServerUse.@Nullable Wired<Mirror> source) {
         reportSkipping(
                 mirror,
                 "errors.tolerance",

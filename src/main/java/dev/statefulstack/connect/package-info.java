@@ -1,4 +1,7 @@
-/** The Kafka Connect stack, which joins Kafka to PostgreSQL and to other Kafka clusters. */
+/**
+ * The API for Kafka Connect, and the generation that nothing else needs. Start with
+ * {@link dev.statefulstack.connect.KafkaConnectStack}. The rest is in {@code internal.systems.connect}.
+ */
 @NullMarked
 package dev.statefulstack.connect;
 

@@ -1,13 +1,13 @@
 package dev.statefulstack.custom;
 
-import dev.statefulstack.internal.model.stack.Group;
-import dev.statefulstack.internal.model.stack.Lifecycle;
-import dev.statefulstack.internal.model.stack.PodRole;
-import dev.statefulstack.internal.model.stack.StackModel;
-import dev.statefulstack.internal.model.stack.Storage;
-import dev.statefulstack.stack.Options;
-import dev.statefulstack.stack.ProcessModeler;
-import dev.statefulstack.stack.Settings;
+import dev.statefulstack.internal.generate.ProcessModeler;
+import dev.statefulstack.internal.generate.options.Options;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.Group;
+import dev.statefulstack.internal.model.Lifecycle;
+import dev.statefulstack.internal.model.PodRole;
+import dev.statefulstack.internal.model.StackModel;
+import dev.statefulstack.internal.model.Storage;
 import java.util.List;
 
 /** Computes the model of a custom stack from its ports, files and commands. */

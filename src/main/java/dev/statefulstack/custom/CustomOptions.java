@@ -1,6 +1,6 @@
 package dev.statefulstack.custom;
 
-import dev.statefulstack.stack.Option;
+import dev.statefulstack.internal.generate.options.Option;
 import java.util.List;
 
 /** The options that custom stacks have in addition to those of {@code ProcessBase}. */

@@ -1,16 +1,16 @@
 package dev.statefulstack.custom;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.analysis.rules.QuorumRules;
-import dev.statefulstack.internal.model.manifest.ManifestCheck;
-import dev.statefulstack.internal.model.stack.PodRole;
-import dev.statefulstack.internal.model.stack.StackModel;
-import dev.statefulstack.stack.Options;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.ProcessValidator;
+import dev.statefulstack.internal.generate.options.Options;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.lint.checks.QuorumRules;
+import dev.statefulstack.internal.manifest.ManifestCheck;
+import dev.statefulstack.internal.model.PodRole;
+import dev.statefulstack.internal.model.StackModel;
 import dev.statefulstack.stack.ProcessBase;
-import dev.statefulstack.stack.ProcessValidator;
-import dev.statefulstack.stack.Settings;
 import java.util.List;
 
 /**

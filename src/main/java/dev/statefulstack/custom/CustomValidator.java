@@ -1,15 +1,15 @@
 package dev.statefulstack.custom;
 
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.check.Violation;
-import dev.statefulstack.internal.analysis.rules.QuorumRules;
-import dev.statefulstack.internal.model.stack.Group;
-import dev.statefulstack.stack.ChecksBase;
-import dev.statefulstack.stack.Options;
-import dev.statefulstack.stack.ProcessValidator;
-import dev.statefulstack.stack.Setting;
-import dev.statefulstack.stack.Settings;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.findings.Violation;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.ProcessValidator;
+import dev.statefulstack.internal.generate.options.Options;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.lint.checks.QuorumRules;
+import dev.statefulstack.internal.model.Group;
 
 /** Validates the options of a custom stack. */
 final class CustomValidator extends ChecksBase {

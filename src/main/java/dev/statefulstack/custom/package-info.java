@@ -1,4 +1,7 @@
-/** Stacks for custom images, and the base class of the built-in systems that are implemented with them. */
+/**
+ * Stacks for custom images, and the base class of the built-in systems that are implemented with them. Start with
+ * {@link dev.statefulstack.custom.CustomStack}.
+ */
 @NullMarked
 package dev.statefulstack.custom;
 

@@ -1,16 +1,16 @@
 package dev.statefulstack.deployment;
 
-import dev.statefulstack.internal.model.stack.Group;
-import dev.statefulstack.internal.model.stack.Identity;
-import dev.statefulstack.internal.model.stack.Lifecycle;
-import dev.statefulstack.internal.model.stack.Safeguards;
-import dev.statefulstack.internal.model.stack.ServiceModel;
-import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.generate.ProcessModeler;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.Group;
+import dev.statefulstack.internal.model.Identity;
+import dev.statefulstack.internal.model.Lifecycle;
+import dev.statefulstack.internal.model.Safeguards;
+import dev.statefulstack.internal.model.ServiceModel;
+import dev.statefulstack.internal.model.StackModel;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
-import dev.statefulstack.stack.ProcessModeler;
-import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

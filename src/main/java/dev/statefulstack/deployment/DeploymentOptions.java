@@ -1,6 +1,6 @@
 package dev.statefulstack.deployment;
 
-import dev.statefulstack.stack.Option;
+import dev.statefulstack.internal.generate.options.Option;
 
 /** The options that headless Deployments have in addition to those of {@code ProcessBase}. */
 final class DeploymentOptions {

@@ -1,17 +1,17 @@
 package dev.statefulstack.deployment;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.model.stack.Identity;
-import dev.statefulstack.internal.model.stack.StackModel;
-import dev.statefulstack.stack.Autoscaled;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.Autoscaled;
+import dev.statefulstack.internal.generate.ProcessValidator;
+import dev.statefulstack.internal.generate.options.Options;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.Identity;
+import dev.statefulstack.internal.model.StackModel;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
-import dev.statefulstack.stack.Options;
 import dev.statefulstack.stack.ProcessBase;
-import dev.statefulstack.stack.ProcessValidator;
-import dev.statefulstack.stack.Settings;
 import java.util.List;
 
 /**

@@ -1,15 +1,15 @@
 package dev.statefulstack.deployment;
 
-import dev.statefulstack.check.Counts;
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.findings.Counts;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.ProcessValidator;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.Group;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.KubernetesVersion;
-import dev.statefulstack.stack.ChecksBase;
-import dev.statefulstack.stack.ProcessValidator;
-import dev.statefulstack.stack.Setting;
-import dev.statefulstack.stack.Settings;
 
 /** Validates the options of a headless Deployment. */
 final class DeploymentValidator extends ChecksBase {

@@ -1,4 +1,7 @@
-/** Deployments with a headless Service, for client-side load balancing. */
+/**
+ * Deployments with a headless Service, for client-side load balancing. Start with
+ * {@link dev.statefulstack.deployment.DeploymentStack}.
+ */
 @NullMarked
 package dev.statefulstack.deployment;
 

@@ -1,13 +1,18 @@
 package dev.statefulstack.elasticsearch;
 
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.model.stack.Login;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.Login;
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchModeler;
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchOptions;
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchRules;
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchSecurityMode;
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchUsers;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.stack.ChecksBase;
-import dev.statefulstack.stack.Setting;
-import dev.statefulstack.stack.Settings;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;

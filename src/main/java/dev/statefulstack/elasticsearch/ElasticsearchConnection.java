@@ -1,9 +1,10 @@
 package dev.statefulstack.elasticsearch;
 
-import static dev.statefulstack.internal.model.stack.Framework.QUARKUS;
-import static dev.statefulstack.internal.model.stack.Framework.SPRING_BOOT;
+import static dev.statefulstack.internal.model.Framework.QUARKUS;
+import static dev.statefulstack.internal.model.Framework.SPRING_BOOT;
 
-import dev.statefulstack.internal.model.stack.Connection;
+import dev.statefulstack.internal.model.Connection;
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchUsers;
 
 /**
  * What an application gets from Elasticsearch. Sources: Spring Boot 4.2.1 ElasticsearchProperties; Quarkus 3.33.2

@@ -1,15 +1,18 @@
 package dev.statefulstack.elasticsearch;
 
-import static dev.statefulstack.stack.ConfigContract.ANY;
-import static dev.statefulstack.stack.ConfigContract.Capacity.HEAP;
-import static dev.statefulstack.stack.ConfigContract.Capacity.VOLUME;
-import static dev.statefulstack.stack.ConfigContract.LOOPBACK;
-import static dev.statefulstack.stack.ConfigContract.above;
-import static dev.statefulstack.stack.ConfigContract.otherThan;
+import static dev.statefulstack.internal.generate.ConfigContract.ANY;
+import static dev.statefulstack.internal.generate.ConfigContract.Capacity.HEAP;
+import static dev.statefulstack.internal.generate.ConfigContract.Capacity.VOLUME;
+import static dev.statefulstack.internal.generate.ConfigContract.LOOPBACK;
+import static dev.statefulstack.internal.generate.ConfigContract.above;
+import static dev.statefulstack.internal.generate.ConfigContract.otherThan;
 
-import dev.statefulstack.stack.ConfigContract;
-import dev.statefulstack.stack.ConfigContract.Size;
-import dev.statefulstack.stack.Settings;
+import dev.statefulstack.internal.generate.ConfigContract;
+import dev.statefulstack.internal.generate.ConfigContract.Size;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchConfig;
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchOptions;
+import dev.statefulstack.internal.systems.elasticsearch.Topology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,5 +1,6 @@
 package dev.statefulstack.elasticsearch;
 
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchDistribution;
 
 /**
  * Declares which image a custom image is compatible with, if the stack cannot recognise it by its name.

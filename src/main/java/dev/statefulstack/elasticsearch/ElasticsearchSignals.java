@@ -1,17 +1,21 @@
 package dev.statefulstack.elasticsearch;
 
-import dev.statefulstack.internal.model.stack.Exporter;
-import dev.statefulstack.internal.model.stack.SecurePaths;
-import dev.statefulstack.internal.model.stack.Security;
-import dev.statefulstack.internal.model.stack.Storage;
-import dev.statefulstack.monitoring.Alert;
-import dev.statefulstack.monitoring.CapacityAlerts;
-import dev.statefulstack.monitoring.Panel;
-import dev.statefulstack.monitoring.Panel.Unit;
-import dev.statefulstack.monitoring.Signals;
+import dev.statefulstack.internal.generate.monitoring.Alert;
+import dev.statefulstack.internal.generate.monitoring.CapacityAlerts;
+import dev.statefulstack.internal.generate.monitoring.Panel;
+import dev.statefulstack.internal.generate.monitoring.Panel.Unit;
+import dev.statefulstack.internal.generate.monitoring.Signals;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.Exporter;
+import dev.statefulstack.internal.model.SecurePaths;
+import dev.statefulstack.internal.model.Security;
+import dev.statefulstack.internal.model.Storage;
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchModeler;
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchOptions;
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchSecurityMode;
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchUsers;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,9 +1,11 @@
 package dev.statefulstack.elasticsearch;
 
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.stack.MemoryUse;
-import dev.statefulstack.stack.Settings;
-import dev.statefulstack.stack.Sizing;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.MemoryUse;
+import dev.statefulstack.internal.generate.Sizing;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchRules;
+import dev.statefulstack.internal.systems.elasticsearch.Topology;
 import java.util.List;
 
 /** Divides a data node's memory. Its circuit breakers reject requests before the heap is full. It has no setting that limits connections. */

@@ -1,23 +1,42 @@
 package dev.statefulstack.elasticsearch;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.model.credential.CredentialSource;
-import dev.statefulstack.internal.model.manifest.Inventory;
-import dev.statefulstack.internal.model.manifest.ManifestCheck;
-import dev.statefulstack.internal.model.stack.BackupMethod;
-import dev.statefulstack.internal.model.stack.BackupStore;
-import dev.statefulstack.internal.model.stack.Certificate;
-import dev.statefulstack.internal.model.stack.ClientNeeds;
-import dev.statefulstack.internal.model.stack.Connection;
-import dev.statefulstack.internal.model.stack.DesiredState;
-import dev.statefulstack.internal.model.stack.Encryption;
-import dev.statefulstack.internal.model.stack.PermissionBase;
-import dev.statefulstack.internal.model.stack.Releases;
-import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.Advisories;
+import dev.statefulstack.internal.generate.BackupGap;
+import dev.statefulstack.internal.generate.ConfigContract;
+import dev.statefulstack.internal.generate.JvmOptions;
+import dev.statefulstack.internal.generate.Sizing;
+import dev.statefulstack.internal.generate.monitoring.Signals;
+import dev.statefulstack.internal.generate.options.Options;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.manifest.Inventory;
+import dev.statefulstack.internal.manifest.ManifestCheck;
+import dev.statefulstack.internal.manifest.credential.CredentialSource;
+import dev.statefulstack.internal.model.Certificate;
+import dev.statefulstack.internal.model.ClientNeeds;
+import dev.statefulstack.internal.model.Connection;
+import dev.statefulstack.internal.model.DesiredState;
+import dev.statefulstack.internal.model.PermissionBase;
+import dev.statefulstack.internal.model.Releases;
+import dev.statefulstack.internal.model.StackModel;
+import dev.statefulstack.internal.model.backup.BackupMethod;
+import dev.statefulstack.internal.model.backup.BackupStore;
+import dev.statefulstack.internal.model.backup.Encryption;
+import dev.statefulstack.internal.systems.elasticsearch.Elasticsearch;
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchBackup;
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchDistribution;
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchModeler;
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchOptions;
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchPermission;
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchSecurityMode;
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchServer;
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchUsers;
+import dev.statefulstack.internal.systems.elasticsearch.MemberValidator;
+import dev.statefulstack.internal.systems.elasticsearch.lint.ElasticsearchLint;
+import dev.statefulstack.internal.systems.elasticsearch.lint.PodCheck;
 import dev.statefulstack.internal.text.values.Version;
-import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.BackupSource;
 import dev.statefulstack.plan.BitnamiRelease;
@@ -26,16 +45,10 @@ import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.plan.NodePool;
 import dev.statefulstack.plan.OptionValues;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.stack.Advisories;
-import dev.statefulstack.stack.BackupGap;
-import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
-import dev.statefulstack.stack.JvmOptions;
-import dev.statefulstack.stack.Options;
+import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.Requirement;
 import dev.statefulstack.stack.ServerBase;
-import dev.statefulstack.stack.Settings;
-import dev.statefulstack.stack.Sizing;
 import dev.statefulstack.stack.SupportsBackup;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -481,7 +494,7 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
                 ElasticsearchValidator.class,
                 AccessValidator.class,
                 MemberValidator.class,
-                ConfigValidator.class,
+                ElasticsearchConfigValidator.class,
                 MemoryValidator.class);
     }
 
@@ -503,7 +516,7 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
     @Override
     protected List<Requirement> nodeRequirements(Inventory own) {
         List<Requirement> needs = new ArrayList<>();
-        for (Server server : Server.in(own.documents())) {
+        for (ElasticsearchServer server : ElasticsearchServer.in(own.documents())) {
             if (PodCheck.needsPreparedNodes(server)) {
                 needs.add(Requirement.ofNodes(PodCheck.MAX_MAP_COUNT, PodCheck.REQUIRED_MAP_COUNT, name()));
             }

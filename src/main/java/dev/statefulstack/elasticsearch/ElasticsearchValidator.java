@@ -1,14 +1,19 @@
 package dev.statefulstack.elasticsearch;
 
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.ImageVersions;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.Security;
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchDistribution;
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchModeler;
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchSecurityMode;
+import dev.statefulstack.internal.systems.elasticsearch.MemberValidator;
+import dev.statefulstack.internal.systems.elasticsearch.SearchProduct;
 import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Version;
-import dev.statefulstack.stack.ChecksBase;
-import dev.statefulstack.stack.ImageVersions;
-import dev.statefulstack.stack.Setting;
-import dev.statefulstack.stack.Settings;
 
 /** Checks the options of an Elasticsearch stack. */
 final class ElasticsearchValidator extends ChecksBase {
@@ -58,7 +63,7 @@ final class ElasticsearchValidator extends ChecksBase {
         }
         new AccessValidator(settings, report).run();
         new MemberValidator(settings, report).run();
-        new ConfigValidator(settings, report).run();
+        new ElasticsearchConfigValidator(settings, report).run();
         new MemoryValidator(settings, report).run();
     }
 
@@ -67,7 +72,7 @@ final class ElasticsearchValidator extends ChecksBase {
         Version version = image == null ? null : image.version();
         String text = settings.imageText();
         ImageReference reference = settings.imageReference();
-        if (reference != null && Product.OPENSEARCH.hasImageName(reference)) {
+        if (reference != null && SearchProduct.OPENSEARCH.hasImageName(reference)) {
             add(
                     // With a declared version, manifests can be generated, so .allow applies.
                     version == null ? IMAGE_UNKNOWN : OPENSEARCH,
@@ -85,7 +90,8 @@ final class ElasticsearchValidator extends ChecksBase {
                 version,
                 ElasticsearchDistribution.FIRST,
                 image == null ? unrecognised(text) : "no Elasticsearch version can be read from " + image,
-                "call .image(\"" + text + "\", ElasticsearchImage.official(\"" + ElasticsearchDistribution.RELEASES.newest()
+                "call .image(\"" + text + "\", ElasticsearchImage.official(\""
+                        + ElasticsearchDistribution.RELEASES.newest()
                         + "\")) with the version that it contains,"
                         + " if it is compatible with the official image; otherwise use "
                         + ElasticsearchDistribution.RELEASES.defaultImage());

@@ -1,13 +1,16 @@
 package dev.statefulstack.elasticsearch;
 
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.analysis.rules.AmountRules;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.options.Options;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.lint.checks.AmountRules;
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchOptions;
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchRules;
+import dev.statefulstack.internal.systems.elasticsearch.Heap;
 import dev.statefulstack.internal.text.values.Quantities;
-import dev.statefulstack.stack.ChecksBase;
-import dev.statefulstack.stack.Options;
-import dev.statefulstack.stack.Setting;
-import dev.statefulstack.stack.Settings;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the memory, CPU and storage quantities in a stack's options. */

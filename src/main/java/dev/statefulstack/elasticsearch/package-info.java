@@ -1,4 +1,7 @@
-/** Elasticsearch and OpenSearch: the stack, its checks, and its support in {@code plan} and {@code doctor}. */
+/**
+ * The API for Elasticsearch, and the generation that nothing else needs. Start with
+ * {@link dev.statefulstack.elasticsearch.ElasticsearchStack}. The rest is in {@code internal.systems.elasticsearch}.
+ */
 @NullMarked
 package dev.statefulstack.elasticsearch;
 

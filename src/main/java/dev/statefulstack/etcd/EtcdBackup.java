@@ -1,14 +1,16 @@
 package dev.statefulstack.etcd;
 
-import dev.statefulstack.internal.model.stack.AdminClient;
-import dev.statefulstack.internal.model.stack.BackupMethod;
-import dev.statefulstack.internal.model.stack.Group;
-import dev.statefulstack.internal.model.stack.SecurePaths;
-import dev.statefulstack.internal.model.stack.Security;
-import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.AdminClient;
+import dev.statefulstack.internal.model.Group;
+import dev.statefulstack.internal.model.SecurePaths;
+import dev.statefulstack.internal.model.Security;
+import dev.statefulstack.internal.model.Storage;
+import dev.statefulstack.internal.model.backup.BackupMethod;
+import dev.statefulstack.internal.systems.etcd.EtcdSecurity;
+import dev.statefulstack.internal.systems.etcd.EtcdSecurityMode;
 import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.stack.Settings;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;

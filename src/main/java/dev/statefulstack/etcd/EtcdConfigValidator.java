@@ -1,18 +1,21 @@
 package dev.statefulstack.etcd;
 
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.check.Violation;
-import dev.statefulstack.internal.analysis.rules.ServerSettings;
-import dev.statefulstack.internal.analysis.rules.SettingRules;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.findings.Violation;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.options.KeyValue;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.lint.settings.ServerSettings;
+import dev.statefulstack.internal.lint.settings.SettingRules;
+import dev.statefulstack.internal.systems.etcd.Etcd;
+import dev.statefulstack.internal.systems.etcd.EtcdConfig;
+import dev.statefulstack.internal.systems.etcd.EtcdGate;
 import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.stack.ChecksBase;
-import dev.statefulstack.stack.KeyValue;
-import dev.statefulstack.stack.Setting;
-import dev.statefulstack.stack.Settings;
 import org.jspecify.annotations.Nullable;
 
 /** Validates {@code config}. */

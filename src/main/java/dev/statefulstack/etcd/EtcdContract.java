@@ -1,15 +1,17 @@
 package dev.statefulstack.etcd;
 
-import static dev.statefulstack.stack.ConfigContract.Capacity.MEMORY;
-import static dev.statefulstack.stack.ConfigContract.Capacity.VOLUME;
-import static dev.statefulstack.stack.ConfigContract.above;
-import static dev.statefulstack.stack.ConfigContract.below;
-import static dev.statefulstack.stack.ConfigContract.number;
-import static dev.statefulstack.stack.ConfigContract.otherThan;
+import static dev.statefulstack.internal.generate.ConfigContract.Capacity.MEMORY;
+import static dev.statefulstack.internal.generate.ConfigContract.Capacity.VOLUME;
+import static dev.statefulstack.internal.generate.ConfigContract.above;
+import static dev.statefulstack.internal.generate.ConfigContract.below;
+import static dev.statefulstack.internal.generate.ConfigContract.number;
+import static dev.statefulstack.internal.generate.ConfigContract.otherThan;
 
-import dev.statefulstack.stack.ConfigContract;
-import dev.statefulstack.stack.ConfigContract.Size;
-import dev.statefulstack.stack.Settings;
+import dev.statefulstack.internal.generate.ConfigContract;
+import dev.statefulstack.internal.generate.ConfigContract.Size;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.systems.etcd.EtcdConfig;
+import dev.statefulstack.internal.systems.etcd.EtcdSecurityMode;
 
 /** What an etcd stack needs from the values of {@code config}. */
 final class EtcdContract {

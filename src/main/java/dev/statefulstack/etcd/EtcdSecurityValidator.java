@@ -1,12 +1,15 @@
 package dev.statefulstack.etcd;
 
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.options.KeyValue;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.systems.etcd.Etcd;
+import dev.statefulstack.internal.systems.etcd.EtcdConfig;
+import dev.statefulstack.internal.systems.etcd.EtcdSecurityMode;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.stack.ChecksBase;
-import dev.statefulstack.stack.KeyValue;
-import dev.statefulstack.stack.Setting;
-import dev.statefulstack.stack.Settings;
 
 /** Reports the options of an etcd stack that contradict {@code secure()}, or that need it. */
 final class EtcdSecurityValidator extends ChecksBase {

@@ -1,4 +1,7 @@
-/** The etcd stack, with its manifest checks, change plans and diagnostics. */
+/**
+ * The API for etcd, and the generation that nothing else needs. Start with {@link dev.statefulstack.etcd.EtcdStack}. The rest
+ * is in {@code internal.systems.etcd}.
+ */
 @NullMarked
 package dev.statefulstack.etcd;
 

@@ -1,6 +1,7 @@
 package dev.statefulstack.kafka;
 
 import com.google.errorprone.annotations.CheckReturnValue;
+import dev.statefulstack.internal.systems.kafka.ExternalSettings;
 
 /**
  * How clients outside the Kubernetes cluster reach the brokers. Kafka clients connect to each broker directly, so each

@@ -1,11 +1,13 @@
 package dev.statefulstack.kafka;
 
-import static dev.statefulstack.internal.model.stack.Framework.QUARKUS;
-import static dev.statefulstack.internal.model.stack.Framework.SPRING_BOOT;
+import static dev.statefulstack.internal.model.Framework.QUARKUS;
+import static dev.statefulstack.internal.model.Framework.SPRING_BOOT;
 
-import dev.statefulstack.internal.model.stack.Connection;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.Connection;
+import dev.statefulstack.internal.systems.kafka.CertificateLogins;
+import dev.statefulstack.internal.systems.kafka.KafkaOptions;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.stack.Settings;
 import java.util.List;
 
 /**

@@ -1,16 +1,18 @@
 package dev.statefulstack.kafka;
 
-import static dev.statefulstack.stack.ConfigContract.ANY;
-import static dev.statefulstack.stack.ConfigContract.Capacity.HEAP;
-import static dev.statefulstack.stack.ConfigContract.Capacity.VOLUME;
-import static dev.statefulstack.stack.ConfigContract.above;
-import static dev.statefulstack.stack.ConfigContract.below;
-import static dev.statefulstack.stack.ConfigContract.number;
-import static dev.statefulstack.stack.ConfigContract.otherThan;
+import static dev.statefulstack.internal.generate.ConfigContract.ANY;
+import static dev.statefulstack.internal.generate.ConfigContract.Capacity.HEAP;
+import static dev.statefulstack.internal.generate.ConfigContract.Capacity.VOLUME;
+import static dev.statefulstack.internal.generate.ConfigContract.above;
+import static dev.statefulstack.internal.generate.ConfigContract.below;
+import static dev.statefulstack.internal.generate.ConfigContract.number;
+import static dev.statefulstack.internal.generate.ConfigContract.otherThan;
 
-import dev.statefulstack.stack.ConfigContract;
-import dev.statefulstack.stack.ConfigContract.Size;
-import dev.statefulstack.stack.Settings;
+import dev.statefulstack.internal.generate.ConfigContract;
+import dev.statefulstack.internal.generate.ConfigContract.Size;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.systems.kafka.ImageFamily;
+import dev.statefulstack.internal.systems.kafka.KafkaOptions;
 import java.util.Map;
 
 /** What a Kafka stack needs from the values of {@code config}. */

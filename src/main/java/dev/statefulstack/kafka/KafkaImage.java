@@ -1,5 +1,6 @@
 package dev.statefulstack.kafka;
 
+import dev.statefulstack.internal.systems.kafka.KafkaDistribution;
 
 /**
  * Declares the family and version of a custom Kafka image that cannot be recognised by its name and tag.

@@ -1,7 +1,7 @@
 package dev.statefulstack.kafka;
 
-
 import com.google.errorprone.annotations.CheckReturnValue;
+import dev.statefulstack.internal.systems.kafka.MetricsSettings;
 
 /**
  * Configures Prometheus metrics for brokers and controllers. The Prometheus JMX exporter runs as a Java agent in each

@@ -1,12 +1,14 @@
 package dev.statefulstack.kafka;
 
-import dev.statefulstack.monitoring.Alert;
-import dev.statefulstack.monitoring.CapacityAlerts;
-import dev.statefulstack.monitoring.JmxAgent;
-import dev.statefulstack.monitoring.Panel;
-import dev.statefulstack.monitoring.Panel.Unit;
-import dev.statefulstack.monitoring.Signals;
-import dev.statefulstack.stack.Settings;
+import dev.statefulstack.internal.generate.monitoring.Alert;
+import dev.statefulstack.internal.generate.monitoring.CapacityAlerts;
+import dev.statefulstack.internal.generate.monitoring.JmxAgent;
+import dev.statefulstack.internal.generate.monitoring.Panel;
+import dev.statefulstack.internal.generate.monitoring.Panel.Unit;
+import dev.statefulstack.internal.generate.monitoring.Signals;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.systems.kafka.KafkaSizing;
+import dev.statefulstack.internal.systems.kafka.LagExporter;
 import java.util.ArrayList;
 import java.util.List;
 

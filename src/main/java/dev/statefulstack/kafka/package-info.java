@@ -1,4 +1,7 @@
-/** The Apache Kafka stack, with its manifest checks, change plans and diagnostics. */
+/**
+ * The API for Apache Kafka, and the generation that nothing else needs. Start with {@link dev.statefulstack.kafka.KafkaStack}.
+ * The rest is in {@code internal.systems.kafka}.
+ */
 @NullMarked
 package dev.statefulstack.kafka;
 

@@ -1,13 +1,19 @@
 package dev.statefulstack.lint;
 
-import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.check.Printable;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.internal.analysis.diagram.Diagram;
-import dev.statefulstack.internal.analysis.kustomize.Rendering;
-import dev.statefulstack.internal.analysis.rules.SettingRules;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.findings.Counts;
+import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.lint.Baseline;
+import dev.statefulstack.internal.lint.ClusterFindings;
+import dev.statefulstack.internal.lint.CodeQuality;
+import dev.statefulstack.internal.lint.KustomizeRules;
+import dev.statefulstack.internal.lint.Sarif;
+import dev.statefulstack.internal.lint.ValueKeys;
+import dev.statefulstack.internal.lint.settings.SettingRules;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.diagram.Diagram;
+import dev.statefulstack.internal.manifest.kustomize.Rendering;
 import dev.statefulstack.internal.text.redact.RedactedSource;
 import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.internal.text.yaml.Json;

@@ -1,4 +1,7 @@
-/** The {@code lint} command: reads any YAML, runs the checks, and formats the findings. */
+/**
+ * The API of {@code lint}, which checks any YAML. Start with {@link dev.statefulstack.lint.Lint}. The checks are in
+ * {@code internal.lint}.
+ */
 @NullMarked
 package dev.statefulstack.lint;
 

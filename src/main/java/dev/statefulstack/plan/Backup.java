@@ -1,16 +1,16 @@
 package dev.statefulstack.plan;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.internal.model.stack.AzureStore;
-import dev.statefulstack.internal.model.stack.BackupRetention;
-import dev.statefulstack.internal.model.stack.BackupSchedule;
-import dev.statefulstack.internal.model.stack.BackupSchedule.Period;
-import dev.statefulstack.internal.model.stack.BackupSettings;
-import dev.statefulstack.internal.model.stack.BackupStore;
-import dev.statefulstack.internal.model.stack.GcsStore;
-import dev.statefulstack.internal.model.stack.RestoreSettings;
-import dev.statefulstack.internal.model.stack.S3Store;
-import dev.statefulstack.internal.model.stack.StoreOptions;
+import dev.statefulstack.internal.model.backup.AzureStore;
+import dev.statefulstack.internal.model.backup.BackupRetention;
+import dev.statefulstack.internal.model.backup.BackupSchedule;
+import dev.statefulstack.internal.model.backup.BackupSchedule.Period;
+import dev.statefulstack.internal.model.backup.BackupSettings;
+import dev.statefulstack.internal.model.backup.BackupStore;
+import dev.statefulstack.internal.model.backup.GcsStore;
+import dev.statefulstack.internal.model.backup.RestoreSettings;
+import dev.statefulstack.internal.model.backup.S3Store;
+import dev.statefulstack.internal.model.backup.StoreOptions;
 import org.jspecify.annotations.Nullable;
 
 /**

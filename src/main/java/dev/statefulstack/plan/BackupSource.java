@@ -1,7 +1,7 @@
 package dev.statefulstack.plan;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.internal.model.stack.RestoreSettings;
+import dev.statefulstack.internal.model.backup.RestoreSettings;
 import org.jspecify.annotations.Nullable;
 
 /** The backups of one stack, from {@link Backup#of}. A restore must choose among them with {@link #at} or {@link #toTheEnd}. */

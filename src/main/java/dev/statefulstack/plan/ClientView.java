@@ -1,14 +1,14 @@
 package dev.statefulstack.plan;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.internal.model.stack.ClientNeeds;
-import dev.statefulstack.internal.model.stack.Dns;
-import dev.statefulstack.internal.model.stack.Group;
-import dev.statefulstack.internal.model.stack.Labels;
-import dev.statefulstack.internal.model.stack.Member;
-import dev.statefulstack.internal.model.stack.ServiceModel;
-import dev.statefulstack.internal.model.stack.SqlAddresses;
-import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.ClientNeeds;
+import dev.statefulstack.internal.model.Dns;
+import dev.statefulstack.internal.model.Group;
+import dev.statefulstack.internal.model.Labels;
+import dev.statefulstack.internal.model.Member;
+import dev.statefulstack.internal.model.ServiceModel;
+import dev.statefulstack.internal.model.SqlAddresses;
+import dev.statefulstack.internal.model.StackModel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;

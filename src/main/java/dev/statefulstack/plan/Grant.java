@@ -1,6 +1,6 @@
 package dev.statefulstack.plan;
 
-import dev.statefulstack.internal.model.stack.GrantKind;
+import dev.statefulstack.internal.model.GrantKind;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.statefulstack.plan;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.internal.model.stack.NodeConstraints;
-import dev.statefulstack.internal.model.stack.NodeLabel;
+import dev.statefulstack.internal.model.NodeConstraints;
+import dev.statefulstack.internal.model.NodeLabel;
 import dev.statefulstack.internal.text.values.Lists;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package dev.statefulstack.plan;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.stack.BackupSettings;
-import dev.statefulstack.internal.model.stack.GrantKind;
-import dev.statefulstack.internal.model.stack.NodeConstraints;
-import dev.statefulstack.internal.model.stack.PrometheusSettings;
-import dev.statefulstack.internal.model.stack.RestoreSettings;
+import dev.statefulstack.internal.Internal;
+import dev.statefulstack.internal.model.GrantKind;
+import dev.statefulstack.internal.model.NodeConstraints;
+import dev.statefulstack.internal.model.PrometheusSettings;
+import dev.statefulstack.internal.model.backup.BackupSettings;
+import dev.statefulstack.internal.model.backup.RestoreSettings;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package dev.statefulstack.plan;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.internal.model.stack.Dns;
-import dev.statefulstack.internal.model.stack.Group;
-import dev.statefulstack.internal.model.stack.Identity;
-import dev.statefulstack.internal.model.stack.Member;
-import dev.statefulstack.internal.model.stack.PeerExpression;
+import dev.statefulstack.internal.model.Dns;
+import dev.statefulstack.internal.model.Group;
+import dev.statefulstack.internal.model.Identity;
+import dev.statefulstack.internal.model.Member;
+import dev.statefulstack.internal.model.PeerExpression;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

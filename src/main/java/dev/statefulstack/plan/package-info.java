@@ -1,4 +1,7 @@
-/** The values that options take, such as {@link dev.statefulstack.plan.Probe} and {@link dev.statefulstack.plan.Backup}. */
+/**
+ * The values that options take, such as {@link dev.statefulstack.plan.Probe} and {@link dev.statefulstack.plan.Backup}. The
+ * command {@code plan} is in {@code change}.
+ */
 @NullMarked
 package dev.statefulstack.plan;
 

@@ -1,6 +1,6 @@
 package dev.statefulstack.postgresql;
 
-import dev.statefulstack.internal.model.stack.PodRole;
+import dev.statefulstack.internal.model.PodRole;
 import dev.statefulstack.plan.BitnamiRelease;
 import java.util.List;
 

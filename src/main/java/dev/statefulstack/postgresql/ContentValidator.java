@@ -1,12 +1,17 @@
 package dev.statefulstack.postgresql;
 
-import dev.statefulstack.check.Nearest;
-import dev.statefulstack.check.Report;
-import dev.statefulstack.internal.model.stack.Login;
-import dev.statefulstack.stack.ChecksBase;
-import dev.statefulstack.stack.Options;
-import dev.statefulstack.stack.Setting;
-import dev.statefulstack.stack.Settings;
+import dev.statefulstack.internal.findings.Nearest;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.options.Options;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.Login;
+import dev.statefulstack.internal.systems.postgresql.DatabaseLocale;
+import dev.statefulstack.internal.systems.postgresql.LoginOptions;
+import dev.statefulstack.internal.systems.postgresql.PostgreSqlLogins;
+import dev.statefulstack.internal.systems.postgresql.PostgreSqlOptions;
+import dev.statefulstack.internal.systems.postgresql.PostgreSqlValidator;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,14 +1,19 @@
 package dev.statefulstack.postgresql;
 
-import dev.statefulstack.check.Nearest;
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.findings.Nearest;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.options.KeyValue;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.systems.postgresql.Extension;
+import dev.statefulstack.internal.systems.postgresql.PostgreSqlConfig;
+import dev.statefulstack.internal.systems.postgresql.PostgreSqlLogins;
+import dev.statefulstack.internal.systems.postgresql.PostgreSqlOptions;
+import dev.statefulstack.internal.systems.postgresql.PostgreSqlValidator;
 import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Version;
-import dev.statefulstack.stack.ChecksBase;
-import dev.statefulstack.stack.KeyValue;
-import dev.statefulstack.stack.Setting;
-import dev.statefulstack.stack.Settings;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;

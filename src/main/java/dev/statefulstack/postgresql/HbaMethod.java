@@ -1,6 +1,6 @@
 package dev.statefulstack.postgresql;
 
-import dev.statefulstack.check.Nearest;
+import dev.statefulstack.internal.findings.Nearest;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,15 +1,22 @@
 package dev.statefulstack.postgresql;
 
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.model.stack.Login;
-import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.options.KeyValue;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.Login;
+import dev.statefulstack.internal.model.Security;
+import dev.statefulstack.internal.systems.postgresql.Database;
+import dev.statefulstack.internal.systems.postgresql.EtcdAccess;
+import dev.statefulstack.internal.systems.postgresql.PostgreSqlConfig;
+import dev.statefulstack.internal.systems.postgresql.PostgreSqlLogins;
+import dev.statefulstack.internal.systems.postgresql.PostgreSqlOptions;
+import dev.statefulstack.internal.systems.postgresql.PostgreSqlSecurityMode;
+import dev.statefulstack.internal.systems.postgresql.PostgreSqlValidator;
 import dev.statefulstack.plan.ClientView;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.stack.ChecksBase;
-import dev.statefulstack.stack.KeyValue;
-import dev.statefulstack.stack.Setting;
-import dev.statefulstack.stack.Settings;
 import java.util.HashSet;
 import java.util.Set;
 

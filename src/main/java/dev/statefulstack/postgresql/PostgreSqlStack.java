@@ -1,23 +1,48 @@
 package dev.statefulstack.postgresql;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.custom.SystemStackBase;
-import dev.statefulstack.internal.analysis.rules.SettingRules;
-import dev.statefulstack.internal.model.stack.BackupMethod;
-import dev.statefulstack.internal.model.stack.BackupStore;
-import dev.statefulstack.internal.model.stack.Certificate;
-import dev.statefulstack.internal.model.stack.ClientNeeds;
-import dev.statefulstack.internal.model.stack.Connection;
-import dev.statefulstack.internal.model.stack.DesiredState;
-import dev.statefulstack.internal.model.stack.Encryption;
-import dev.statefulstack.internal.model.stack.PodRole;
-import dev.statefulstack.internal.model.stack.SecurePaths;
-import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.BackupGap;
+import dev.statefulstack.internal.generate.ConfigContract;
+import dev.statefulstack.internal.generate.GrantTargets;
+import dev.statefulstack.internal.generate.Sizing;
+import dev.statefulstack.internal.generate.WriteLoss;
+import dev.statefulstack.internal.generate.monitoring.Signals;
+import dev.statefulstack.internal.generate.options.Option;
+import dev.statefulstack.internal.generate.options.Options;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.lint.settings.SettingRules;
+import dev.statefulstack.internal.model.Certificate;
+import dev.statefulstack.internal.model.ClientNeeds;
+import dev.statefulstack.internal.model.Connection;
+import dev.statefulstack.internal.model.DesiredState;
+import dev.statefulstack.internal.model.PodRole;
+import dev.statefulstack.internal.model.SecurePaths;
+import dev.statefulstack.internal.model.StackModel;
+import dev.statefulstack.internal.model.backup.BackupMethod;
+import dev.statefulstack.internal.model.backup.BackupStore;
+import dev.statefulstack.internal.model.backup.Encryption;
+import dev.statefulstack.internal.systems.postgresql.Database;
+import dev.statefulstack.internal.systems.postgresql.DatabaseLocale;
+import dev.statefulstack.internal.systems.postgresql.Extension;
+import dev.statefulstack.internal.systems.postgresql.FailoverSlots;
+import dev.statefulstack.internal.systems.postgresql.LoginOptions;
+import dev.statefulstack.internal.systems.postgresql.Patroni;
+import dev.statefulstack.internal.systems.postgresql.Pooler;
+import dev.statefulstack.internal.systems.postgresql.PostgreSqlBackup;
+import dev.statefulstack.internal.systems.postgresql.PostgreSqlConfig;
+import dev.statefulstack.internal.systems.postgresql.PostgreSqlConnection;
+import dev.statefulstack.internal.systems.postgresql.PostgreSqlLogins;
+import dev.statefulstack.internal.systems.postgresql.PostgreSqlModeler;
+import dev.statefulstack.internal.systems.postgresql.PostgreSqlOptions;
+import dev.statefulstack.internal.systems.postgresql.PostgreSqlSizing;
+import dev.statefulstack.internal.systems.postgresql.PostgreSqlValidator;
+import dev.statefulstack.internal.systems.postgresql.ReadLag;
+import dev.statefulstack.internal.systems.postgresql.lint.PatroniLint;
 import dev.statefulstack.internal.text.values.Version;
-import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.BackupSource;
 import dev.statefulstack.plan.BitnamiRelease;
@@ -25,18 +50,11 @@ import dev.statefulstack.plan.ClientView;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.plan.Port;
-import dev.statefulstack.stack.BackupGap;
-import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
-import dev.statefulstack.stack.GrantTargets;
+import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.LoadBalancer;
-import dev.statefulstack.stack.Option;
-import dev.statefulstack.stack.Options;
-import dev.statefulstack.stack.Settings;
-import dev.statefulstack.stack.Sizing;
 import dev.statefulstack.stack.SupportsBackup;
 import dev.statefulstack.stack.SupportsWriteLoss;
-import dev.statefulstack.stack.WriteLoss;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -95,7 +113,9 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
 
     /** Removes the declaration of a {@link #database} and of its locale and extensions. A running cluster keeps the data. */
     public PostgreSqlStack withoutDatabase(String name) {
-        return discard(PostgreSqlOptions.EXTENSION, name).discard(DatabaseLocale.OPTION, name).unset(PostgreSqlOptions.DATABASE, name, "withoutDatabase");
+        return discard(PostgreSqlOptions.EXTENSION, name)
+                .discard(DatabaseLocale.OPTION, name)
+                .unset(PostgreSqlOptions.DATABASE, name, "withoutDatabase");
     }
 
     /**
@@ -179,12 +199,17 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
      * @param name as in {@code CREATE EXTENSION}, such as {@code vector}
      */
     public PostgreSqlStack extension(String database, String name) {
-        return add(PostgreSqlOptions.EXTENSION, database == null || name == null ? null : new Extension(database, name), database, name);
+        return add(
+                PostgreSqlOptions.EXTENSION,
+                database == null || name == null ? null : new Extension(database, name),
+                database,
+                name);
     }
 
     /** Removes the declaration of an {@link #extension}. A running cluster does not drop it. */
     public PostgreSqlStack withoutExtension(String database, String name) {
-        return unsetMatching(PostgreSqlOptions.EXTENSION, new Extension(database, name)::equals, "withoutExtension", database, name);
+        return unsetMatching(
+                PostgreSqlOptions.EXTENSION, new Extension(database, name)::equals, "withoutExtension", database, name);
     }
 
     /**
@@ -314,7 +339,8 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
      */
     @Override
     public PostgreSqlStack mayLoseWrites() {
-        return cancel(PostgreSqlOptions.SYNCHRONOUS_REPLICATION, "mayLoseWrites()").record(WriteLoss.ACCEPTED, true);
+        return cancel(PostgreSqlOptions.SYNCHRONOUS_REPLICATION, "mayLoseWrites()")
+                .record(WriteLoss.ACCEPTED, true);
     }
 
     /** Undoes {@link #mayLoseWrites}, also that of the environment. */
@@ -333,7 +359,8 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
 
     /** Replicates asynchronously, as {@link #mayLoseWrites} does, and cancels {@link #synchronousReplication} without a warning. */
     public PostgreSqlStack withoutSynchronousReplication() {
-        return unset(PostgreSqlOptions.SYNCHRONOUS_REPLICATION).record(WriteLoss.ACCEPTED.called("withoutSynchronousReplication"), true);
+        return unset(PostgreSqlOptions.SYNCHRONOUS_REPLICATION)
+                .record(WriteLoss.ACCEPTED.called("withoutSynchronousReplication"), true);
     }
 
     /**
@@ -427,7 +454,9 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
     protected GrantTargets grantTargets(Settings settings, Set<String> logins) {
         return GrantTargets.of(
                 "database",
-                settings.options().values(PostgreSqlOptions.DATABASE).stream().map(Database::name).toList(),
+                settings.options().values(PostgreSqlOptions.DATABASE).stream()
+                        .map(Database::name)
+                        .toList(),
                 ".login(\"%s\") or .database(...)");
     }
 
@@ -501,7 +530,8 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
                 .size("512Mi")
                 .reset(PostgreSqlOptions.SYNCHRONOUS_REPLICATION, PostgreSqlOptions.ETCD, Pooler.CPU, Pooler.MEMORY)
                 .resetKeys(
-                        PostgreSqlOptions.CONFIG, "(shared|wal)_buffers|effective_cache_size|.*work_mem|huge_pages|.*wal_(keep_)?size");
+                        PostgreSqlOptions.CONFIG,
+                        "(shared|wal)_buffers|effective_cache_size|.*work_mem|huge_pages|.*wal_(keep_)?size");
     }
 
     @Override

@@ -1,11 +1,14 @@
 package dev.statefulstack.postgresql;
 
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.stack.ChecksBase;
-import dev.statefulstack.stack.KeyValue;
-import dev.statefulstack.stack.Setting;
-import dev.statefulstack.stack.Settings;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.options.KeyValue;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.systems.postgresql.Extension;
+import dev.statefulstack.internal.systems.postgresql.PostgreSqlConfig;
+import dev.statefulstack.internal.systems.postgresql.PostgreSqlOptions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,14 +1,20 @@
 package dev.statefulstack.postgresql;
 
-import dev.statefulstack.check.Nearest;
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.findings.Nearest;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.options.KeyValue;
+import dev.statefulstack.internal.generate.options.Options;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.systems.postgresql.FailoverSlots;
+import dev.statefulstack.internal.systems.postgresql.PostgreSqlConfig;
+import dev.statefulstack.internal.systems.postgresql.PostgreSqlLogins;
+import dev.statefulstack.internal.systems.postgresql.PostgreSqlOptions;
+import dev.statefulstack.internal.systems.postgresql.PostgreSqlReplication;
+import dev.statefulstack.internal.systems.postgresql.Publication;
 import dev.statefulstack.internal.text.values.Names;
-import dev.statefulstack.stack.ChecksBase;
-import dev.statefulstack.stack.KeyValue;
-import dev.statefulstack.stack.Options;
-import dev.statefulstack.stack.Setting;
-import dev.statefulstack.stack.Settings;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -61,7 +67,7 @@ final class SlotValidator extends ChecksBase {
         if (isTooOld) {
             add(UNFIT, call, tooOld, "upgrade to " + FailoverSlots.SINCE + " or later first");
         }
-        if (settings.replicas() > 1 && Replication.of(options) == Replication.ASYNCHRONOUS) {
+        if (settings.replicas() > 1 && PostgreSqlReplication.of(options) == PostgreSqlReplication.ASYNCHRONOUS) {
             add(
                     UNFIT,
                     call,

@@ -1,4 +1,7 @@
-/** PostgreSQL with Patroni: the stack, its checks, and its support in {@code plan} and {@code doctor}. */
+/**
+ * The API for PostgreSQL, and the generation that nothing else needs. Start with
+ * {@link dev.statefulstack.postgresql.PostgreSqlStack}. The rest is in {@code internal.systems.postgresql}.
+ */
 @NullMarked
 package dev.statefulstack.postgresql;
 

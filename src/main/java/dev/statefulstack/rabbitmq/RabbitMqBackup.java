@@ -1,12 +1,16 @@
 package dev.statefulstack.rabbitmq;
 
-import dev.statefulstack.internal.model.stack.AdminClient;
-import dev.statefulstack.internal.model.stack.BackupMethod;
-import dev.statefulstack.internal.model.stack.BackupPaths;
-import dev.statefulstack.internal.model.stack.Group;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.AdminClient;
+import dev.statefulstack.internal.model.Group;
+import dev.statefulstack.internal.model.backup.BackupMethod;
+import dev.statefulstack.internal.model.backup.BackupPaths;
+import dev.statefulstack.internal.systems.rabbitmq.Distribution;
+import dev.statefulstack.internal.systems.rabbitmq.RabbitMqLogins;
+import dev.statefulstack.internal.systems.rabbitmq.RabbitMqOptions;
+import dev.statefulstack.internal.systems.rabbitmq.RabbitMqSecurityMode;
 import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

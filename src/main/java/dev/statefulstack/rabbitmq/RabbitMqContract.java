@@ -1,16 +1,20 @@
 package dev.statefulstack.rabbitmq;
 
-import static dev.statefulstack.stack.ConfigContract.ANY;
-import static dev.statefulstack.stack.ConfigContract.Capacity.MEMORY;
-import static dev.statefulstack.stack.ConfigContract.Capacity.VOLUME;
-import static dev.statefulstack.stack.ConfigContract.LOOPBACK;
-import static dev.statefulstack.stack.ConfigContract.above;
-import static dev.statefulstack.stack.ConfigContract.below;
-import static dev.statefulstack.stack.ConfigContract.otherThan;
+import static dev.statefulstack.internal.generate.ConfigContract.ANY;
+import static dev.statefulstack.internal.generate.ConfigContract.Capacity.MEMORY;
+import static dev.statefulstack.internal.generate.ConfigContract.Capacity.VOLUME;
+import static dev.statefulstack.internal.generate.ConfigContract.LOOPBACK;
+import static dev.statefulstack.internal.generate.ConfigContract.above;
+import static dev.statefulstack.internal.generate.ConfigContract.below;
+import static dev.statefulstack.internal.generate.ConfigContract.otherThan;
 
-import dev.statefulstack.stack.ConfigContract;
-import dev.statefulstack.stack.ConfigContract.Size;
-import dev.statefulstack.stack.Settings;
+import dev.statefulstack.internal.generate.ConfigContract;
+import dev.statefulstack.internal.generate.ConfigContract.Size;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.systems.rabbitmq.PluginProtocol;
+import dev.statefulstack.internal.systems.rabbitmq.RabbitMqConfig;
+import dev.statefulstack.internal.systems.rabbitmq.RabbitMqOptions;
+import dev.statefulstack.internal.systems.rabbitmq.RabbitMqSizing;
 import java.util.Map;
 import java.util.regex.Pattern;
 

@@ -1,13 +1,14 @@
 package dev.statefulstack.rabbitmq;
 
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.model.stack.Login;
-import dev.statefulstack.stack.ChecksBase;
-import dev.statefulstack.stack.KeyValue;
-import dev.statefulstack.stack.Options;
-import dev.statefulstack.stack.Setting;
-import dev.statefulstack.stack.Settings;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.options.KeyValue;
+import dev.statefulstack.internal.generate.options.Options;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.Login;
+import dev.statefulstack.internal.systems.rabbitmq.RabbitMqOptions;
 
 /** Checks the logins, and the options that weaken a secure stack. */
 final class RabbitMqSecurityValidator extends ChecksBase {

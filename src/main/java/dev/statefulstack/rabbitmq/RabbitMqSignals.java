@@ -1,11 +1,12 @@
 package dev.statefulstack.rabbitmq;
 
-import dev.statefulstack.monitoring.Alert;
-import dev.statefulstack.monitoring.CapacityAlerts;
-import dev.statefulstack.monitoring.Panel;
-import dev.statefulstack.monitoring.Panel.Unit;
-import dev.statefulstack.monitoring.Signals;
-import dev.statefulstack.stack.Settings;
+import dev.statefulstack.internal.generate.monitoring.Alert;
+import dev.statefulstack.internal.generate.monitoring.CapacityAlerts;
+import dev.statefulstack.internal.generate.monitoring.Panel;
+import dev.statefulstack.internal.generate.monitoring.Panel.Unit;
+import dev.statefulstack.internal.generate.monitoring.Signals;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.systems.rabbitmq.RabbitMqSizing;
 import java.util.List;
 
 /** Alerts and panels for the server's own metrics. Source: RabbitMQ documentation, Monitoring. */

@@ -1,29 +1,48 @@
 package dev.statefulstack.rabbitmq;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.custom.SystemStackBase;
-import dev.statefulstack.internal.analysis.rules.SettingRules;
-import dev.statefulstack.internal.model.stack.BackupMethod;
-import dev.statefulstack.internal.model.stack.BootstrapGate;
-import dev.statefulstack.internal.model.stack.Certificate;
-import dev.statefulstack.internal.model.stack.ClientNeeds;
-import dev.statefulstack.internal.model.stack.Connection;
-import dev.statefulstack.internal.model.stack.DesiredState;
-import dev.statefulstack.internal.model.stack.Encryption;
-import dev.statefulstack.internal.model.stack.Identity;
-import dev.statefulstack.internal.model.stack.OpenFiles;
-import dev.statefulstack.internal.model.stack.PermissionBase;
-import dev.statefulstack.internal.model.stack.PodRole;
-import dev.statefulstack.internal.model.stack.Security;
-import dev.statefulstack.internal.model.stack.StackModel;
-import dev.statefulstack.internal.model.stack.TlsMode;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.BackupGap;
+import dev.statefulstack.internal.generate.ConfigContract;
+import dev.statefulstack.internal.generate.GrantTargets;
+import dev.statefulstack.internal.generate.Sizing;
+import dev.statefulstack.internal.generate.monitoring.Signals;
+import dev.statefulstack.internal.generate.options.Option;
+import dev.statefulstack.internal.generate.options.Options;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.lint.settings.SettingRules;
+import dev.statefulstack.internal.model.BootstrapGate;
+import dev.statefulstack.internal.model.Certificate;
+import dev.statefulstack.internal.model.ClientNeeds;
+import dev.statefulstack.internal.model.Connection;
+import dev.statefulstack.internal.model.DesiredState;
+import dev.statefulstack.internal.model.Identity;
+import dev.statefulstack.internal.model.OpenFiles;
+import dev.statefulstack.internal.model.PermissionBase;
+import dev.statefulstack.internal.model.PodRole;
+import dev.statefulstack.internal.model.Security;
+import dev.statefulstack.internal.model.StackModel;
+import dev.statefulstack.internal.model.TlsMode;
+import dev.statefulstack.internal.model.backup.BackupMethod;
+import dev.statefulstack.internal.model.backup.Encryption;
+import dev.statefulstack.internal.systems.rabbitmq.Definitions;
+import dev.statefulstack.internal.systems.rabbitmq.Distribution;
+import dev.statefulstack.internal.systems.rabbitmq.PluginProtocol;
+import dev.statefulstack.internal.systems.rabbitmq.QueueReplicas;
+import dev.statefulstack.internal.systems.rabbitmq.RabbitMq;
+import dev.statefulstack.internal.systems.rabbitmq.RabbitMqConfig;
+import dev.statefulstack.internal.systems.rabbitmq.RabbitMqLogins;
+import dev.statefulstack.internal.systems.rabbitmq.RabbitMqOptions;
+import dev.statefulstack.internal.systems.rabbitmq.RabbitMqPermission;
+import dev.statefulstack.internal.systems.rabbitmq.RabbitMqSecurityMode;
+import dev.statefulstack.internal.systems.rabbitmq.RabbitMqSizing;
+import dev.statefulstack.internal.systems.rabbitmq.lint.RabbitMqLint;
 import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.internal.text.values.Version;
-import dev.statefulstack.monitoring.Signals;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.BackupSource;
 import dev.statefulstack.plan.BitnamiRelease;
@@ -32,15 +51,9 @@ import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.plan.Peers;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
-import dev.statefulstack.stack.BackupGap;
-import dev.statefulstack.stack.ConfigContract;
 import dev.statefulstack.stack.DevelopmentShape;
-import dev.statefulstack.stack.GrantTargets;
+import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.LoadBalancer;
-import dev.statefulstack.stack.Option;
-import dev.statefulstack.stack.Options;
-import dev.statefulstack.stack.Settings;
-import dev.statefulstack.stack.Sizing;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -81,7 +94,8 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
         boolean ofChart = isTakenOver(options);
         String prefix = ofChart ? "rabbitmq-" : "";
         return withDefaultAdminPassword(options, new Env.SecretKey(name, prefix + "password", PASSWORD_DESCRIPTION))
-                .withDefault(RabbitMqOptions.COOKIE, new Env.SecretKey(name, prefix + "erlang-cookie", COOKIE_DESCRIPTION))
+                .withDefault(
+                        RabbitMqOptions.COOKIE, new Env.SecretKey(name, prefix + "erlang-cookie", COOKIE_DESCRIPTION))
                 .withDefault(RabbitMqOptions.ADMIN, ofChart ? "user" : "admin");
     }
 
@@ -339,7 +353,8 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
 
     /** Like {@link #definitionsRestoredFrom}, and also starts the backup's shovels and federation links, which take messages from other brokers. */
     public RabbitMqStack definitionsAndLinksRestoredFrom(BackupSource source) {
-        return restoredFrom("definitionsAndLinksRestoredFrom", source).record(RabbitMqOptions.RESTORES_LINKS, true, source);
+        return restoredFrom("definitionsAndLinksRestoredFrom", source)
+                .record(RabbitMqOptions.RESTORES_LINKS, true, source);
     }
 
     @Override
@@ -376,7 +391,8 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
         String tls = hasTls ? security.tlsSecret() : null;
         boolean hasDefinitions = options.find(RabbitMqOptions.DEFINITIONS) != null;
         Map<String, ClientNeeds.User> users = security.users(null);
-        users.putAll(ClientNeeds.only(options.get(RabbitMqOptions.ADMIN), hasDefinitions ? null : security.adminPassword()));
+        users.putAll(
+                ClientNeeds.only(options.get(RabbitMqOptions.ADMIN), hasDefinitions ? null : security.adminPassword()));
         return ClientNeeds.of(
                 isManagement ? tls == null ? "http" : "https" : port.name().startsWith("web-") ? "wss" : port.name(),
                 tls,

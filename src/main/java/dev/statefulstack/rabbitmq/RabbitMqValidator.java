@@ -1,20 +1,24 @@
 package dev.statefulstack.rabbitmq;
 
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.check.Violation;
-import dev.statefulstack.internal.analysis.rules.ServerSettings;
-import dev.statefulstack.internal.analysis.rules.SettingRules;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.findings.Violation;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.options.KeyValue;
+import dev.statefulstack.internal.generate.options.Options;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.lint.settings.ServerSettings;
+import dev.statefulstack.internal.lint.settings.SettingRules;
+import dev.statefulstack.internal.systems.rabbitmq.ConfValue;
+import dev.statefulstack.internal.systems.rabbitmq.RabbitMqOptions;
+import dev.statefulstack.internal.systems.rabbitmq.RabbitMqSecurityMode;
+import dev.statefulstack.internal.systems.rabbitmq.RabbitMqSizing;
 import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.internal.text.yaml.StrictJson;
-import dev.statefulstack.stack.ChecksBase;
-import dev.statefulstack.stack.KeyValue;
-import dev.statefulstack.stack.Options;
-import dev.statefulstack.stack.Setting;
-import dev.statefulstack.stack.Settings;
 import java.util.regex.Pattern;
 
 /** Validates the options of a RabbitMQ stack. */
@@ -104,8 +108,7 @@ final class RabbitMqValidator extends ChecksBase {
     private void known(Setting<?> about, String key, String written) {
         ImageReference image = settings.imageReference();
         Version version = image == null ? null : image.version();
-        Violation remark =
-                Known.ALL.remark(key.startsWith(PLUGIN) ? "plugin" : "setting", key, written, version);
+        Violation remark = Known.ALL.remark(key.startsWith(PLUGIN) ? "plugin" : "setting", key, written, version);
         if (remark == null) {
             return;
         }

@@ -1,6 +1,6 @@
 package dev.statefulstack.script;
-import java.util.Objects;
 
+import dev.statefulstack.internal.cli.script.Receiver;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.Environments;
@@ -9,6 +9,7 @@ import dev.statefulstack.stack.Manifests;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /**

@@ -1,4 +1,4 @@
-/** Scripts: {@code emit}, and the runner that evaluates them. */
+/** The {@code emit} methods of scripts, in {@link dev.statefulstack.script.Scripts}. */
 @NullMarked
 package dev.statefulstack.script;
 

@@ -1,7 +1,12 @@
 package dev.statefulstack.stack;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.internal.model.stack.Framework;
+import dev.statefulstack.internal.generate.NetworkAccess;
+import dev.statefulstack.internal.generate.Use;
+import dev.statefulstack.internal.generate.options.ApplicationOptions;
+import dev.statefulstack.internal.generate.options.Options;
+import dev.statefulstack.internal.generate.options.ProcessOptions;
+import dev.statefulstack.internal.model.Framework;
 import dev.statefulstack.plan.ClientView;
 import dev.statefulstack.plan.Grant;
 import java.util.Arrays;

@@ -1,9 +1,13 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.model.manifest.BackupLocation;
-import dev.statefulstack.internal.model.stack.BackupSettings;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.BackupGap;
+import dev.statefulstack.internal.generate.options.CommonOptions;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.manifest.BackupLocation;
+import dev.statefulstack.internal.model.backup.BackupSettings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,21 +1,23 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.internal.model.stack.AdminClient;
-import dev.statefulstack.internal.model.stack.BackupMethod;
-import dev.statefulstack.internal.model.stack.BackupPaths;
-import dev.statefulstack.internal.model.stack.BackupSchedule;
-import dev.statefulstack.internal.model.stack.BackupSettings;
-import dev.statefulstack.internal.model.stack.BackupStore;
-import dev.statefulstack.internal.model.stack.Container;
-import dev.statefulstack.internal.model.stack.DesiredState;
-import dev.statefulstack.internal.model.stack.Group;
-import dev.statefulstack.internal.model.stack.Lifecycle;
-import dev.statefulstack.internal.model.stack.Resources;
-import dev.statefulstack.internal.model.stack.RestoreSettings;
-import dev.statefulstack.internal.model.stack.Sidecar;
-import dev.statefulstack.internal.model.stack.StackModel;
-import dev.statefulstack.internal.model.stack.Storage;
-import dev.statefulstack.internal.model.stack.Task;
+import dev.statefulstack.internal.generate.BackupFiles;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.AdminClient;
+import dev.statefulstack.internal.model.Container;
+import dev.statefulstack.internal.model.DesiredState;
+import dev.statefulstack.internal.model.Group;
+import dev.statefulstack.internal.model.Lifecycle;
+import dev.statefulstack.internal.model.Resources;
+import dev.statefulstack.internal.model.Sidecar;
+import dev.statefulstack.internal.model.StackModel;
+import dev.statefulstack.internal.model.Storage;
+import dev.statefulstack.internal.model.Task;
+import dev.statefulstack.internal.model.backup.BackupMethod;
+import dev.statefulstack.internal.model.backup.BackupPaths;
+import dev.statefulstack.internal.model.backup.BackupSchedule;
+import dev.statefulstack.internal.model.backup.BackupSettings;
+import dev.statefulstack.internal.model.backup.BackupStore;
+import dev.statefulstack.internal.model.backup.RestoreSettings;
 import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Port;
@@ -119,10 +121,12 @@ final class BackupModeler {
         if (restoresFirst || isChecked) {
             // One command does both, because it reads from the ConfigMap whether there is a restore.
             String name = restoresFirst ? BackupPaths.RESTORE : BackupPaths.CHECK;
-            lifecycle = lifecycle.withInitContainer(new Container.Step(name, null, BackupPaths.command("restore")));
+            lifecycle = lifecycle.withInitContainer(
+                    new Container.OneShotCommand(name, null, BackupPaths.command("restore")));
         }
         if (hasAgent) {
-            Container.Step agent = new Container.Step(BackupPaths.AGENT, null, BackupPaths.command("agent"));
+            Container.OneShotCommand agent =
+                    new Container.OneShotCommand(BackupPaths.AGENT, null, BackupPaths.command("agent"));
             lifecycle = lifecycle.withSidecar(
                     new Sidecar(agent, new Resources("10m", null, Objects.requireNonNull(method.agentMemory()))));
         }

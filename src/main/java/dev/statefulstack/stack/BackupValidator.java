@@ -1,12 +1,17 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.model.stack.BackupRetention;
-import dev.statefulstack.internal.model.stack.BackupSchedule;
-import dev.statefulstack.internal.model.stack.BackupSettings;
-import dev.statefulstack.internal.model.stack.BackupStore;
-import dev.statefulstack.internal.model.stack.RestoreSettings;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.BackupGap;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.options.CommonOptions;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.backup.BackupRetention;
+import dev.statefulstack.internal.model.backup.BackupSchedule;
+import dev.statefulstack.internal.model.backup.BackupSettings;
+import dev.statefulstack.internal.model.backup.BackupStore;
+import dev.statefulstack.internal.model.backup.RestoreSettings;
 import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.plan.Env;
 import org.jspecify.annotations.Nullable;

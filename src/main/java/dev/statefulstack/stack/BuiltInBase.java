@@ -1,8 +1,11 @@
 package dev.statefulstack.stack;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.internal.model.stack.Group;
-import dev.statefulstack.internal.model.stack.Releases;
+import dev.statefulstack.internal.generate.options.CommonOptions;
+import dev.statefulstack.internal.generate.options.Options;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.Group;
+import dev.statefulstack.internal.model.Releases;
 import dev.statefulstack.plan.Probe;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

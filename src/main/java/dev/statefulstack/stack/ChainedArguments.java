@@ -1,13 +1,14 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.internal.model.stack.BackupSchedule;
-import dev.statefulstack.internal.model.stack.BackupSettings;
-import dev.statefulstack.internal.model.stack.BackupStore;
-import dev.statefulstack.internal.model.stack.NodeConstraints;
-import dev.statefulstack.internal.model.stack.NodeLabel;
-import dev.statefulstack.internal.model.stack.PrometheusSettings;
-import dev.statefulstack.internal.model.stack.RestoreSettings;
-import dev.statefulstack.internal.model.stack.StoreOptions;
+import dev.statefulstack.internal.generate.options.CallText;
+import dev.statefulstack.internal.model.NodeConstraints;
+import dev.statefulstack.internal.model.NodeLabel;
+import dev.statefulstack.internal.model.PrometheusSettings;
+import dev.statefulstack.internal.model.backup.BackupSchedule;
+import dev.statefulstack.internal.model.backup.BackupSettings;
+import dev.statefulstack.internal.model.backup.BackupStore;
+import dev.statefulstack.internal.model.backup.RestoreSettings;
+import dev.statefulstack.internal.model.backup.StoreOptions;
 import dev.statefulstack.plan.Probe;
 import dev.statefulstack.plan.Toleration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.internal.model.stack.Certificate;
+import dev.statefulstack.internal.model.Certificate;
 import dev.statefulstack.stack.Requirement.Kind;
 import java.util.ArrayList;
 import java.util.Collections;

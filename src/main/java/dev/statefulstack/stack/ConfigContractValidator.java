@@ -1,11 +1,19 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.check.Report;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.ConfigContract;
+import dev.statefulstack.internal.generate.ConfigContract.Budget;
+import dev.statefulstack.internal.generate.ConfigContract.Capacity;
+import dev.statefulstack.internal.generate.ConfigContract.Dependency;
+import dev.statefulstack.internal.generate.ConfigContract.Size;
+import dev.statefulstack.internal.generate.MemoryUse;
+import dev.statefulstack.internal.generate.ServerSizes;
+import dev.statefulstack.internal.generate.Sizing;
+import dev.statefulstack.internal.generate.options.CommonOptions;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.internal.text.values.Quantities;
-import dev.statefulstack.stack.ConfigContract.Budget;
-import dev.statefulstack.stack.ConfigContract.Capacity;
-import dev.statefulstack.stack.ConfigContract.Dependency;
-import dev.statefulstack.stack.ConfigContract.Size;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,16 +1,17 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Inventory;
-import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.CustomObject;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Inventory;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.text.tree.ListNode;
+import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.tree.Node;
+import dev.statefulstack.internal.text.tree.ScalarNode;
 import dev.statefulstack.plan.ClientView;
 import dev.statefulstack.plan.DnsRecord;
-import dev.statefulstack.tree.ListNode;
-import dev.statefulstack.tree.MapNode;
-import dev.statefulstack.tree.Node;
-import dev.statefulstack.tree.ScalarNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;

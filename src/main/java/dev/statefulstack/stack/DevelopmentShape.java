@@ -1,7 +1,13 @@
 package dev.statefulstack.stack;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.Internal;
+import dev.statefulstack.internal.generate.options.CallSite;
+import dev.statefulstack.internal.generate.options.CommonOptions;
+import dev.statefulstack.internal.generate.options.KeyValue;
+import dev.statefulstack.internal.generate.options.Option;
+import dev.statefulstack.internal.generate.options.Options;
+import dev.statefulstack.internal.generate.options.Setting;
 import dev.statefulstack.plan.Env;
 
 /**
@@ -37,7 +43,11 @@ public final class DevelopmentShape {
                 .set(CommonOptions.CPU, new CommonOptions.Cpu(CPU, null))
                 // The nodes of a local Kubernetes cluster have no zone label.
                 .reset(CommonOptions.ZONES)
-                .reset(CommonOptions.BACKUP, CommonOptions.HELPER_RESOURCES, LoadBalancer.OPTION, LoadBalancer.OF_POOLER);
+                .reset(
+                        CommonOptions.BACKUP,
+                        CommonOptions.HELPER_RESOURCES,
+                        LoadBalancer.OPTION,
+                        LoadBalancer.OF_POOLER);
         return stack.copy(stack.development(shared).options);
     }
 

@@ -1,16 +1,20 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.model.manifest.ConfigNames;
-import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.options.CallSite;
+import dev.statefulstack.internal.generate.options.CommonOptions;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.manifest.ConfigNames;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.model.Labels;
+import dev.statefulstack.internal.model.StackModel;
 import dev.statefulstack.internal.model.resources.Images;
 import dev.statefulstack.internal.model.resources.ModelWalker;
 import dev.statefulstack.internal.model.resources.ResourceFactory;
-import dev.statefulstack.internal.model.stack.Labels;
-import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
-import dev.statefulstack.tree.MapNode;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;

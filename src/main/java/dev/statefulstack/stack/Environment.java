@@ -1,9 +1,17 @@
 package dev.statefulstack.stack;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.check.Counts;
-import dev.statefulstack.internal.model.stack.NodeLabel;
-import dev.statefulstack.internal.model.stack.SecureState;
+import dev.statefulstack.internal.findings.Counts;
+import dev.statefulstack.internal.generate.CustomObject;
+import dev.statefulstack.internal.generate.ImageList;
+import dev.statefulstack.internal.generate.WriteLoss;
+import dev.statefulstack.internal.generate.options.CallSite;
+import dev.statefulstack.internal.generate.options.CommonOptions;
+import dev.statefulstack.internal.generate.options.Option;
+import dev.statefulstack.internal.generate.options.Options;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.model.NodeLabel;
+import dev.statefulstack.internal.model.SecureState;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.Phase;
 import dev.statefulstack.plan.Prometheus;

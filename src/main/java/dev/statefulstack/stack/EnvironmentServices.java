@@ -1,6 +1,7 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.internal.model.manifest.IngressPolicy;
+import dev.statefulstack.internal.generate.ServiceName;
+import dev.statefulstack.internal.manifest.IngressPolicy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,7 +1,9 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Finding;
+import dev.statefulstack.internal.Internal;
+import dev.statefulstack.internal.generate.options.CommonOptions;
+import dev.statefulstack.internal.generate.options.Options;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -69,7 +71,7 @@ public final class Environments {
 
     /**
      * Finds conflicts between stacks that are valid individually. These findings can
-     * {@linkplain dev.statefulstack.check.Rule#replaced replace} less specific findings about the same mistake.
+     * {@linkplain dev.statefulstack.internal.findings.Rule#replaced replace} less specific findings about the same mistake.
      *
      * @param stacks the stacks of each complete environment, by environment name (empty if unnamed)
      * @param areAll whether these are all environments of the project; otherwise a reference may point to a Service in another one

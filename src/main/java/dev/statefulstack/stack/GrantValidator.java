@@ -1,12 +1,17 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.check.Nearest;
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.model.stack.GrantKind;
-import dev.statefulstack.internal.model.stack.Login;
-import dev.statefulstack.internal.model.stack.PermissionBase;
+import dev.statefulstack.internal.findings.Nearest;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.GrantTargets;
+import dev.statefulstack.internal.generate.options.CommonOptions;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.GrantKind;
+import dev.statefulstack.internal.model.Login;
+import dev.statefulstack.internal.model.PermissionBase;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.OptionValues;
 import java.util.List;

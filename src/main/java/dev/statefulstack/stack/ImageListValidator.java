@@ -1,8 +1,14 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.ImageLine;
+import dev.statefulstack.internal.generate.ImageList;
+import dev.statefulstack.internal.generate.options.CommonOptions;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.text.values.ImageReference;
 import java.util.List;
 import java.util.Objects;

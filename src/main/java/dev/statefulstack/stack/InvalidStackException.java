@@ -1,8 +1,8 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Severity;
+import dev.statefulstack.internal.findings.Counts;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,15 +1,15 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Pruning;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Pruning;
+import dev.statefulstack.internal.model.ConfigData;
+import dev.statefulstack.internal.model.Labels;
+import dev.statefulstack.internal.model.StackModel;
+import dev.statefulstack.internal.model.Task;
 import dev.statefulstack.internal.model.resources.ModelWalker;
-import dev.statefulstack.internal.model.stack.ConfigData;
-import dev.statefulstack.internal.model.stack.Labels;
-import dev.statefulstack.internal.model.stack.StackModel;
-import dev.statefulstack.internal.model.stack.Task;
+import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.internal.text.yaml.ChecksumText;
-import dev.statefulstack.tree.MapNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;

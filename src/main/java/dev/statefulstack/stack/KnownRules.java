@@ -1,16 +1,31 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.analysis.rules.AllowRules;
-import dev.statefulstack.internal.analysis.rules.AmountRules;
-import dev.statefulstack.internal.analysis.rules.EnvRules;
-import dev.statefulstack.internal.analysis.rules.GeneralChecks;
-import dev.statefulstack.internal.analysis.rules.KeyRules;
-import dev.statefulstack.internal.analysis.rules.NameRules;
-import dev.statefulstack.internal.analysis.rules.PortRules;
-import dev.statefulstack.internal.model.manifest.FieldTypes;
-import dev.statefulstack.internal.model.manifest.ManifestCheck;
+import dev.statefulstack.internal.Internal;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.Advisories;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.ClientValidator;
+import dev.statefulstack.internal.generate.ConfigContract;
+import dev.statefulstack.internal.generate.Connections;
+import dev.statefulstack.internal.generate.CustomObject;
+import dev.statefulstack.internal.generate.ExtraEnv;
+import dev.statefulstack.internal.generate.GrantTargets;
+import dev.statefulstack.internal.generate.ImageVersions;
+import dev.statefulstack.internal.generate.IssuerValidator;
+import dev.statefulstack.internal.generate.JvmOptions;
+import dev.statefulstack.internal.generate.LoadBalancerRules;
+import dev.statefulstack.internal.generate.ProbeValidator;
+import dev.statefulstack.internal.generate.RepeatedCalls;
+import dev.statefulstack.internal.generate.Stop;
+import dev.statefulstack.internal.lint.checks.AllowRules;
+import dev.statefulstack.internal.lint.checks.AmountRules;
+import dev.statefulstack.internal.lint.checks.EnvRules;
+import dev.statefulstack.internal.lint.checks.GeneralChecks;
+import dev.statefulstack.internal.lint.checks.NameRules;
+import dev.statefulstack.internal.lint.checks.PortRules;
+import dev.statefulstack.internal.lint.fields.KeyRules;
+import dev.statefulstack.internal.manifest.FieldTypes;
+import dev.statefulstack.internal.manifest.ManifestCheck;
 import dev.statefulstack.internal.text.values.Texts;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +51,7 @@ public final class KnownRules {
                 LoadBalancerValidator.class,
                 LoadBalancerRules.class,
                 ConfigContract.class,
-ConfigContractValidator.class,
+                ConfigContractValidator.class,
                 BackupValidator.class,
                 BackupCoverage.class,
                 ReleaseValidator.class,

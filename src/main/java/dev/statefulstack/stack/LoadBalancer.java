@@ -1,6 +1,8 @@
 package dev.statefulstack.stack;
 
 import com.google.errorprone.annotations.CheckReturnValue;
+import dev.statefulstack.internal.generate.options.KeyValue;
+import dev.statefulstack.internal.generate.options.Option;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,8 +1,10 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.internal.model.stack.Labels;
-import dev.statefulstack.internal.model.stack.ServiceModel;
-import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.Labels;
+import dev.statefulstack.internal.model.ServiceModel;
+import dev.statefulstack.internal.model.StackModel;
 import dev.statefulstack.plan.Port;
 import java.util.ArrayList;
 import java.util.List;

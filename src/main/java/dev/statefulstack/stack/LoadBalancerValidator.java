@@ -1,13 +1,17 @@
 package dev.statefulstack.stack;
 
-import static dev.statefulstack.stack.LoadBalancerRules.AWS;
-import static dev.statefulstack.stack.LoadBalancerRules.UNFIT;
+import static dev.statefulstack.internal.generate.LoadBalancerRules.AWS;
+import static dev.statefulstack.internal.generate.LoadBalancerRules.UNFIT;
 
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.model.stack.Labels;
-import dev.statefulstack.internal.model.stack.SecureState;
-import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.LoadBalancerRules;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.Labels;
+import dev.statefulstack.internal.model.SecureState;
+import dev.statefulstack.internal.model.StackModel;
 import dev.statefulstack.internal.text.values.IpAddresses;
 import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.plan.Port;

@@ -1,9 +1,17 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.check.Report;
-import dev.statefulstack.internal.model.stack.Group;
-import dev.statefulstack.internal.model.stack.Lifecycle;
-import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.ConfigContract;
+import dev.statefulstack.internal.generate.ProbeValidator;
+import dev.statefulstack.internal.generate.ProcessValidator;
+import dev.statefulstack.internal.generate.options.CommonOptions;
+import dev.statefulstack.internal.generate.options.Option;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.Group;
+import dev.statefulstack.internal.model.Lifecycle;
+import dev.statefulstack.internal.model.StackModel;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
 import java.util.ArrayList;

@@ -1,7 +1,9 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.options.CommonOptions;
+import dev.statefulstack.internal.generate.options.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,17 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.check.Report;
-import dev.statefulstack.internal.model.stack.BackupSettings;
-import dev.statefulstack.internal.model.stack.PrometheusSettings;
-import dev.statefulstack.internal.model.stack.StackModel;
-import dev.statefulstack.internal.model.stack.Task;
-import dev.statefulstack.monitoring.Alert;
-import dev.statefulstack.monitoring.BackupAlerts;
-import dev.statefulstack.monitoring.Monitoring;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.monitoring.Alert;
+import dev.statefulstack.internal.generate.monitoring.BackupAlerts;
+import dev.statefulstack.internal.generate.monitoring.Monitoring;
+import dev.statefulstack.internal.generate.options.CommonOptions;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.PrometheusSettings;
+import dev.statefulstack.internal.model.StackModel;
+import dev.statefulstack.internal.model.Task;
+import dev.statefulstack.internal.model.backup.BackupSettings;
 import java.util.List;
 import java.util.Objects;
 

@@ -1,18 +1,28 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.check.Violation;
-import dev.statefulstack.internal.analysis.rules.AmountRules;
-import dev.statefulstack.internal.analysis.rules.EnvRules;
-import dev.statefulstack.internal.analysis.rules.NameRules;
-import dev.statefulstack.internal.model.stack.Client;
-import dev.statefulstack.internal.model.stack.EnvReferences;
-import dev.statefulstack.internal.model.stack.Identity;
-import dev.statefulstack.internal.model.stack.Labels;
-import dev.statefulstack.internal.model.stack.NodeConstraints;
-import dev.statefulstack.internal.model.stack.NodeLabel;
-import dev.statefulstack.internal.model.stack.PrometheusSettings;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.findings.Violation;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.ClientValidator;
+import dev.statefulstack.internal.generate.ExternalApplication;
+import dev.statefulstack.internal.generate.JvmOptions;
+import dev.statefulstack.internal.generate.options.CommonOptions;
+import dev.statefulstack.internal.generate.options.KeyValue;
+import dev.statefulstack.internal.generate.options.Option;
+import dev.statefulstack.internal.generate.options.Options;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.lint.checks.AmountRules;
+import dev.statefulstack.internal.lint.checks.EnvRules;
+import dev.statefulstack.internal.lint.checks.NameRules;
+import dev.statefulstack.internal.model.Client;
+import dev.statefulstack.internal.model.EnvReferences;
+import dev.statefulstack.internal.model.Identity;
+import dev.statefulstack.internal.model.Labels;
+import dev.statefulstack.internal.model.NodeConstraints;
+import dev.statefulstack.internal.model.NodeLabel;
+import dev.statefulstack.internal.model.PrometheusSettings;
 import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.internal.text.values.Registries;
@@ -77,7 +87,7 @@ final class OptionValidator extends ChecksBase {
     }
 
     @Override
-    boolean isStackIndependent() {
+    public boolean isStackIndependent() {
         return true;
     }
 

@@ -1,9 +1,12 @@
 package dev.statefulstack.stack;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.internal.model.stack.Container;
-import dev.statefulstack.internal.model.stack.Storage;
-import dev.statefulstack.internal.model.stack.Storage.Files.Source;
+import dev.statefulstack.internal.generate.options.Option;
+import dev.statefulstack.internal.generate.options.Options;
+import dev.statefulstack.internal.generate.options.ProcessOptions;
+import dev.statefulstack.internal.model.Container;
+import dev.statefulstack.internal.model.Storage;
+import dev.statefulstack.internal.model.Storage.Files.Source;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Peers;
 import dev.statefulstack.plan.Port;
@@ -161,7 +164,7 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
 
     /** @param typed the arguments of the user's call that precede the command */
     private S step(
-            Option<Container.Step> option,
+            Option<Container.OneShotCommand> option,
             @Nullable String name,
             @Nullable String image,
             @Nullable String[] command,
@@ -171,7 +174,7 @@ public abstract class ProcessBase<S extends ProcessBase<S>> extends StackBase<S>
         boolean incomplete = arguments.contains(null);
         return put(
                 option,
-                name == null || incomplete ? null : new Container.Step(name, image, List.of(command)),
+                name == null || incomplete ? null : new Container.OneShotCommand(name, image, List.of(command)),
                 arguments.toArray());
     }
 

@@ -1,9 +1,11 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.analysis.rules.CalledServices;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.Caller;
+import dev.statefulstack.internal.generate.ServiceName;
+import dev.statefulstack.internal.lint.checks.CalledServices;
+import dev.statefulstack.internal.manifest.Document;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,10 +1,15 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.analysis.rules.NameRules;
-import dev.statefulstack.internal.model.stack.Group;
-import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.options.CommonOptions;
+import dev.statefulstack.internal.generate.options.KeyValue;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.lint.checks.NameRules;
+import dev.statefulstack.internal.model.Group;
+import dev.statefulstack.internal.model.StackModel;
 import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.plan.BitnamiRelease;
 import java.util.List;

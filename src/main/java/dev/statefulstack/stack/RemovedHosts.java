@@ -1,7 +1,8 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.internal.model.stack.Dns;
-import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.generate.options.CommonOptions;
+import dev.statefulstack.internal.model.Dns;
+import dev.statefulstack.internal.model.StackModel;
 import java.util.HashSet;
 import java.util.Set;
 

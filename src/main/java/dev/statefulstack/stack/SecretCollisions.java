@@ -1,11 +1,13 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.model.stack.Login;
-import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.model.Login;
+import dev.statefulstack.internal.model.Security;
 import dev.statefulstack.plan.Env;
 import java.util.ArrayList;
 import java.util.HashMap;

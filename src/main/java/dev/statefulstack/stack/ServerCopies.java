@@ -1,7 +1,12 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.Use;
+import dev.statefulstack.internal.generate.options.CommonOptions;
+import dev.statefulstack.internal.generate.options.Option;
+import dev.statefulstack.internal.generate.options.Options;
+import dev.statefulstack.internal.generate.options.Setting;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,8 +1,9 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.findings.Counts;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.ServiceName;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,6 +1,12 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.check.Report;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.ConfigContract;
+import dev.statefulstack.internal.generate.MemoryUse;
+import dev.statefulstack.internal.generate.Sizing;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.internal.text.values.Quantities;
 import java.util.Comparator;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.internal.analysis.rules.DuplicateObjects;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.ExternalPods;
+import dev.statefulstack.internal.Internal;
+import dev.statefulstack.internal.lint.checks.DuplicateObjects;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.ExternalPods;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,7 +1,9 @@
 package dev.statefulstack.stack;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.Internal;
+import dev.statefulstack.internal.generate.options.Option;
+import dev.statefulstack.internal.generate.options.Options;
+import dev.statefulstack.internal.manifest.Document;
 import java.util.List;
 import java.util.Map;
 

@@ -1,10 +1,18 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.check.Nearest;
-import dev.statefulstack.internal.model.stack.PrometheusSettings;
+import dev.statefulstack.internal.findings.Nearest;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.ImageLine;
+import dev.statefulstack.internal.generate.ImageList;
+import dev.statefulstack.internal.generate.monitoring.Monitoring;
+import dev.statefulstack.internal.generate.options.CommonOptions;
+import dev.statefulstack.internal.generate.options.KeyValue;
+import dev.statefulstack.internal.generate.options.Options;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.PrometheusSettings;
 import dev.statefulstack.internal.text.values.Registries;
-import dev.statefulstack.monitoring.Monitoring;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,6 +1,10 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Finding;
+import dev.statefulstack.internal.generate.Allow;
+import dev.statefulstack.internal.generate.options.CommonOptions;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,12 +1,21 @@
 package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.model.stack.Client;
-import dev.statefulstack.internal.model.stack.Connection;
-import dev.statefulstack.internal.model.stack.Group;
-import dev.statefulstack.internal.model.stack.Login;
-import dev.statefulstack.internal.model.stack.SyncWave;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.Connections;
+import dev.statefulstack.internal.generate.ServerUse;
+import dev.statefulstack.internal.generate.Use;
+import dev.statefulstack.internal.generate.options.ApplicationOptions;
+import dev.statefulstack.internal.generate.options.CommonOptions;
+import dev.statefulstack.internal.generate.options.KeyValue;
+import dev.statefulstack.internal.generate.options.Options;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.Client;
+import dev.statefulstack.internal.model.Connection;
+import dev.statefulstack.internal.model.Group;
+import dev.statefulstack.internal.model.Login;
+import dev.statefulstack.internal.model.SyncWave;
 import dev.statefulstack.plan.ClientView;
 import dev.statefulstack.plan.Grant;
 import java.util.ArrayList;
@@ -102,8 +111,8 @@ final class Wiring {
             if (found != null) {
                 StackBase<?> application = inWaveOfServers((StackBase<?>) stack);
                 Map<String, Connection> connections = connections(application);
-                Connections.Resolved result =
-                        new Connections.Resolved(List.copyOf(connections.values()), purposes(application, connections), found);
+                Connections.Resolved result = new Connections.Resolved(
+                        List.copyOf(connections.values()), purposes(application, connections), found);
                 all.add(application.copy(application.options().orElse(ApplicationOptions.WIRING, result)));
             } else {
                 all.add(server != null && server.declared.equals(stack) ? server.wired : stack);
@@ -174,7 +183,7 @@ final class Wiring {
                     call.arguments(),
                     call.origin(),
                     true));
-            Purpose purpose = call.get().purpose();
+            ServerUse purpose = call.get().purpose();
             if (purpose != null) {
                 purpose.demands(new Settings(application.options()))
                         .forEach(demand -> server.options = demand.addTo(server.options, call));
@@ -251,14 +260,14 @@ final class Wiring {
         return connections;
     }
 
-    private List<Purpose.Wired<Purpose>> purposes(StackBase<?> worker, Map<String, Connection> connections) {
-        List<Purpose.Wired<Purpose>> all = new ArrayList<>();
+    private List<ServerUse.Wired<ServerUse>> purposes(StackBase<?> worker, Map<String, Connection> connections) {
+        List<ServerUse.Wired<ServerUse>> all = new ArrayList<>();
         for (Setting<Use> call : worker.options().given(ApplicationOptions.USES)) {
-            Purpose purpose = call.get().purpose();
+            ServerUse purpose = call.get().purpose();
             Server server = find(worker, call.get());
             Connection connection = connections.get(id(worker, call.get()));
             if (purpose != null && server != null && connection != null) {
-                all.add(new Purpose.Wired<>(call, purpose, connection, new Settings(server.wired.options())));
+                all.add(new ServerUse.Wired<>(call, purpose, connection, new Settings(server.wired.options())));
             }
         }
         return all;

@@ -1,9 +1,15 @@
 package dev.statefulstack.stack;
 
 import com.google.errorprone.annotations.CheckReturnValue;
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.stack.DesiredState;
-import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.Internal;
+import dev.statefulstack.internal.generate.ServerUse;
+import dev.statefulstack.internal.generate.Use;
+import dev.statefulstack.internal.generate.options.ApplicationOptions;
+import dev.statefulstack.internal.generate.options.CommonOptions;
+import dev.statefulstack.internal.generate.options.Options;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.DesiredState;
+import dev.statefulstack.internal.model.StackModel;
 import dev.statefulstack.plan.Grant;
 import java.util.List;
 import java.util.function.Predicate;
@@ -46,7 +52,8 @@ public abstract class WorkerBase<S extends WorkerBase<S>> extends BuiltInBase<S>
      *
      * @param arguments those of the user's call after the server
      */
-    protected final S use(String method, ServerBase<?> server, List<Grant> grants, Purpose purpose, List<?> arguments) {
+    protected final S use(
+            String method, ServerBase<?> server, List<Grant> grants, ServerUse purpose, List<?> arguments) {
         List<@Nullable Object> all = Use.arguments(server, arguments);
         return unset(ApplicationOptions.WIRING)
                 .add(
@@ -57,7 +64,7 @@ public abstract class WorkerBase<S extends WorkerBase<S>> extends BuiltInBase<S>
 
     /** Undoes {@link #use}. */
     protected final S withoutUse(
-            String method, ServerBase<?> server, Predicate<@Nullable Purpose> matches, List<?> arguments) {
+            String method, ServerBase<?> server, Predicate<@Nullable ServerUse> matches, List<?> arguments) {
         return unset(ApplicationOptions.WIRING)
                 .unsetMatching(
                         ApplicationOptions.USES,

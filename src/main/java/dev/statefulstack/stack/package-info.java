@@ -1,4 +1,8 @@
-/** What all stacks share: their options, the pipeline from options to manifests, option validation, and environments. */
+/**
+ * What all stacks share: their base classes, environments, and the package-private steps from options to manifests. Start with
+ * {@link dev.statefulstack.stack.StackBase} for the options, and with {@code Pipeline} for the steps. Code that calls no
+ * protected method of a stack belongs in {@code internal.generate}.
+ */
 @NullMarked
 package dev.statefulstack.stack;
 

@@ -1,4 +1,4 @@
-/** The syntax tree of a manifest: ordered maps, lists and scalars with their source positions. */
+/** The {@link dev.statefulstack.tree.Position} of a finding in its file. */
 @NullMarked
 package dev.statefulstack.tree;
 

@@ -1,9 +1,9 @@
 package dev.statefulstack.valkey;
 
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.check.Violation;
-import dev.statefulstack.internal.analysis.rules.ServerSettings;
-import dev.statefulstack.internal.analysis.rules.SettingRules;
+import dev.statefulstack.internal.findings.Violation;
+import dev.statefulstack.internal.lint.settings.ServerSettings;
+import dev.statefulstack.internal.lint.settings.SettingRules;
 import dev.statefulstack.internal.text.values.Version;
 import java.util.ArrayList;
 import java.util.List;

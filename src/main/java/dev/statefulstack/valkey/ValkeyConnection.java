@@ -1,10 +1,12 @@
 package dev.statefulstack.valkey;
 
-import static dev.statefulstack.internal.model.stack.Framework.QUARKUS;
-import static dev.statefulstack.internal.model.stack.Framework.SPRING_BOOT;
+import static dev.statefulstack.internal.model.Framework.QUARKUS;
+import static dev.statefulstack.internal.model.Framework.SPRING_BOOT;
 
-import dev.statefulstack.internal.model.stack.Connection;
-import dev.statefulstack.stack.Settings;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.Connection;
+import dev.statefulstack.internal.systems.valkey.ValkeyOptions;
+import dev.statefulstack.internal.systems.valkey.ValkeyUsers;
 
 /**
  * What an application gets from Valkey or Redis. Its address is that of the only server, of the proxies, or else of the Sentinels.

@@ -1,13 +1,17 @@
 package dev.statefulstack.valkey;
 
-import static dev.statefulstack.stack.ConfigContract.Capacity.MEMORY;
-import static dev.statefulstack.stack.ConfigContract.Capacity.VOLUME;
-import static dev.statefulstack.stack.ConfigContract.above;
-import static dev.statefulstack.stack.ConfigContract.otherThan;
+import static dev.statefulstack.internal.generate.ConfigContract.Capacity.MEMORY;
+import static dev.statefulstack.internal.generate.ConfigContract.Capacity.VOLUME;
+import static dev.statefulstack.internal.generate.ConfigContract.above;
+import static dev.statefulstack.internal.generate.ConfigContract.otherThan;
 
-import dev.statefulstack.stack.ConfigContract;
-import dev.statefulstack.stack.ConfigContract.Size;
-import dev.statefulstack.stack.Settings;
+import dev.statefulstack.internal.generate.ConfigContract;
+import dev.statefulstack.internal.generate.ConfigContract.Size;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.systems.valkey.ValkeyFiles;
+import dev.statefulstack.internal.systems.valkey.ValkeyOptions;
+import dev.statefulstack.internal.systems.valkey.ValkeySecurityMode;
+import dev.statefulstack.internal.systems.valkey.ValkeySizing;
 
 /** What a Valkey or Redis stack needs from the values of {@code config}. */
 final class ValkeyContract {
@@ -79,7 +83,9 @@ final class ValkeyContract {
                 "writes stop whenever one server restarts");
         String looksEmpty = "the start script does not find these files, and treats the volume as empty";
         contract.impairs("append(dir|file)name", "\\..*", looksEmpty);
-        if ("no".equalsIgnoreCase(settings.options().sorted(ValkeyOptions.CONFIG).get("appendonly"))) {
+        if ("no"
+                .equalsIgnoreCase(
+                        settings.options().sorted(ValkeyOptions.CONFIG).get("appendonly"))) {
             contract.impairs("dbfilename", otherThan("[^.].*\\.rdb"), looksEmpty);
         }
         if (files.requiresReplica() && settings.options().find(ValkeyOptions.PROXY) != null) {

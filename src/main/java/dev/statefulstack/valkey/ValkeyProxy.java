@@ -1,11 +1,14 @@
 package dev.statefulstack.valkey;
 
-import dev.statefulstack.internal.model.stack.Identity;
-import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.generate.options.KeyValue;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.Identity;
+import dev.statefulstack.internal.model.Security;
+import dev.statefulstack.internal.systems.valkey.ValkeyFiles;
+import dev.statefulstack.internal.systems.valkey.ValkeyOptions;
+import dev.statefulstack.internal.systems.valkey.ValkeySecurityMode;
 import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.internal.text.values.Template;
-import dev.statefulstack.stack.KeyValue;
-import dev.statefulstack.stack.Settings;
 
 /** The size and the configuration of the HAProxy pods. */
 final class ValkeyProxy {

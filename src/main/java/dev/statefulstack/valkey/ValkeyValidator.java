@@ -1,19 +1,25 @@
 package dev.statefulstack.valkey;
 
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.internal.analysis.rules.ServerSettings;
-import dev.statefulstack.internal.model.stack.Login;
-import dev.statefulstack.internal.model.stack.Security;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.options.KeyValue;
+import dev.statefulstack.internal.generate.options.Options;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.lint.settings.ServerSettings;
+import dev.statefulstack.internal.model.Login;
+import dev.statefulstack.internal.model.Security;
+import dev.statefulstack.internal.systems.valkey.Valkey;
+import dev.statefulstack.internal.systems.valkey.ValkeyDurability;
+import dev.statefulstack.internal.systems.valkey.ValkeyOptions;
+import dev.statefulstack.internal.systems.valkey.ValkeySecurityMode;
+import dev.statefulstack.internal.systems.valkey.ValkeySignals;
+import dev.statefulstack.internal.systems.valkey.ValkeyUsers;
 import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.stack.ChecksBase;
-import dev.statefulstack.stack.KeyValue;
-import dev.statefulstack.stack.Options;
-import dev.statefulstack.stack.Setting;
-import dev.statefulstack.stack.Settings;
 import java.util.Arrays;
 
 /** Checks the options of a Valkey stack. */

@@ -1,4 +1,7 @@
-/** Valkey and Redis: the stack, its checks, and its support in {@code plan} and {@code doctor}. */
+/**
+ * The API for Valkey and Redis, and the generation that nothing else needs. Start with
+ * {@link dev.statefulstack.valkey.ValkeyStack}. The rest is in {@code internal.systems.valkey}.
+ */
 @NullMarked
 package dev.statefulstack.valkey;
 

@@ -1,11 +1,13 @@
 package dev.statefulstack.zookeeper;
 
-import dev.statefulstack.internal.model.stack.BackupMethod;
-import dev.statefulstack.internal.model.stack.BackupPaths;
-import dev.statefulstack.internal.model.stack.Group;
-import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.Group;
+import dev.statefulstack.internal.model.Storage;
+import dev.statefulstack.internal.model.backup.BackupMethod;
+import dev.statefulstack.internal.model.backup.BackupPaths;
+import dev.statefulstack.internal.systems.zookeeper.ZooKeeperSizing;
+import dev.statefulstack.internal.systems.zookeeper.ZooKeeperTls;
 import dev.statefulstack.internal.text.values.Template;
-import dev.statefulstack.stack.Settings;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;

@@ -1,16 +1,19 @@
 package dev.statefulstack.zookeeper;
 
-import dev.statefulstack.internal.model.stack.EnvReferences;
+import dev.statefulstack.internal.generate.Advisories;
+import dev.statefulstack.internal.generate.JvmOptions;
+import dev.statefulstack.internal.generate.ServerJvm;
+import dev.statefulstack.internal.generate.options.KeyValue;
+import dev.statefulstack.internal.generate.options.Option;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.EnvReferences;
+import dev.statefulstack.internal.systems.zookeeper.ZooKeeper;
+import dev.statefulstack.internal.systems.zookeeper.ZooKeeperSizing;
+import dev.statefulstack.internal.systems.zookeeper.ZooKeeperTls;
 import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.JavaProperties;
 import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.stack.Advisories;
-import dev.statefulstack.stack.JvmOptions;
-import dev.statefulstack.stack.KeyValue;
-import dev.statefulstack.stack.Option;
-import dev.statefulstack.stack.ServerJvm;
-import dev.statefulstack.stack.Settings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.statefulstack.zookeeper;
 
-import static dev.statefulstack.stack.ConfigContract.ANY;
-import static dev.statefulstack.stack.ConfigContract.Capacity.HEAP;
-import static dev.statefulstack.stack.ConfigContract.Capacity.VOLUME;
+import static dev.statefulstack.internal.generate.ConfigContract.ANY;
+import static dev.statefulstack.internal.generate.ConfigContract.Capacity.HEAP;
+import static dev.statefulstack.internal.generate.ConfigContract.Capacity.VOLUME;
 
-import dev.statefulstack.stack.ConfigContract;
-import dev.statefulstack.stack.ConfigContract.Size;
-import dev.statefulstack.stack.Settings;
+import dev.statefulstack.internal.generate.ConfigContract;
+import dev.statefulstack.internal.generate.ConfigContract.Size;
+import dev.statefulstack.internal.generate.options.Settings;
 import java.util.List;
 
 /** What a ZooKeeper stack needs from the values of {@code config}. */

@@ -1,10 +1,11 @@
 package dev.statefulstack.zookeeper;
 
-import dev.statefulstack.monitoring.Alert;
-import dev.statefulstack.monitoring.Panel;
-import dev.statefulstack.monitoring.Panel.Unit;
-import dev.statefulstack.monitoring.Signals;
-import dev.statefulstack.stack.Settings;
+import dev.statefulstack.internal.generate.monitoring.Alert;
+import dev.statefulstack.internal.generate.monitoring.Panel;
+import dev.statefulstack.internal.generate.monitoring.Panel.Unit;
+import dev.statefulstack.internal.generate.monitoring.Signals;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.systems.zookeeper.ZooKeeperSizing;
 import java.util.List;
 
 /** Alerts and panels for the server's own metrics, whose names have no prefix. Source: ZooKeeper Monitor Guide. */

@@ -1,15 +1,16 @@
 package dev.statefulstack.zookeeper;
 
-import dev.statefulstack.check.Report;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.model.stack.Login;
+import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.ChecksBase;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.Login;
+import dev.statefulstack.internal.systems.zookeeper.ZooKeeperSecurityMode;
 import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.stack.ChecksBase;
-import dev.statefulstack.stack.Setting;
-import dev.statefulstack.stack.Settings;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the options for TLS and authentication. */

@@ -1,4 +1,7 @@
-/** The Apache ZooKeeper stack, with its manifest checks, change plans and diagnostics. */
+/**
+ * The API for Apache ZooKeeper, and the generation that nothing else needs. Start with
+ * {@link dev.statefulstack.zookeeper.ZooKeeperStack}. The rest is in {@code internal.systems.zookeeper}.
+ */
 @NullMarked
 package dev.statefulstack.zookeeper;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.internal.analysis.rules.NameRules;
+import dev.statefulstack.internal.lint.checks.NameRules;
 import dev.statefulstack.kube.ApiServer;
 import dev.statefulstack.kube.NeedsApiServer;
 import dev.statefulstack.plan.Probe;

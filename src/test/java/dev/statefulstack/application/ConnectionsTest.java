@@ -11,7 +11,7 @@ import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.internal.model.stack.SyncWave;
+import dev.statefulstack.internal.model.SyncWave;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.InvalidStackException;

@@ -3,7 +3,7 @@ package dev.statefulstack.benchmark;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.internal.model.manifest.ConfigNames;
+import dev.statefulstack.internal.manifest.ConfigNames;
 import dev.statefulstack.kafka.KafkaStack;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;

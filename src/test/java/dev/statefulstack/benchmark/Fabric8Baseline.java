@@ -1,6 +1,6 @@
 package dev.statefulstack.benchmark;
 
-import dev.statefulstack.internal.model.stack.BootstrapGate;
+import dev.statefulstack.internal.model.BootstrapGate;
 import dev.statefulstack.internal.text.values.Sha256;
 import dev.statefulstack.internal.text.values.Texts;
 import io.fabric8.kubernetes.api.model.ConfigMap;

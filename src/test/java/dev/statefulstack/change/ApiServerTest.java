@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Changes;
 import dev.statefulstack.Golden;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.plan.checks.DescriptionChange;
 import dev.statefulstack.kube.ApiServer;
 import dev.statefulstack.kube.Mutations;
 import dev.statefulstack.kube.Mutations.Mutation;

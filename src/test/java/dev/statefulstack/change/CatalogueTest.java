@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Changes;
 import dev.statefulstack.Samples;
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.internal.analysis.report.PlanText;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.plan.Pair;
+import dev.statefulstack.internal.plan.SystemComparison;
+import dev.statefulstack.internal.plan.VersionComparison;
+import dev.statefulstack.internal.plan.report.PlanText;
+import dev.statefulstack.internal.plan.summary.Reports;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.plan.KubernetesVersion;

@@ -1,11 +1,11 @@
 package dev.statefulstack.change;
 
-import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.Labels;
+import dev.statefulstack.internal.text.tree.ListNode;
+import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.tree.Node;
+import dev.statefulstack.internal.text.tree.ScalarNode;
 import dev.statefulstack.stack.StackBase;
-import dev.statefulstack.tree.ListNode;
-import dev.statefulstack.tree.MapNode;
-import dev.statefulstack.tree.Node;
-import dev.statefulstack.tree.ScalarNode;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;

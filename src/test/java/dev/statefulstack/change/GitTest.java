@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.statefulstack.Changes;
+import dev.statefulstack.internal.plan.Commit;
 import dev.statefulstack.script.Processes;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.statefulstack.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.internal.plan.action.KubectlText;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -3,8 +3,8 @@ package dev.statefulstack.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Changes;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.ServerSideApply;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.ServerSideApply;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

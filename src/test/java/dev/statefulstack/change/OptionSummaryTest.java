@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.Changes;
 import dev.statefulstack.PublicOptions;
 import dev.statefulstack.Samples;
-import dev.statefulstack.internal.analysis.report.StackLine;
-import dev.statefulstack.internal.analysis.report.SummaryItem;
-import dev.statefulstack.internal.model.manifest.CallRecord;
+import dev.statefulstack.internal.manifest.CallRecord;
+import dev.statefulstack.internal.plan.checks.CallChain;
+import dev.statefulstack.internal.plan.report.StackLine;
+import dev.statefulstack.internal.plan.report.SummaryItem;
+import dev.statefulstack.internal.plan.summary.Summary;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.Phase;
 import dev.statefulstack.plan.Toleration;
@@ -33,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Changes each public option and each kind of grant, and expects the summary of {@code plan} to name the change. */
-class OptionSummaryTest {
+public class OptionSummaryTest {
     private static final Path TABLE = Path.of("src/test/resources/change/options.txt");
 
     /** The options without a row, and why. */
@@ -48,14 +50,14 @@ class OptionSummaryTest {
     /** The options that add objects or name images, which the summary shows whatever else changes. */
     private static final String SHOWN_BY_OBJECTS = ".*<\\.(namespace|with|images)\\(.*";
 
-    record Row(String source, String expected, Map<String, Object> variables) {
+    public record Row(String source, String expected, Map<String, Object> variables) {
         @Override
         public String toString() {
             return source;
         }
     }
 
-    static List<Row> rows() throws IOException {
+    public static List<Row> rows() throws IOException {
         Map<String, Object> variables = new HashMap<>(Map.of(
                 "Map", Map.class,
                 "Service", Service.class,

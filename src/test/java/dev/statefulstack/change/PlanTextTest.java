@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Changes;
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.internal.analysis.report.PlanText;
-import dev.statefulstack.internal.analysis.report.Wrapping;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.plan.report.PlanText;
+import dev.statefulstack.internal.plan.report.Wrapping;
+import dev.statefulstack.internal.plan.summary.Reports;
 import dev.statefulstack.kafka.ExternalAccess;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.kube.Procedure;

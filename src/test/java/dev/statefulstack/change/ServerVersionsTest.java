@@ -8,9 +8,9 @@ import dev.statefulstack.cassandra.CassandraImage;
 import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.elasticsearch.ElasticsearchImage;
 import dev.statefulstack.etcd.EtcdStack;
-import dev.statefulstack.internal.analysis.report.StackLine;
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.plan.action.Action;
+import dev.statefulstack.internal.plan.action.ActionKind;
+import dev.statefulstack.internal.plan.report.StackLine;
 import dev.statefulstack.kafka.KafkaImage;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.rabbitmq.RabbitMqStack;
@@ -93,7 +93,7 @@ class ServerVersionsTest {
         return change.steps().stream()
                 .map(step -> step.key()
                         + step.actions().stream()
-                                .filter(action -> action.kind() instanceof Operation.Exec)
+                                .filter(action -> action.kind() instanceof ActionKind.Exec)
                                 .map(step::command)
                                 .toList())
                 .toList();

@@ -6,9 +6,10 @@ import dev.statefulstack.Changes;
 import dev.statefulstack.Samples;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.plan.checks.StopAndStartTest;
 import dev.statefulstack.internal.systems.catalog.SystemChecks;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
@@ -105,7 +106,8 @@ class StoppedTest {
     }
 
     private static List<String> lint(Environment environment) {
-        return rules(SystemChecks.lint().text("shop.yaml", environment.yaml()).run().findings());
+        return rules(
+                SystemChecks.lint().text("shop.yaml", environment.yaml()).run().findings());
     }
 
     private static List<String> rules(List<Finding> findings) {

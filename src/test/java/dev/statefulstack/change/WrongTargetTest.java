@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Changes;
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.model.Labels;
+import dev.statefulstack.internal.plan.action.Action;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.Prometheus;
 import dev.statefulstack.postgresql.PostgreSqlStack;

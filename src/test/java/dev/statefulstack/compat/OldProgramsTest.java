@@ -3,8 +3,8 @@ package dev.statefulstack.compat;
 import static dev.statefulstack.compat.Cli.filesIn;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.pages.Page;
-import dev.statefulstack.script.Problem;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -49,7 +49,7 @@ class OldProgramsTest {
                         .manifests(Files.createTempDirectory(output, "page"))
                         .values()
                         .forEach(manifests::addAll);
-            } catch (Problem | RuntimeException e) {
+            } catch (UserError | RuntimeException e) {
                 failed.add(folder.relativize(file) + ": " + e.getMessage());
             }
         }

@@ -1,10 +1,10 @@
 package dev.statefulstack.connect;
 
-import static dev.statefulstack.connect.KafkaConnectTest.CAPTURE;
-import static dev.statefulstack.connect.KafkaConnectTest.CONNECT;
-import static dev.statefulstack.connect.KafkaConnectTest.KAFKA;
-import static dev.statefulstack.connect.KafkaConnectTest.OLD;
-import static dev.statefulstack.connect.KafkaConnectTest.shop;
+import static dev.statefulstack.internal.systems.connect.KafkaConnectTest.CAPTURE;
+import static dev.statefulstack.internal.systems.connect.KafkaConnectTest.CONNECT;
+import static dev.statefulstack.internal.systems.connect.KafkaConnectTest.KAFKA;
+import static dev.statefulstack.internal.systems.connect.KafkaConnectTest.OLD;
+import static dev.statefulstack.internal.systems.connect.KafkaConnectTest.shop;
 
 import dev.statefulstack.Golden;
 import dev.statefulstack.plan.Prometheus;

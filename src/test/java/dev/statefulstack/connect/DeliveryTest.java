@@ -1,19 +1,23 @@
 package dev.statefulstack.connect;
 
-import static dev.statefulstack.connect.KafkaConnectTest.CAPTURE;
-import static dev.statefulstack.connect.KafkaConnectTest.CONNECT;
-import static dev.statefulstack.connect.KafkaConnectTest.DB;
-import static dev.statefulstack.connect.KafkaConnectTest.KAFKA;
-import static dev.statefulstack.connect.KafkaConnectTest.OLD;
-import static dev.statefulstack.connect.KafkaConnectTest.settings;
-import static dev.statefulstack.connect.KafkaConnectTest.shop;
+import static dev.statefulstack.internal.systems.connect.KafkaConnectTest.CAPTURE;
+import static dev.statefulstack.internal.systems.connect.KafkaConnectTest.CONNECT;
+import static dev.statefulstack.internal.systems.connect.KafkaConnectTest.DB;
+import static dev.statefulstack.internal.systems.connect.KafkaConnectTest.KAFKA;
+import static dev.statefulstack.internal.systems.connect.KafkaConnectTest.OLD;
+import static dev.statefulstack.internal.systems.connect.KafkaConnectTest.settings;
+import static dev.statefulstack.internal.systems.connect.KafkaConnectTest.shop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.internal.model.health.Fact;
+import dev.statefulstack.internal.ops.health.Fact;
+import dev.statefulstack.internal.systems.connect.Capture;
+import dev.statefulstack.internal.systems.connect.Connector;
+import dev.statefulstack.internal.systems.connect.Mirror;
+import dev.statefulstack.internal.systems.connect.ops.ConnectHealth;
 import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.plan.Grant;

@@ -2,6 +2,8 @@ package dev.statefulstack.elasticsearch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchConfig;
+import dev.statefulstack.internal.systems.elasticsearch.Heap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;

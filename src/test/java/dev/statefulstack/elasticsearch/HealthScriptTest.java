@@ -2,6 +2,7 @@ package dev.statefulstack.elasticsearch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchBackup;
 import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.script.Processes;
 import java.io.IOException;

@@ -11,7 +11,7 @@ import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.InvalidStackException;
 import io.fabric8.kubernetes.api.model.HasMetadata;

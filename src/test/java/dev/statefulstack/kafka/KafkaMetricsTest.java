@@ -260,7 +260,7 @@ class KafkaMetricsTest {
     @Test
     void whoMeasuresNothingLoadsNothingOfIt() throws IOException, InterruptedException {
         assertThat(loaded(PlainRun.class))
-                .anyMatch(name -> name.equals("dev.statefulstack.kafka.KafkaModeler"))
+                .anyMatch(name -> name.equals("dev.statefulstack.internal.systems.kafka.KafkaModeler"))
                 .noneMatch(name -> name.contains("Metrics")
                         || name.contains("Monitor")
                         || name.endsWith(".GenericKubernetesResource"));

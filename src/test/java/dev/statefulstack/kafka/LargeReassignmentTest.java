@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Console;
-import dev.statefulstack.internal.model.action.Operation;
+import dev.statefulstack.internal.plan.action.Action;
+import dev.statefulstack.internal.plan.action.ActionKind;
+import dev.statefulstack.internal.plan.action.Console;
+import dev.statefulstack.internal.systems.kafka.KafkaServer;
+import dev.statefulstack.internal.systems.kafka.plan.Reassignment;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,13 +48,13 @@ class LargeReassignmentTest {
                 .replicas(3)
                 .yaml()
                 .replace("replicas: 3", "replicas: " + BROKERS);
-        List<Server> sets = Snapshot.ofText("kafka.yaml", yaml).documents().stream()
+        List<KafkaServer> sets = Snapshot.ofText("kafka.yaml", yaml).documents().stream()
                 .filter(each -> each.kind().equals("StatefulSet"))
-                .map(Server::nodeOf)
+                .map(KafkaServer::nodeOf)
                 .toList();
 
         Action drain = Reassignment.action(sets, List.of("kafka-99"), Map.of());
-        ((Operation.Routine) drain.kind()).body().accept(console());
+        ((ActionKind.SystemProcedure) drain.kind()).body().accept(console());
 
         assertThat(replicas.stream()
                         .filter(each -> each.contains(99) || Set.copyOf(each).size() != 3)
@@ -67,7 +69,7 @@ class LargeReassignmentTest {
                 Console.class.getClassLoader(),
                 new Class<?>[] {Console.class},
                 (proxy, method, arguments) -> switch (method.getName()) {
-                    case "ask" -> answer((Operation.Exec) arguments[0]);
+                    case "ask" -> answer((ActionKind.Exec) arguments[0]);
                     case "await" ->
                         assertThat(((Supplier<?>) arguments[0]).get()).isEqualTo("");
                     case "recall" -> notes.getOrDefault(arguments[0], "");
@@ -78,7 +80,7 @@ class LargeReassignmentTest {
                 });
     }
 
-    private String answer(Operation.Exec exec) {
+    private String answer(ActionKind.Exec exec) {
         assertThat(exec.program()).allMatch(word -> word.length() < MAX_ARGUMENT);
         return switch (exec.program().get(4)) {
             case "kafka-topics" -> lines(replicas.size(), this::describe);

@@ -8,7 +8,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.findings.Rule;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -112,13 +112,15 @@ class FixesTest {
         List<JavaClass> reporters = new ArrayList<>();
         for (JavaClass type : classes) {
             // What stacks say of themselves is for those who write Java.
-            boolean isOfStacks = type.getPackageName().equals("dev.statefulstack.stack");
+            boolean isOfStacks = type.getPackageName().matches("dev.statefulstack.(stack|internal.generate.*)");
             if (!isOfStacks
                     && type.getMethodCallsFromSelf().stream()
                             .anyMatch(call -> call.getName().matches("report(?!ingTo).*")
                                     && List.of(
                                                     "Document",
-                                                    "Node",
+                                                    "CassandraNode",
+                                                    "ElasticsearchServer",
+                                                    "KafkaServer",
                                                     "Server",
                                                     "ServerBase",
                                                     "ServiceDocument",

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.Golden;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.internal.analysis.rules.GeneralChecks;
+import dev.statefulstack.internal.lint.checks.GeneralChecks;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

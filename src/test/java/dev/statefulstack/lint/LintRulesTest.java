@@ -3,7 +3,7 @@ package dev.statefulstack.lint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.findings.Rule;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,9 +1,9 @@
 package dev.statefulstack.lint;
 
 import dev.statefulstack.FixtureDiff;
-import dev.statefulstack.internal.model.manifest.Inventory;
-import dev.statefulstack.internal.model.manifest.ManifestCheck;
-import dev.statefulstack.internal.model.manifest.ServerFacts;
+import dev.statefulstack.internal.manifest.Inventory;
+import dev.statefulstack.internal.manifest.ManifestCheck;
+import dev.statefulstack.internal.manifest.ServerFacts;
 import dev.statefulstack.internal.systems.catalog.SystemChecks;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,13 +1,13 @@
 package dev.statefulstack.lint;
 
-import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.text.tree.ListNode;
+import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.tree.Node;
+import dev.statefulstack.internal.text.tree.ScalarNode;
 import dev.statefulstack.internal.text.yaml.YamlDocument;
 import dev.statefulstack.internal.text.yaml.YamlReader;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
-import dev.statefulstack.tree.ListNode;
-import dev.statefulstack.tree.MapNode;
-import dev.statefulstack.tree.Node;
-import dev.statefulstack.tree.ScalarNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -3,7 +3,7 @@ package dev.statefulstack.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.internal.model.stack.BackupPaths;
+import dev.statefulstack.internal.model.backup.BackupPaths;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.connect.KafkaConnectStack;
-import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.internal.plan.action.KubectlText;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.kube.ControlPlane.Result;
 import dev.statefulstack.plan.BackupSource;

@@ -2,11 +2,11 @@ package dev.statefulstack.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.yaml.YamlReader;
 import dev.statefulstack.kube.Await;
 import dev.statefulstack.kube.ControlPlane.Result;
-import dev.statefulstack.tree.MapNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -4,7 +4,7 @@ import static dev.statefulstack.nodes.GeneratedSettings.flat;
 import static dev.statefulstack.nodes.GeneratedSettings.pairs;
 import static dev.statefulstack.nodes.GeneratedSettings.renamed;
 
-import dev.statefulstack.internal.analysis.diff.EmbeddedJson;
+import dev.statefulstack.internal.manifest.EmbeddedJson;
 import dev.statefulstack.kube.ControlPlane.Result;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package dev.statefulstack.nodes;
 
-import dev.statefulstack.postgresql.Patroni;
+import dev.statefulstack.internal.systems.postgresql.Patroni;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.statefulstack.nodes;
 
-import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.internal.plan.action.KubectlText;
 import dev.statefulstack.kube.ControlPlane.Result;
 import java.io.IOException;
 import java.util.List;

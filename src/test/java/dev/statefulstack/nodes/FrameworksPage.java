@@ -1,7 +1,7 @@
 package dev.statefulstack.nodes;
 
-import dev.statefulstack.script.Problem;
-import dev.statefulstack.script.ScriptRunner;
+import dev.statefulstack.internal.cli.script.ScriptRunner;
+import dev.statefulstack.internal.cli.script.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +57,7 @@ final class FrameworksPage {
                     .stacks(file.toString())
                     .manifests()
                     .yaml();
-        } catch (Problem e) {
+        } catch (UserError e) {
             throw new AssertionError(script, e);
         }
     }

@@ -1,15 +1,15 @@
 package dev.statefulstack.nodes;
 
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.analysis.diff.EmbeddedJson;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.model.stack.EnvReferences;
-import dev.statefulstack.tree.ListNode;
-import dev.statefulstack.tree.MapNode;
-import dev.statefulstack.tree.Node;
-import dev.statefulstack.tree.ScalarNode;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.EmbeddedJson;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.model.EnvReferences;
+import dev.statefulstack.internal.text.tree.ListNode;
+import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.tree.Node;
+import dev.statefulstack.internal.text.tree.ScalarNode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.statefulstack.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.internal.model.action.Actions;
+import dev.statefulstack.internal.plan.action.Actions;
 import dev.statefulstack.kube.Await;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package dev.statefulstack.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.internal.model.stack.BootstrapGate;
+import dev.statefulstack.internal.model.BootstrapGate;
 import dev.statefulstack.kube.Field;
 import dev.statefulstack.kube.Manifests;
 import dev.statefulstack.plan.Prometheus;

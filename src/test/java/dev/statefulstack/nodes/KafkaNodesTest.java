@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.statefulstack.Golden;
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.internal.model.stack.BootstrapGate;
+import dev.statefulstack.internal.model.BootstrapGate;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.plan.Grant;
 import java.io.IOException;

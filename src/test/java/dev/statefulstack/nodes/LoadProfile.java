@@ -1,9 +1,9 @@
 package dev.statefulstack.nodes;
 
+import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.plan.Prometheus;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.ServerBase;
-import dev.statefulstack.stack.Settings;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;

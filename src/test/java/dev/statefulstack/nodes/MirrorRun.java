@@ -7,7 +7,7 @@ import static dev.statefulstack.nodes.KafkaConnectNodesTest.runbook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.connect.KafkaConnectStack;
-import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.model.SecurePaths;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.Prometheus;

@@ -6,7 +6,7 @@ import static dev.statefulstack.nodes.Refusals.Attempt.NO_TLS;
 import static dev.statefulstack.nodes.Refusals.Attempt.OTHER_USER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.model.SecurePaths;
 import dev.statefulstack.plan.ClientView;
 import java.io.IOException;
 import java.util.Map;

@@ -3,10 +3,10 @@ package dev.statefulstack.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.internal.plan.action.KubectlText;
+import dev.statefulstack.internal.systems.postgresql.Patroni;
 import dev.statefulstack.kube.Await;
 import dev.statefulstack.plan.ClientView;
-import dev.statefulstack.postgresql.Patroni;
 import dev.statefulstack.postgresql.PostgreSqlStack;
 import java.io.IOException;
 import java.util.Map;

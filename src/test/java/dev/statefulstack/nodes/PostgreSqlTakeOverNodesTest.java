@@ -3,9 +3,9 @@ package dev.statefulstack.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.internal.systems.postgresql.plan.ChartRelease;
 import dev.statefulstack.kube.Procedure;
 import dev.statefulstack.plan.ClientView;
-import dev.statefulstack.postgresql.ChartRelease;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.etcd.EtcdStack;
-import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.internal.plan.action.KubectlText;
 import dev.statefulstack.plan.BackupSource;
 import dev.statefulstack.plan.ClientView;
 import dev.statefulstack.postgresql.PostgreSqlStack;

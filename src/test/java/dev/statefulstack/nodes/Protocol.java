@@ -3,8 +3,8 @@ package dev.statefulstack.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.postgresql.Patroni;
-import dev.statefulstack.stack.Settings;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.systems.postgresql.Patroni;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;

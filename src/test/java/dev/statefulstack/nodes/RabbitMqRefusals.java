@@ -3,7 +3,7 @@ package dev.statefulstack.nodes;
 import static dev.statefulstack.nodes.Refusals.Attempt.NO_PASSWORD;
 import static dev.statefulstack.nodes.Refusals.Attempt.OTHER_USER;
 
-import dev.statefulstack.internal.model.stack.BootstrapGate;
+import dev.statefulstack.internal.model.BootstrapGate;
 
 /** The {@link Refusals} of the secure stack {@code rabbitmq}, whose login {@code mailer} may consume from the login {@code orders}. */
 final class RabbitMqRefusals {

@@ -3,9 +3,9 @@ package dev.statefulstack.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.plan.action.KubectlText;
 import dev.statefulstack.stack.ServerBase;
-import dev.statefulstack.stack.Settings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

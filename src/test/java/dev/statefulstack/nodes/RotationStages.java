@@ -3,7 +3,7 @@ package dev.statefulstack.nodes;
 import static dev.statefulstack.nodes.SegmentStage.optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.internal.model.stack.Certificate;
+import dev.statefulstack.internal.model.Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.statefulstack.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.internal.plan.action.KubectlText;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.ServerBase;

@@ -3,13 +3,13 @@ package dev.statefulstack.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.internal.ops.secrets.RotationPlan;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.plan.Phase;
 import dev.statefulstack.sequence.Event;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.ServerBase;
-import dev.statefulstack.stack.Settings;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;

@@ -2,11 +2,11 @@ package dev.statefulstack.nodes;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.application.ApplicationStack;
+import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.ServerBase;
-import dev.statefulstack.stack.Settings;
 import dev.statefulstack.stack.SupportsBackup;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.statefulstack.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.internal.model.health.UsageCheck;
+import dev.statefulstack.internal.ops.health.UsageCheck;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.statefulstack.Golden;
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.internal.model.stack.BootstrapGate;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.BootstrapGate;
 import dev.statefulstack.plan.Grant;
-import dev.statefulstack.stack.Settings;
 import dev.statefulstack.zookeeper.ZooKeeperStack;
 import java.io.IOException;
 import java.util.ArrayList;

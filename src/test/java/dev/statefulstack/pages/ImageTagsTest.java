@@ -2,7 +2,7 @@ package dev.statefulstack.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.internal.model.stack.Releases;
+import dev.statefulstack.internal.model.Releases;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.internal.text.values.Version;
 import java.io.IOException;

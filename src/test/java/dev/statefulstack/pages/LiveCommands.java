@@ -1,9 +1,9 @@
 package dev.statefulstack.pages;
 
-import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.pages.Page.Block;
 import dev.statefulstack.pages.PageCluster.Item;
-import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;

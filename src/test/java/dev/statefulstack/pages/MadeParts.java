@@ -7,18 +7,18 @@ import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.elasticsearch.ElasticsearchStack;
 import dev.statefulstack.internal.cli.project.NewProject;
-import dev.statefulstack.internal.model.stack.Advisory;
-import dev.statefulstack.internal.model.stack.Releases;
+import dev.statefulstack.internal.cli.script.ScriptRunner;
+import dev.statefulstack.internal.cli.script.UserError;
+import dev.statefulstack.internal.generate.monitoring.MonitoringGoldenTest;
+import dev.statefulstack.internal.model.Advisory;
+import dev.statefulstack.internal.model.Releases;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.kube.Field;
-import dev.statefulstack.monitoring.MonitoringGoldenTest;
 import dev.statefulstack.pages.Javadocs.Method;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.Prometheus;
 import dev.statefulstack.postgresql.PostgreSqlStack;
-import dev.statefulstack.script.Problem;
-import dev.statefulstack.script.ScriptRunner;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.StackBase;
@@ -450,7 +450,7 @@ final class MadeParts {
     }
 
     /** Returns lines of a stack's YAML. The argument is a pattern for the end of variable names, a space, and the stack. */
-    private static String variables(String argument) throws IOException, Problem {
+    private static String variables(String argument) throws IOException, UserError {
         String[] parts = argument.split(" ", 2);
         return Pattern.compile("(?m)(?:^ *- name: \\w*(?:" + parts[0] + ")\n.*\n)+")
                 .matcher(stack(parts[1]).yaml())
@@ -459,7 +459,7 @@ final class MadeParts {
                 .collect(Collectors.joining("\n...\n"));
     }
 
-    private static AnyStack stack(String expression) throws IOException, Problem {
+    private static AnyStack stack(String expression) throws IOException, UserError {
         Path script = Files.writeString(Files.createTempFile("page", ".jsh"), "emit(" + expression + ");\n");
         return new ScriptRunner(System.out, System.err)
                 .stacks(script.toString())

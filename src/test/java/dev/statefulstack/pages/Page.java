@@ -1,7 +1,7 @@
 package dev.statefulstack.pages;
 
-import dev.statefulstack.script.Problem;
-import dev.statefulstack.script.ScriptRunner;
+import dev.statefulstack.internal.cli.script.ScriptRunner;
+import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.StackGroup;
 import java.io.IOException;
@@ -156,12 +156,12 @@ public record Page(Path file, String text) {
     }
 
     /** Runs the page's {@link #script}, and gives the stacks of statements that end with {@code .yaml();}, too. */
-    public List<AnyStack> stacks(Path folder) throws IOException, Problem {
+    public List<AnyStack> stacks(Path folder) throws IOException, UserError {
         return run(folder, script(folder, "emit($1);"));
     }
 
     /** Returns the YAML of the page's stacks by their source: a script, a {@code StackProvider}, or the page for its statements. */
-    public Map<String, List<String>> manifests(Path folder) throws IOException, Problem {
+    public Map<String, List<String>> manifests(Path folder) throws IOException, UserError {
         Map<String, List<String>> manifests = new TreeMap<>();
         if (hasStatements()) {
             manifests.put(
@@ -184,7 +184,7 @@ public record Page(Path file, String text) {
         return manifests;
     }
 
-    private static List<AnyStack> run(Path folder, String script) throws IOException, Problem {
+    private static List<AnyStack> run(Path folder, String script) throws IOException, UserError {
         Path file = Files.writeString(folder.resolve("page.jsh"), script);
         return new ScriptRunner(System.out, System.err)
                 .stacks(file.toString()).members().stream()

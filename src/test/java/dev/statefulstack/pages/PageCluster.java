@@ -1,11 +1,11 @@
 package dev.statefulstack.pages;
 
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.model.credential.SecretNeeds;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.manifest.credential.SecretNeeds;
+import dev.statefulstack.internal.model.Labels;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

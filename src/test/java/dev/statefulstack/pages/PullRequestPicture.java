@@ -3,9 +3,9 @@ package dev.statefulstack.pages;
 import dev.statefulstack.Changes;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Change;
-import dev.statefulstack.change.Reports;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.analysis.report.PlanText;
+import dev.statefulstack.internal.plan.report.PlanText;
+import dev.statefulstack.internal.plan.summary.Reports;
 import dev.statefulstack.kafka.KafkaStack;
 import java.util.List;
 

@@ -1,5 +1,6 @@
 package dev.statefulstack.script;
 
+import dev.statefulstack.internal.cli.script.ScriptRunner;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -3,6 +3,7 @@ package dev.statefulstack.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.internal.cli.script.OpenServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

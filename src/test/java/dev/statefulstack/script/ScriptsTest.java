@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.internal.cli.script.Receiver;
+import dev.statefulstack.internal.cli.script.StandardOutput;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.InvalidStackException;

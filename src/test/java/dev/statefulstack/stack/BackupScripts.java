@@ -3,8 +3,8 @@ package dev.statefulstack.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.script.Processes;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.check.Finding;
+import dev.statefulstack.internal.generate.ConfigContract;
+import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.Prometheus;
 import dev.statefulstack.valkey.ValkeyStack;

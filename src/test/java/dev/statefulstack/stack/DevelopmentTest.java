@@ -12,7 +12,7 @@ import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.Verdict;
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.kafka.ExternalAccess;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.plan.Prometheus;

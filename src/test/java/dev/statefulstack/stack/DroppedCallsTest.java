@@ -3,9 +3,10 @@ package dev.statefulstack.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.change.OptionCalls;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Severity;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.plan.checks.OptionCalls;
 import dev.statefulstack.kafka.KafkaStack;
 import java.io.IOException;
 import java.util.List;

@@ -10,7 +10,7 @@ import dev.statefulstack.StatefulStack;
 import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.elasticsearch.ElasticsearchStack;
-import dev.statefulstack.internal.model.stack.EnvReferences;
+import dev.statefulstack.internal.model.EnvReferences;
 import dev.statefulstack.internal.text.values.JavaProperties;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.rabbitmq.RabbitMqStack;

@@ -8,6 +8,8 @@ import dev.statefulstack.cassandra.DataCenter;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.elasticsearch.ElasticsearchStack;
+import dev.statefulstack.internal.generate.options.CommonOptions;
+import dev.statefulstack.internal.generate.options.Setting;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.kafka.ExternalAccess;
 import dev.statefulstack.kafka.KafkaMetrics;
@@ -39,7 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Holds all public options to the same conventions. It finds them by reflection, so a new option must follow them or be listed here. */
-class EveryOptionTest {
+public class EveryOptionTest {
 
     /** The options whose undoing method has another name than {@code withoutX}. */
     private static final Map<String, String> UNDONE_BY = Map.ofEntries(
@@ -93,7 +95,7 @@ class EveryOptionTest {
         }
     }
 
-    static List<StackBase<?>> servers() {
+    public static List<StackBase<?>> servers() {
         return Systems.WITH_STACKS.stream()
                 .<StackBase<?>>map(system -> system.stack().apply("x").namespace("prod"))
                 .<StackBase<?>>map(stack -> stack instanceof ElasticsearchStack search ? search.secure() : stack)
@@ -201,7 +203,7 @@ class EveryOptionTest {
                 .isNotEqualTo(calls(twice).containsAll(added(each.stack(), once)));
     }
 
-    /** {@link RepeatedCallsTest} has the environment's {@code monitoring}, and calls of the others add up. */
+    /** {@code RepeatedCallsTest} has the environment's {@code monitoring}, and calls of the others add up. */
     @Test
     void fewOptionsOutsideStacksTakeItems() {
         assertThat(PublicOptions.byType().values().stream().flatMap(List::stream))

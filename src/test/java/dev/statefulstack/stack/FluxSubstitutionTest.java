@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.Golden;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.kube.ApiServer;
 import dev.statefulstack.kube.NeedsApiServer;
 import dev.statefulstack.plan.Probe;

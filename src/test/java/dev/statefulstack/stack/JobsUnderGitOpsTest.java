@@ -3,7 +3,7 @@ package dev.statefulstack.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.internal.model.stack.SyncWave;
+import dev.statefulstack.internal.model.SyncWave;
 import dev.statefulstack.kube.Manifests;
 import dev.statefulstack.plan.Backup;
 import java.util.List;

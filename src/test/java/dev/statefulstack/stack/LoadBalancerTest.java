@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.BadInput;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.model.credential.SecretNeeds;
+import dev.statefulstack.internal.manifest.credential.SecretNeeds;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.kafka.ExternalAccess;
 import dev.statefulstack.plan.Issuer;

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Samples;
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.change.OptionCalls;
-import dev.statefulstack.change.OptionCalls.Call;
 import dev.statefulstack.check.Finding;
+import dev.statefulstack.internal.generate.options.ApplicationOptions;
+import dev.statefulstack.internal.generate.options.Option;
+import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.plan.checks.OptionCalls;
+import dev.statefulstack.internal.plan.checks.OptionCalls.Call;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.statefulstack.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.internal.model.manifest.CallRecord;
+import dev.statefulstack.internal.manifest.CallRecord;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.Grant;

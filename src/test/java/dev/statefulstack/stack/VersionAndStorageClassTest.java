@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.internal.model.stack.Releases;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.Releases;
 import dev.statefulstack.kafka.KafkaStack;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

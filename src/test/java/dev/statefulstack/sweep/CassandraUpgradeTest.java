@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.ops.apply.Apply;
-import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.ProcedureFlags;
+import dev.statefulstack.internal.plan.action.Console;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.plan.Backup;
 import java.util.List;
@@ -27,7 +27,7 @@ class CassandraUpgradeTest {
     private static final SimulatedCluster PAUSED = paused();
 
     private static Procedure withoutFlag(CassandraStack stack) {
-        Options options = new Options(
+        ProcedureFlags options = new ProcedureFlags(
                 Procedure.YES.timeout(),
                 false,
                 false,

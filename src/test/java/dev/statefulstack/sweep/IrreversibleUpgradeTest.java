@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.ops.apply.Apply;
-import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.ProcedureFlags;
+import dev.statefulstack.internal.plan.action.Console;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.stack.BuiltInBase;
 import java.util.List;
@@ -28,7 +28,7 @@ class IrreversibleUpgradeTest {
     }
 
     private static Procedure withoutFlag(BuiltInBase<?> stack) {
-        Options options = new Options(
+        ProcedureFlags options = new ProcedureFlags(
                 Procedure.YES.timeout(),
                 true,
                 false,

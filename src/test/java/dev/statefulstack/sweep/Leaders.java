@@ -1,21 +1,21 @@
 package dev.statefulstack.sweep;
 
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Console;
-import dev.statefulstack.internal.model.health.Account;
-import dev.statefulstack.internal.model.health.Administration;
-import dev.statefulstack.internal.model.health.ClientShell;
-import dev.statefulstack.internal.model.health.Forwarding;
-import dev.statefulstack.internal.model.health.Handover;
-import dev.statefulstack.internal.model.health.HealthCheck;
-import dev.statefulstack.internal.model.health.LoginShell;
-import dev.statefulstack.internal.model.health.Promotion;
-import dev.statefulstack.internal.model.health.Rebuild;
-import dev.statefulstack.internal.model.health.Role;
-import dev.statefulstack.internal.model.health.RoleCheck;
-import dev.statefulstack.internal.model.health.UserComparison;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.ops.health.Account;
+import dev.statefulstack.internal.ops.health.Administration;
+import dev.statefulstack.internal.ops.health.ClientShell;
+import dev.statefulstack.internal.ops.health.Forwarding;
+import dev.statefulstack.internal.ops.health.Handover;
+import dev.statefulstack.internal.ops.health.HealthCheck;
+import dev.statefulstack.internal.ops.health.LoginShell;
+import dev.statefulstack.internal.ops.health.Promotion;
+import dev.statefulstack.internal.ops.health.ReplacementSteps;
+import dev.statefulstack.internal.ops.health.Role;
+import dev.statefulstack.internal.ops.health.RoleCheck;
+import dev.statefulstack.internal.ops.health.UserComparison;
+import dev.statefulstack.internal.plan.action.Action;
+import dev.statefulstack.internal.plan.action.Console;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import java.util.ArrayList;
 import java.util.List;
@@ -157,7 +157,7 @@ final class Leaders {
         }
 
         @Override
-        public Rebuild replacementSteps() {
+        public ReplacementSteps replacementSteps() {
             return real.replacementSteps();
         }
 

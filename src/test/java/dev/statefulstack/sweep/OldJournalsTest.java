@@ -7,7 +7,7 @@ import dev.statefulstack.change.Applier;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.compat.StoredData;
 import dev.statefulstack.etcd.EtcdStack;
-import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.internal.ops.gitops.SuspensionRecord;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.plan.Backup;

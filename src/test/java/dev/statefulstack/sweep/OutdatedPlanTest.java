@@ -8,8 +8,8 @@ import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
-import dev.statefulstack.internal.ops.engine.User;
-import dev.statefulstack.internal.ops.members.Rebalance;
+import dev.statefulstack.internal.ops.engine.CommandUser;
+import dev.statefulstack.internal.ops.rebalance.Rebalance;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.postgresql.PostgreSqlStack;
 import java.io.OutputStream;
@@ -135,7 +135,7 @@ class OutdatedPlanTest {
 
     private static boolean run(Procedure procedure, SimulatedCluster cluster, Runnable atThePrompt) {
         PrintStream out = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
-        User user = new User() {
+        CommandUser user = new CommandUser() {
             @Override
             public boolean approves() {
                 atThePrompt.run();

@@ -1,7 +1,7 @@
 package dev.statefulstack.sweep;
 
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.sequence.Declaration;
 import java.util.List;
 import java.util.Map;

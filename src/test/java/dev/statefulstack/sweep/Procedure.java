@@ -3,11 +3,8 @@ package dev.statefulstack.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.change.StackSystems;
-import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.action.Console;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.ops.apply.Apply;
 import dev.statefulstack.internal.ops.backups.Backups;
 import dev.statefulstack.internal.ops.cluster.Cluster;
@@ -15,17 +12,20 @@ import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Timer;
 import dev.statefulstack.internal.ops.cluster.Waiter;
-import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.CommandUser;
+import dev.statefulstack.internal.ops.engine.ProcedureFlags;
 import dev.statefulstack.internal.ops.engine.RunningStack;
-import dev.statefulstack.internal.ops.engine.User;
 import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.ops.live.OperationRecords;
 import dev.statefulstack.internal.ops.live.Roles;
-import dev.statefulstack.internal.ops.members.Replace;
-import dev.statefulstack.internal.ops.members.Switchover;
+import dev.statefulstack.internal.ops.replace.Replace;
 import dev.statefulstack.internal.ops.rollout.RollingRestart;
 import dev.statefulstack.internal.ops.rotate.Rotate;
 import dev.statefulstack.internal.ops.runner.ProcedureRunner;
+import dev.statefulstack.internal.ops.switchover.Switchover;
+import dev.statefulstack.internal.plan.StackSystems;
+import dev.statefulstack.internal.plan.SystemComparison;
+import dev.statefulstack.internal.plan.action.Console;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.internal.text.values.Lists;
 import java.io.ByteArrayOutputStream;
@@ -43,7 +43,7 @@ import java.util.function.Function;
  */
 record Procedure(String name, String before, Command command) {
     /** The user permits everything but a repair. */
-    static final Options YES = new Options(
+    static final ProcedureFlags YES = new ProcedureFlags(
             Duration.ofSeconds(90), true, true, List.of(), List.of(), false, false, false, Console.DEFAULT_THROTTLE);
 
     static final List<SystemComparison> SYSTEMS =
@@ -51,7 +51,7 @@ record Procedure(String name, String before, Command command) {
 
     /** Returns whether it has succeeded, or throws as the real command does. */
     interface Command {
-        boolean run(Cluster cluster, User user, PrintStream out);
+        boolean run(Cluster cluster, CommandUser user, PrintStream out);
     }
 
     /** @param plan what was printed before the question */
@@ -69,8 +69,8 @@ record Procedure(String name, String before, Command command) {
         });
     }
 
-    private static Options accepting(String... risks) {
-        return new Options(
+    private static ProcedureFlags accepting(String... risks) {
+        return new ProcedureFlags(
                 YES.timeout(), true, true, List.of(), List.of(risks), false, false, false, Console.DEFAULT_THROTTLE);
     }
 
@@ -114,7 +114,7 @@ record Procedure(String name, String before, Command command) {
     }
 
     static Procedure replace(String name, String yaml, String pod, String... risks) {
-        Options options = new Options(
+        ProcedureFlags options = new ProcedureFlags(
                 YES.timeout(), true, false, List.of(), List.of(risks), false, false, false, Console.DEFAULT_THROTTLE);
         return new Procedure(name, yaml, (cluster, user, out) -> {
             RunningStack stack = stack(cluster);
@@ -146,11 +146,11 @@ record Procedure(String name, String before, Command command) {
                 LiveStacks.read(cluster.kube(), "shop", Leaders.SYSTEMS).getFirst());
     }
 
-    static ProcedureRunner runner(Cluster cluster, Options options, User user, PrintStream out) {
+    static ProcedureRunner runner(Cluster cluster, ProcedureFlags options, CommandUser user, PrintStream out) {
         return new ProcedureRunner(cluster, Servers.DIAGNOSTICS, options, user, out);
     }
 
-    static Procedure backups(String name, String yaml, Function<Backups, Backups.Result> job) {
+    static Procedure backups(String name, String yaml, Function<Backups, Backups.JobResult> job) {
         List<Document> documents = Snapshot.ofText("shop.yaml", yaml).documents();
         return new Procedure(name, yaml, (cluster, user, out) -> {
             Backups backups = Backups.in(documents, cluster, YES.timeout(), out).getFirst();
@@ -176,7 +176,7 @@ record Procedure(String name, String before, Command command) {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
         StringBuilder plan = new StringBuilder();
-        User user = new User() {
+        CommandUser user = new CommandUser() {
             @Override
             public boolean approves() {
                 plan.append(printed.toString(StandardCharsets.UTF_8));

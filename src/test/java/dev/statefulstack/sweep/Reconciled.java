@@ -4,7 +4,7 @@ import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Applier;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.etcd.EtcdStack;
-import dev.statefulstack.internal.model.manifest.TrackingMarks;
+import dev.statefulstack.internal.manifest.TrackingMarks;
 import dev.statefulstack.script.Processes;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.model.action.Console;
-import dev.statefulstack.internal.model.manifest.TrackingMarks;
-import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.manifest.TrackingMarks;
+import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.internal.ops.apply.Apply;
 import dev.statefulstack.internal.ops.cluster.Kube;
-import dev.statefulstack.internal.ops.daily.Status;
-import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.ProcedureFlags;
+import dev.statefulstack.internal.ops.status.Status;
+import dev.statefulstack.internal.plan.action.Console;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.postgresql.PostgreSqlStack;
 import dev.statefulstack.sequence.Declaration;
@@ -348,7 +348,7 @@ class RolloutTest {
     @Test
     void besideAnActiveGitOpsToolKubernetesRolls() {
         set().withObject("/metadata/labels").put(TrackingMarks.FLUX_NAME, "shop");
-        Options options = new Options(
+        ProcedureFlags options = new ProcedureFlags(
                 Procedure.YES.timeout(),
                 false,
                 false,

@@ -3,11 +3,11 @@ package dev.statefulstack.sweep;
 import static dev.statefulstack.sweep.Store.name;
 import static dev.statefulstack.sweep.Store.text;
 
-import dev.statefulstack.internal.model.health.Diagnostics;
-import dev.statefulstack.internal.model.health.Fact;
-import dev.statefulstack.internal.model.health.HealthCheck;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.ops.health.Diagnostics;
+import dev.statefulstack.internal.ops.health.Fact;
+import dev.statefulstack.internal.ops.health.HealthCheck;
 import dev.statefulstack.sequence.Declaration;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

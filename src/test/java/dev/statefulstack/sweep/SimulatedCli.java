@@ -1,22 +1,22 @@
 package dev.statefulstack.sweep;
 
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.ops.apply.Apply;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Kube;
-import dev.statefulstack.internal.ops.daily.Status;
-import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.CommandUser;
+import dev.statefulstack.internal.ops.engine.ProcedureFlags;
 import dev.statefulstack.internal.ops.engine.RunningStack;
-import dev.statefulstack.internal.ops.engine.User;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
-import dev.statefulstack.internal.ops.members.Rebalance;
-import dev.statefulstack.internal.ops.members.Replace;
-import dev.statefulstack.internal.ops.members.Switchover;
+import dev.statefulstack.internal.ops.rebalance.Rebalance;
+import dev.statefulstack.internal.ops.replace.Replace;
 import dev.statefulstack.internal.ops.rollout.RollingRestart;
 import dev.statefulstack.internal.ops.rotate.Rotate;
 import dev.statefulstack.internal.ops.runner.ProcedureRunner;
+import dev.statefulstack.internal.ops.status.Status;
+import dev.statefulstack.internal.ops.switchover.Switchover;
+import dev.statefulstack.internal.plan.action.Console;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.sequence.Command;
 import dev.statefulstack.sequence.Declaration;
@@ -26,11 +26,11 @@ import java.util.List;
 import java.util.Map;
 
 /** Runs a command line as the CLI does, but with the simulated servers' health and role checks. */
-record SimulatedCli(Cluster cluster, Instant now, PrintStream out) implements User {
+record SimulatedCli(Cluster cluster, Instant now, PrintStream out) implements CommandUser {
 
     /** Returns the exit code, or throws as the command does. */
     int run(Command command, List<Declaration> script) {
-        Options options = new Options(
+        ProcedureFlags options = new ProcedureFlags(
                 Procedure.YES.timeout(),
                 command.has("--delete-data"),
                 command.has("--end-rollback"),

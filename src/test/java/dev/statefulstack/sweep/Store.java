@@ -1,6 +1,6 @@
 package dev.statefulstack.sweep;
 
-import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.Labels;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Applier;
-import dev.statefulstack.internal.model.stack.Labels;
-import dev.statefulstack.internal.ops.daily.Suspensions;
+import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.internal.ops.gitops.Reconciler;
 import dev.statefulstack.internal.ops.gitops.SuspensionRecord;
+import dev.statefulstack.internal.ops.status.Suspensions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

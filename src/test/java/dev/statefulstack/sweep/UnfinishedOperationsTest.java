@@ -7,7 +7,7 @@ import dev.statefulstack.StatefulStack;
 import dev.statefulstack.application.ApplicationStack;
 import dev.statefulstack.etcd.EtcdStack;
 import dev.statefulstack.internal.ops.cluster.Kube;
-import dev.statefulstack.internal.ops.daily.Status;
+import dev.statefulstack.internal.ops.status.Status;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.postgresql.PostgreSqlStack;

@@ -1,6 +1,6 @@
 package dev.statefulstack.sweep;
 
-import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.model.Labels;
 import java.util.HashSet;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;

@@ -3,7 +3,7 @@ package dev.statefulstack.sweep;
 import static dev.statefulstack.sweep.Store.name;
 import static dev.statefulstack.sweep.Store.text;
 
-import dev.statefulstack.internal.model.manifest.TrackingMarks;
+import dev.statefulstack.internal.manifest.TrackingMarks;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

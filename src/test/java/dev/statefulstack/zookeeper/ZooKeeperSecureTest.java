@@ -11,7 +11,7 @@ import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.plan.ClientView;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.Issuer;

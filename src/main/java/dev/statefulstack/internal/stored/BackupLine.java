@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.stored;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.text.values.Names;
 
 /**
@@ -12,7 +11,6 @@ import dev.statefulstack.internal.text.values.Names;
  * @param origin the history and the time that its cluster was restored from, with an at sign; empty for none
  * @param sample how many of its parts have passed, such as {@code 3/12}; empty if it is tested as a whole
  */
-@Internal
 public record BackupLine(
         String time,
         String history,

@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.stored;
 
-import dev.statefulstack.annotation.Internal;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,7 +19,6 @@ import java.util.regex.Pattern;
  * @param text the part before the reason
  * @param key empty where the line has none
  */
-@Internal
 public record BaselineLine(int number, String text, String key, String reason) {
     /** Precedes the reason. */
     public static final String REASON = " # ";

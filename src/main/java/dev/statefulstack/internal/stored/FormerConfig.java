@@ -1,14 +1,13 @@
 package dev.statefulstack.internal.stored;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.AppliedManifest;
-import dev.statefulstack.internal.model.manifest.ConfigNames;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.tree.ListNode;
-import dev.statefulstack.tree.MapNode;
-import dev.statefulstack.tree.Node;
+import dev.statefulstack.internal.manifest.ConfigNames;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.plan.AppliedManifest;
+import dev.statefulstack.internal.text.tree.ListNode;
+import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.tree.Node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * Gives manifests the configuration files that their servers had when an older CLI began an operation. This version may generate other
  * files, which a major upgrade does not accept beside its image. They follow in a rolling update when the operation has finished.
  */
-@Internal
 public final class FormerConfig {
     /** Those that a later version generates differently. */
     private static final List<String> POD_FIELDS =

@@ -1,9 +1,8 @@
 package dev.statefulstack.internal.stored;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.internal.text.values.Names;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +13,6 @@ import java.util.stream.Stream;
  * The unfinished {@code apply} of commit 9945a91a or 6c90cb7b: a ConfigMap, and a Secret of the same name. It has a baseline and a position
  * for a whole script, but not the manifests.
  */
-@Internal
 public record FormerJournal(Document configMap) {
     public static final String LABEL = Labels.PREFIX + "apply";
 

@@ -1,12 +1,10 @@
 package dev.statefulstack.internal.stored;
 
-import dev.statefulstack.annotation.Internal;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The ConfigMap in which commit 6c90cb7b kept one command's progress for one stack. It has the keys of that command's section in a record. */
-@Internal
 public record FormerNote(String command, String stack) {
     private static final Pattern NAME = Pattern.compile("statefulstack-(replace|rebalance|restart)-(.+)");
 

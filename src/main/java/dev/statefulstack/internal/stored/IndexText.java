@@ -1,13 +1,11 @@
 package dev.statefulstack.internal.stored;
 
-import dev.statefulstack.annotation.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** The text of the index {@code .statefulstack}: one file name in each line. All other facts are comments, which a reader may skip. */
-@Internal
 public final class IndexText {
     private static final String COMMENT = "#";
 

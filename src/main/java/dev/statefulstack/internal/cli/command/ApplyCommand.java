@@ -2,7 +2,7 @@ package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.ops.apply.Apply;
-import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.ProcedureFlags;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +83,8 @@ final class ApplyCommand implements Callable<Integer> {
     public Integer call() {
         Commands commands = Objects.requireNonNull(main);
         return Terminal.exitCode(commands, "apply", () -> {
-            Options options = procedure.with(deleteData, endRollback, done, acceptedRisks, throttle.bytesPerSecond());
+            ProcedureFlags options =
+                    procedure.with(deleteData, endRollback, done, acceptedRisks, throttle.bytesPerSecond());
             Snapshot manifests = input.manifests(commands.err);
             Apply apply = new Apply(prune ? manifests.withWholeStacks() : manifests, Systems.changes(), details);
             procedure.run(commands, input.cluster(commands.err), options, apply);

@@ -1,9 +1,9 @@
 package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.backups.Backups;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.secrets.PassphraseCopies;
@@ -107,14 +107,14 @@ final class BackupsCommand implements Callable<Integer> {
             commands.err.println(Printable.line(backups + ": running the restore test"));
             isSuccess = report(backups, backups.test(), commands);
         }
-        Backups.Result list = backups.list();
+        Backups.JobResult list = backups.list();
         if (list.isSuccess()) {
             commands.out.print(Printable.text(list.text()));
         }
         return report(backups, list, commands) && isSuccess;
     }
 
-    private static boolean report(Backups backups, Backups.Result result, Commands commands) {
+    private static boolean report(Backups backups, Backups.JobResult result, Commands commands) {
         if (!result.isSuccess()) {
             commands.failure.println(Printable.text("backups: " + backups + ": " + result.problem()));
         }

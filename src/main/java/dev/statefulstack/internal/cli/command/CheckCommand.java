@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.internal.cli.project.Project;
-import dev.statefulstack.script.Problem;
+import dev.statefulstack.internal.cli.script.UserError;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,7 +29,7 @@ final class CheckCommand extends ProjectCommand {
     private String fixHint = "the command generate with the same options";
 
     @Override
-    String run(Project project) throws Problem, IOException {
+    String run(Project project) throws UserError, IOException {
         return line(project.check(target.target(), fixHint));
     }
 }

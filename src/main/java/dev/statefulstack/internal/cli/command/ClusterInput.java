@@ -5,11 +5,11 @@ import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.cli.project.Layout;
 import dev.statefulstack.internal.cli.project.Progress;
 import dev.statefulstack.internal.cli.project.Project;
+import dev.statefulstack.internal.cli.script.UserCode;
+import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.RightCluster;
 import dev.statefulstack.internal.text.files.FileNames;
-import dev.statefulstack.script.Problem;
-import dev.statefulstack.script.UserCode;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -106,7 +106,7 @@ final class ClusterInput {
     }
 
     /** Only this runs the user's code, so a later Ctrl-C is not reported as a call of {@code System.exit}. */
-    Snapshot manifests(PrintStream err) throws Problem {
+    Snapshot manifests(PrintStream err) throws UserError {
         deployable = UserCode.run(err, ProjectCommand.JVM_EXITED, () -> {
             try {
                 return read(err);
@@ -118,7 +118,7 @@ final class ClusterInput {
         return deployable.manifests();
     }
 
-    private Deployable read(PrintStream err) throws Problem, IOException {
+    private Deployable read(PrintStream err) throws UserError, IOException {
         if (input == null) {
             if (!sources.areGiven()) {
                 throw new UnusableInputException("no manifests were named"
@@ -146,7 +146,7 @@ final class ClusterInput {
         return Deployable.of(input, manifests);
     }
 
-    private Deployable ofProject(Project project) throws Problem, IOException {
+    private Deployable ofProject(Project project) throws UserError, IOException {
         Map<String, Project.Folder> all =
                 project.files(Layout.STACK, environment == null ? List.of() : List.of(environment));
         String known = "'" + String.join("', '", all.keySet()) + "'";

@@ -1,12 +1,11 @@
 package dev.statefulstack.internal.cli.command;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.cli.project.Layout;
+import dev.statefulstack.internal.cli.script.ScriptCache;
+import dev.statefulstack.internal.cli.script.ScriptRunner;
+import dev.statefulstack.internal.cli.script.UserError;
+import dev.statefulstack.internal.findings.Printable;
 import dev.statefulstack.internal.text.files.FileNames;
-import dev.statefulstack.script.Problem;
-import dev.statefulstack.script.ScriptCache;
-import dev.statefulstack.script.ScriptRunner;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -30,7 +29,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
         mixinStandardHelpOptions = true,
         versionProvider = Commands.Version.class,
         synopsisSubcommandLabel = "COMMAND")
-@Internal
 public final class Commands {
     /** In the order of the help. */
     static final List<Class<?>> ALL = List.of(
@@ -124,7 +122,7 @@ public final class Commands {
     }
 
     /** Prints what is wrong with a script, and returns the exit code. */
-    int report(Problem problem) {
+    int report(UserError problem) {
         failure.println(Printable.text(String.valueOf(problem.getMessage())));
         return problem.exitCode();
     }

@@ -5,9 +5,9 @@ import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.cli.project.GeneratedFiles;
 import dev.statefulstack.internal.cli.project.NamedContext;
 import dev.statefulstack.internal.cli.project.Project;
+import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.RightCluster;
-import dev.statefulstack.script.Problem;
 import java.io.IOException;
 import java.io.PrintStream;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +27,7 @@ record Deployable(Snapshot manifests, NamedContext context) {
     }
 
     /** @param input the argument that the manifests were read from */
-    static Deployable of(String input, Snapshot manifests) throws Problem, IOException {
+    static Deployable of(String input, Snapshot manifests) throws UserError, IOException {
         GeneratedFiles generated = new GeneratedFiles(input, manifests.documents());
         generated.requireBothHalves();
         return new Deployable(manifests.withWholeStacks(generated::isWhole), generated.context());
@@ -48,7 +48,7 @@ record Deployable(Snapshot manifests, NamedContext context) {
     String printedContext(@Nullable String given) {
         try {
             return given == null ? context.ofAll() : given;
-        } catch (Problem e) {
+        } catch (UserError e) {
             throw new UnusableInputException(String.valueOf(e.getMessage()));
         }
     }

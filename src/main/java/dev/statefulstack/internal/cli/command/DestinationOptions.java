@@ -1,10 +1,10 @@
 package dev.statefulstack.internal.cli.command;
 
-import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.ops.cluster.Cluster;
-import dev.statefulstack.internal.ops.daily.Accounts;
-import dev.statefulstack.internal.ops.daily.Destination;
+import dev.statefulstack.internal.ops.health.Account;
 import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.ops.shell.Accounts;
+import dev.statefulstack.internal.ops.shell.Destination;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -1,9 +1,9 @@
 package dev.statefulstack.internal.cli.command;
 
-import dev.statefulstack.check.Printable;
+import dev.statefulstack.internal.cli.script.UserError;
+import dev.statefulstack.internal.findings.Printable;
 import dev.statefulstack.lint.Lint;
 import dev.statefulstack.lint.LintResult;
-import dev.statefulstack.script.Problem;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -39,7 +39,7 @@ final class DiagramCommand implements Callable<Integer> {
     public Integer call() {
         try {
             return print(paths.lint(Lint::of, main.err).run());
-        } catch (Problem e) {
+        } catch (UserError e) {
             return main.report(e);
         }
     }

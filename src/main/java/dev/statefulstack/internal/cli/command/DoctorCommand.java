@@ -2,13 +2,10 @@ package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Cluster;
-import dev.statefulstack.internal.ops.daily.Denials;
-import dev.statefulstack.internal.ops.daily.Operations;
-import dev.statefulstack.internal.ops.daily.Suspensions;
 import dev.statefulstack.internal.ops.doctor.BlockedClients;
 import dev.statefulstack.internal.ops.doctor.ClusterReader;
 import dev.statefulstack.internal.ops.doctor.Doctor;
@@ -17,6 +14,9 @@ import dev.statefulstack.internal.ops.doctor.StackFilter;
 import dev.statefulstack.internal.ops.drift.Drift;
 import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.ops.secrets.CertificateExpiry;
+import dev.statefulstack.internal.ops.status.Denials;
+import dev.statefulstack.internal.ops.status.Suspensions;
+import dev.statefulstack.internal.ops.status.UnfinishedOperations;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.internal.text.files.FileNames;
 import java.nio.file.Files;
@@ -143,12 +143,12 @@ final class DoctorCommand implements Callable<Integer> {
             List<Document> objects = new ArrayList<>();
             ClusterReader reader = new ClusterReader(cluster.kube(), Duration.ofSeconds(timeout), problems);
             Doctor doctor = file == null ? ofCluster(reader, objects) : ofFile(file, objects, problems);
-            Operations operations = file == null
-                    ? Operations.read(
+            UnfinishedOperations operations = file == null
+                    ? UnfinishedOperations.read(
                             cluster.kube(),
                             namespace == null ? "" : namespace,
                             LiveStacks.in(objects, Systems.administrations()))
-                    : Operations.NONE;
+                    : UnfinishedOperations.NONE;
             commands.out.print(doctor.printable(operations.report()));
             String deployments =
                     doctor.deploymentWarnings(stacks) + (file == null ? blockedClients(cluster, objects) : "");
@@ -163,7 +163,7 @@ final class DoctorCommand implements Callable<Integer> {
             List<CertificateExpiry> certificates =
                     file == null ? CertificateExpiry.in(objects, Systems.changes(), cluster, problems) : List.of();
             // Logs are read after df: an error that was logged after df showed free space is still current.
-            Doctor.Report report = doctor.report(file == null ? reader.logs(doctor) : List.of(), answers);
+            Doctor.DoctorReport report = doctor.report(file == null ? reader.logs(doctor) : List.of(), answers);
             commands.out.print(report.text() + deployments);
             if (asksServers) {
                 Denials.diagnose(

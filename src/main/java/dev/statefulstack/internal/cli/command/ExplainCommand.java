@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.cli.command;
 
-import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.systems.catalog.RuleCatalog;
 import dev.statefulstack.internal.systems.catalog.RuleEntry;
 import dev.statefulstack.internal.systems.catalog.RuleEntry.Reporter;

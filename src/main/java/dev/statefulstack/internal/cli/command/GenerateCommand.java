@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.internal.cli.project.Project;
-import dev.statefulstack.script.Problem;
+import dev.statefulstack.internal.cli.script.UserError;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,7 +22,7 @@ final class GenerateCommand extends ProjectCommand {
     private final TargetOptions target = new TargetOptions();
 
     @Override
-    String run(Project project) throws Problem, IOException {
+    String run(Project project) throws UserError, IOException {
         Project.Target to = target.target();
         Risks risks = new Risks(to);
         Project.Written written = project.generate(to, risks::remember);

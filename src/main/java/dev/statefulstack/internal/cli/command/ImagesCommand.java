@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.internal.cli.project.Project;
-import dev.statefulstack.script.Problem;
+import dev.statefulstack.internal.cli.script.UserError;
 import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -28,7 +28,7 @@ final class ImagesCommand extends TextCommand {
     private boolean pairs;
 
     @Override
-    String run(Project project, List<String> environments) throws Problem, IOException {
+    String run(Project project, List<String> environments) throws UserError, IOException {
         return project.images(pairs, environments);
     }
 }

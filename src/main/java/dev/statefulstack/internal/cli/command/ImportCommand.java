@@ -1,11 +1,11 @@
 package dev.statefulstack.internal.cli.command;
 
-import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.systems.adopt.Adoption;
+import dev.statefulstack.internal.cli.script.UserError;
+import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.importer.Adoption;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.lint.Lint;
 import dev.statefulstack.lint.LintResult;
-import dev.statefulstack.script.Problem;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -45,7 +45,7 @@ final class ImportCommand implements Callable<Integer> {
     public Integer call() {
         try {
             return convert(paths.lint(Lint::of, main.err).run());
-        } catch (Problem e) {
+        } catch (UserError e) {
             return main.report(e);
         }
     }

@@ -1,10 +1,10 @@
 package dev.statefulstack.internal.cli.command;
 
-import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.cli.project.NewProject;
+import dev.statefulstack.internal.cli.script.UserError;
+import dev.statefulstack.internal.findings.Printable;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.internal.text.values.Names;
-import dev.statefulstack.script.Problem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Iterator;
@@ -83,7 +83,7 @@ final class InitCommand implements Callable<Integer> {
                             name == null ? system.name() : name,
                             system.newestImage())
                     .write(folder);
-        } catch (Problem e) {
+        } catch (UserError e) {
             main.failure.println(Printable.text(String.valueOf(e.getMessage())));
             return CommandLine.ExitCode.USAGE;
         } catch (IOException e) {

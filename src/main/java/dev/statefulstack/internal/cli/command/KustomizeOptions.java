@@ -1,6 +1,6 @@
 package dev.statefulstack.internal.cli.command;
 
-import dev.statefulstack.internal.analysis.kustomize.Kustomize;
+import dev.statefulstack.internal.manifest.kustomize.Kustomize;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

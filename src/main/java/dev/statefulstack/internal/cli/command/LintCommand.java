@@ -1,13 +1,13 @@
 package dev.statefulstack.internal.cli.command;
 
-import dev.statefulstack.check.Printable;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.internal.cli.project.GeneratedFiles;
+import dev.statefulstack.internal.cli.script.UserError;
+import dev.statefulstack.internal.findings.Printable;
 import dev.statefulstack.internal.systems.catalog.SystemChecks;
 import dev.statefulstack.internal.text.files.OutputFolder;
 import dev.statefulstack.lint.Lint;
 import dev.statefulstack.lint.LintResult;
-import dev.statefulstack.script.Problem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -102,14 +102,14 @@ final class LintCommand implements Callable<Integer> {
     public Integer call() {
         try {
             return check(paths.lint(SystemChecks::lint, main.err));
-        } catch (Problem e) {
+        } catch (UserError e) {
             return main.report(e);
         } catch (IOException e) {
-            return main.report(Problem.unreadable("cannot read " + e.getMessage()));
+            return main.report(UserError.unreadable("cannot read " + e.getMessage()));
         }
     }
 
-    private int check(Lint ofPaths) throws Problem, IOException {
+    private int check(Lint ofPaths) throws UserError, IOException {
         Lint lint = ofPaths;
         lint = namespace == null ? lint : lint.namespace(namespace);
         if (kubernetesVersion != null) {

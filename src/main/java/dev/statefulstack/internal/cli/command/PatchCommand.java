@@ -1,9 +1,9 @@
 package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.internal.cli.project.Project;
-import dev.statefulstack.internal.model.manifest.PodPatch;
+import dev.statefulstack.internal.cli.script.UserError;
+import dev.statefulstack.internal.manifest.PodPatch;
 import dev.statefulstack.internal.text.values.Names;
-import dev.statefulstack.script.Problem;
 import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -37,13 +37,13 @@ final class PatchCommand extends TextCommand {
     private String container = "";
 
     @Override
-    String run(Project project, List<String> environments) throws Problem, IOException {
+    String run(Project project, List<String> environments) throws UserError, IOException {
         if (!container.isEmpty() && tool == PodPatch.Tool.HELM) {
-            throw Problem.unreadable(
+            throw UserError.unreadable(
                     "--container: a chart decides which container gets its values\n  fix: remove the option");
         }
         if (!container.isEmpty() && !Names.isLabel(container)) {
-            throw Problem.unreadable("--container: '" + container
+            throw UserError.unreadable("--container: '" + container
                     + "' is not a container's name\n  fix: use the name in the application's Deployment");
         }
         return project.patch(application, tool, container, environments);

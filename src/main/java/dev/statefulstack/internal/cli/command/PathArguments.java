@@ -1,11 +1,11 @@
 package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.check.Printable;
 import dev.statefulstack.check.Severity;
+import dev.statefulstack.internal.cli.script.UserError;
+import dev.statefulstack.internal.findings.Printable;
 import dev.statefulstack.lint.Lint;
 import dev.statefulstack.lint.LintResult;
-import dev.statefulstack.script.Problem;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,9 +45,9 @@ final class PathArguments {
      * Runs the scripts among the paths.
      *
      * @param ofFiles creates a {@link Lint} for files, directories and patterns
-     * @throws Problem if a script or its stacks have errors
+     * @throws UserError if a script or its stacks have errors
      */
-    Lint lint(Function<String[], Lint> ofFiles, PrintStream err) throws Problem {
+    Lint lint(Function<String[], Lint> ofFiles, PrintStream err) throws UserError {
         List<String> files = new ArrayList<>(paths);
         boolean input = files.removeIf(STANDARD_INPUT::equals);
         files.removeIf(ScriptOptions::isScript);

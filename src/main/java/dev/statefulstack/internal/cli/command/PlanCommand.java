@@ -3,19 +3,19 @@ package dev.statefulstack.internal.cli.command;
 import dev.statefulstack.change.Applier;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
-import dev.statefulstack.change.Reports;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.analysis.report.PlanText;
-import dev.statefulstack.internal.model.manifest.Documents;
+import dev.statefulstack.internal.cli.script.UserCode;
+import dev.statefulstack.internal.cli.script.UserError;
+import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.manifest.Documents;
 import dev.statefulstack.internal.ops.cluster.RestoreTimes;
-import dev.statefulstack.internal.ops.daily.Operations;
 import dev.statefulstack.internal.ops.drift.PlanDrift;
 import dev.statefulstack.internal.ops.live.PrimaryLosses;
+import dev.statefulstack.internal.ops.status.UnfinishedOperations;
+import dev.statefulstack.internal.plan.report.PlanText;
+import dev.statefulstack.internal.plan.summary.Reports;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.plan.KubernetesVersion;
-import dev.statefulstack.script.Problem;
-import dev.statefulstack.script.UserCode;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -158,7 +158,7 @@ final class PlanCommand implements Callable<Integer> {
                         .appliedBy(new Applier(appliedBy.tool(), prune && appliedBy != By.kubectl));
                 changes.put(comparison.environment(), change);
                 if (comparison.cluster() != null) {
-                    Operations.ofManifests(
+                    UnfinishedOperations.ofManifests(
                                     comparison.cluster().kube(),
                                     comparison.now().documents())
                             .forEach(record -> Objects.requireNonNull(main)
@@ -206,7 +206,7 @@ final class PlanCommand implements Callable<Integer> {
         } catch (UnusableInputException e) {
             main.failure.println(Printable.text("plan: " + e.getMessage()));
             return 2;
-        } catch (Problem e) {
+        } catch (UserError e) {
             main.failure.println(Printable.text(String.valueOf(e.getMessage())));
             return e.exitCode();
         } catch (IOException e) {

@@ -1,13 +1,13 @@
 package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.health.Account;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Foreground;
-import dev.statefulstack.internal.ops.daily.EnvFile;
-import dev.statefulstack.internal.ops.daily.PortForward;
+import dev.statefulstack.internal.ops.health.Account;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
+import dev.statefulstack.internal.ops.shell.EnvFile;
+import dev.statefulstack.internal.ops.shell.PortForward;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.Callable;

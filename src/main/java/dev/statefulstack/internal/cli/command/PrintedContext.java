@@ -1,6 +1,6 @@
 package dev.statefulstack.internal.cli.command;
 
-import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.internal.plan.action.KubectlText;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;

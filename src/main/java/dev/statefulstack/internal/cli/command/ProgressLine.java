@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.cli.command;
 
-import dev.statefulstack.check.Counts;
 import dev.statefulstack.internal.cli.project.Progress;
+import dev.statefulstack.internal.findings.Counts;
 import java.io.Console;
 import java.io.PrintStream;
 

@@ -1,9 +1,9 @@
 package dev.statefulstack.internal.cli.command;
 
-import dev.statefulstack.check.Printable;
 import dev.statefulstack.internal.cli.project.Project;
-import dev.statefulstack.script.Problem;
-import dev.statefulstack.script.UserCode;
+import dev.statefulstack.internal.cli.script.UserCode;
+import dev.statefulstack.internal.cli.script.UserError;
+import dev.statefulstack.internal.findings.Printable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -36,7 +36,7 @@ abstract class ProjectCommand implements Callable<Integer> {
     private final SourceOptions sources = new SourceOptions();
 
     /** Runs the command, and returns the text to print. */
-    abstract String run(Project project) throws Problem, IOException;
+    abstract String run(Project project) throws UserError, IOException;
 
     @Override
     public final Integer call() {
@@ -64,7 +64,7 @@ abstract class ProjectCommand implements Callable<Integer> {
             main.out.print(answer());
             main.out.flush();
             return CommandLine.ExitCode.OK;
-        } catch (Problem e) {
+        } catch (UserError e) {
             main.failure.println(Printable.text(String.valueOf(e.getMessage())));
             return e.exitCode();
         } catch (IOException e) {
@@ -74,7 +74,7 @@ abstract class ProjectCommand implements Callable<Integer> {
     }
 
     /** Erases the progress line before it returns, so that the output starts on an empty line. */
-    private String answer() throws Problem, IOException {
+    private String answer() throws UserError, IOException {
         try (ProgressLine progress = ProgressLine.on(main)) {
             return run(sources.project(main.err, progress));
         }

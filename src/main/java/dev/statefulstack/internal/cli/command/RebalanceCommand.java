@@ -1,8 +1,8 @@
 package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.ops.engine.Options;
-import dev.statefulstack.internal.ops.members.Rebalance;
+import dev.statefulstack.internal.ops.engine.ProcedureFlags;
+import dev.statefulstack.internal.ops.rebalance.Rebalance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +61,7 @@ final class RebalanceCommand implements Callable<Integer> {
                 throw new UnusableInputException(
                         "--factor: a topic needs at least one replica\n  fix: write it as --factor orders=3");
             }
-            Options options = flags.with(false, false, List.of(), List.of(), throttle.bytesPerSecond());
+            ProcedureFlags options = flags.with(false, false, List.of(), List.of(), throttle.bytesPerSecond());
             StackInput.Named named = input.one(commands.err);
             flags.run(commands, named.cluster(), options, new Rebalance(named.running(), leaving, factors));
             return 0;

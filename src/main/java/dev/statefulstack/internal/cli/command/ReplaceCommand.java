@@ -1,8 +1,8 @@
 package dev.statefulstack.internal.cli.command;
 
-import dev.statefulstack.internal.model.action.Console;
-import dev.statefulstack.internal.ops.engine.Options;
-import dev.statefulstack.internal.ops.members.Replace;
+import dev.statefulstack.internal.ops.engine.ProcedureFlags;
+import dev.statefulstack.internal.ops.replace.Replace;
+import dev.statefulstack.internal.plan.action.Console;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -58,7 +58,7 @@ final class ReplaceCommand implements Callable<Integer> {
     public Integer call() {
         Commands commands = Objects.requireNonNull(main);
         return Terminal.exitCode(commands, "replace", () -> {
-            Options options = flags.with(deleteData, false, List.of(), acceptedRisks, Console.DEFAULT_THROTTLE);
+            ProcedureFlags options = flags.with(deleteData, false, List.of(), acceptedRisks, Console.DEFAULT_THROTTLE);
             StackInput.Named named = input.ofPod(commands.err);
             flags.run(commands, named.cluster(), options, new Replace(named.running(), input.name(), finish));
             return 0;

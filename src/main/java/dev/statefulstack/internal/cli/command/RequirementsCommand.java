@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.internal.cli.project.Project;
-import dev.statefulstack.script.Problem;
+import dev.statefulstack.internal.cli.script.UserError;
 import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
         })
 final class RequirementsCommand extends TextCommand {
     @Override
-    String run(Project project, List<String> environments) throws Problem, IOException {
+    String run(Project project, List<String> environments) throws UserError, IOException {
         return project.requirements(environments);
     }
 }

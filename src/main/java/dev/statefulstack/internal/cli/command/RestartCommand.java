@@ -1,6 +1,6 @@
 package dev.statefulstack.internal.cli.command;
 
-import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.ProcedureFlags;
 import dev.statefulstack.internal.ops.rollout.RollingRestart;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -39,7 +39,7 @@ final class RestartCommand implements Callable<Integer> {
     public Integer call() {
         Commands commands = Objects.requireNonNull(main);
         return Terminal.exitCode(commands, "restart", () -> {
-            Options options = flags.options();
+            ProcedureFlags options = flags.options();
             StackInput.Named named = input.one(commands.err);
             flags.run(commands, named.cluster(), options, new RollingRestart(named.running()));
             return 0;

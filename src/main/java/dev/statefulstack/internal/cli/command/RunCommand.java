@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.cli.command;
 
-import dev.statefulstack.script.ScriptCache;
-import dev.statefulstack.script.ScriptRunner;
+import dev.statefulstack.internal.cli.script.ScriptCache;
+import dev.statefulstack.internal.cli.script.ScriptRunner;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -3,11 +3,11 @@ package dev.statefulstack.internal.cli.command;
 import dev.statefulstack.internal.cli.project.Layout;
 import dev.statefulstack.internal.cli.project.Progress;
 import dev.statefulstack.internal.cli.project.Project;
-import dev.statefulstack.internal.cli.project.Sources;
+import dev.statefulstack.internal.cli.project.StackSources;
+import dev.statefulstack.internal.cli.script.ScriptCache;
+import dev.statefulstack.internal.cli.script.UserCode;
+import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.internal.text.files.FileNames;
-import dev.statefulstack.script.Problem;
-import dev.statefulstack.script.ScriptCache;
-import dev.statefulstack.script.UserCode;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ final class ScriptOptions {
     }
 
     /** Runs a script, and returns its manifests. Its findings go to {@code err}. */
-    Deployable manifests(String script, PrintStream err) throws Problem {
+    Deployable manifests(String script, PrintStream err) throws UserError {
         return read(
                 script,
                 err,
@@ -51,26 +51,26 @@ final class ScriptOptions {
     }
 
     /** The same as one YAML stream. */
-    String yaml(String script, PrintStream err) throws Problem {
+    String yaml(String script, PrintStream err) throws UserError {
         return read(script, err, project -> project.print(List.of()));
     }
 
     private interface Reader<T> {
-        T read(Project project) throws Problem, IOException;
+        T read(Project project) throws UserError, IOException;
     }
 
-    private <T> T read(String script, PrintStream err, Reader<T> reader) throws Problem {
+    private <T> T read(String script, PrintStream err, Reader<T> reader) throws UserError {
         Path file = FileNames.path(script);
         if (!Files.isRegularFile(file)) {
-            throw Problem.unreadable("there is no script " + script);
+            throw UserError.unreadable("there is no script " + script);
         }
         Project project =
-                new Project(new Sources(List.of(), List.of(), file, cache(), false), err, infos, Progress.NONE);
+                new Project(new StackSources(List.of(), List.of(), file, cache(), false), err, infos, Progress.NONE);
         return UserCode.run(err, ProjectCommand.JVM_EXITED, () -> {
             try {
                 return reader.read(project);
             } catch (IOException e) {
-                throw Problem.unreadable("a file cannot be read: " + e);
+                throw UserError.unreadable("a file cannot be read: " + e);
             }
         });
     }

@@ -1,16 +1,16 @@
 package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.action.Console;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.cli.script.UserError;
+import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.ops.cluster.Cluster;
-import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.ProcedureFlags;
 import dev.statefulstack.internal.ops.rotate.Rotate;
 import dev.statefulstack.internal.ops.secrets.SecretPlan;
 import dev.statefulstack.internal.ops.secrets.SecretStatus;
 import dev.statefulstack.internal.ops.secrets.SecretStatus.State;
+import dev.statefulstack.internal.plan.action.Console;
 import dev.statefulstack.internal.systems.catalog.Systems;
-import dev.statefulstack.script.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -118,8 +118,8 @@ final class SecretsCommand implements Callable<Integer> {
         });
     }
 
-    private int rotate(String name, Commands commands) throws Problem {
-        Options options = procedure.with(false, false, List.of(), acceptedRisks, Console.DEFAULT_THROTTLE);
+    private int rotate(String name, Commands commands) throws UserError {
+        ProcedureFlags options = procedure.with(false, false, List.of(), acceptedRisks, Console.DEFAULT_THROTTLE);
         Rotate rotation = new Rotate(input.manifests(commands.err), Systems.changes(), name);
         if (printSteps) {
             commands.out.print(rotation.steps());

@@ -1,11 +1,11 @@
 package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.ops.cluster.Cluster;
-import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.ProcedureFlags;
 import dev.statefulstack.internal.ops.runner.ClusterProcedure;
 import dev.statefulstack.internal.ops.runner.ProcedureRunner;
+import dev.statefulstack.internal.plan.action.Console;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.internal.text.values.GoDuration;
 import java.time.Duration;
@@ -27,13 +27,13 @@ class SessionOptions {
     private String timeout = "15m";
 
     /** Returns the options of a command that has no flags for risks. */
-    Options options() {
+    ProcedureFlags options() {
         return with(false, false, List.of(), List.of(), Console.DEFAULT_THROTTLE);
     }
 
-    Options with(
+    ProcedureFlags with(
             boolean deletesData, boolean endsRollback, List<String> done, List<String> acceptedRisks, long throttle) {
-        return new Options(
+        return new ProcedureFlags(
                 duration(timeout),
                 deletesData,
                 endsRollback,
@@ -69,7 +69,7 @@ class SessionOptions {
     }
 
     /** Runs a procedure for the person at the terminal. */
-    void run(Commands commands, Cluster cluster, Options options, ClusterProcedure procedure) {
+    void run(Commands commands, Cluster cluster, ProcedureFlags options, ClusterProcedure procedure) {
         Terminal user = new Terminal(commands, cluster.context(), yes);
         new ProcedureRunner(cluster, Systems.diagnostics(), options, user, commands.out).run(procedure);
     }

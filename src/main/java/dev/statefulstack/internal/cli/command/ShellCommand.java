@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.internal.ops.cluster.Foreground;
-import dev.statefulstack.internal.ops.daily.Shell;
+import dev.statefulstack.internal.ops.shell.Shell;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;

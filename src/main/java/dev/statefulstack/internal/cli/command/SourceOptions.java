@@ -2,7 +2,7 @@ package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.internal.cli.project.Progress;
 import dev.statefulstack.internal.cli.project.Project;
-import dev.statefulstack.internal.cli.project.Sources;
+import dev.statefulstack.internal.cli.project.StackSources;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,7 +115,7 @@ final class SourceOptions {
         }
     }
 
-    private Sources sources() {
-        return new Sources(classes, providers, scripts, script.cache(), stackTraces);
+    private StackSources sources() {
+        return new StackSources(classes, providers, scripts, script.cache(), stackTraces);
     }
 }

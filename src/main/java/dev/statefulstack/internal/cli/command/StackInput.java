@@ -1,15 +1,15 @@
 package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.health.Administration;
+import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Kube;
-import dev.statefulstack.internal.ops.daily.Status;
 import dev.statefulstack.internal.ops.engine.RunningStack;
+import dev.statefulstack.internal.ops.health.Administration;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
+import dev.statefulstack.internal.ops.status.Status;
 import dev.statefulstack.internal.systems.catalog.Systems;
-import dev.statefulstack.script.Problem;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -60,7 +60,7 @@ final class StackInput {
     }
 
     /** Finds the stack that NAME selects. */
-    Named one(PrintStream err) throws Problem {
+    Named one(PrintStream err) throws UserError {
         if (!hasName()) {
             throw new UnusableInputException(
                     "no stack was named\n  fix: put its name first. statefulstack status lists the stacks");
@@ -78,13 +78,13 @@ final class StackInput {
     }
 
     /** Finds the stack in which NAME is a member's pod. */
-    Named ofPod(PrintStream err) throws Problem {
+    Named ofPod(PrintStream err) throws UserError {
         Found found = find(err, false, LiveStacks::read);
         return new Named(found.cluster(), LiveStacks.ownerOf(found.stacks(), hasName() ? name() : ""));
     }
 
     /** Finds the stack that NAME selects, or else all of the manifests, or else all in the namespace. */
-    Found allWithoutPods(PrintStream err) throws Problem {
+    Found allWithoutPods(PrintStream err) throws UserError {
         return find(err, hasName(), Status::stacks);
     }
 
@@ -92,7 +92,7 @@ final class StackInput {
         List<LiveStack> read(Kube kube, String namespace, Map<String, Administration> systems);
     }
 
-    private Found find(PrintStream err, boolean isByName, Lookup lookup) throws Problem {
+    private Found find(PrintStream err, boolean isByName, Lookup lookup) throws UserError {
         if (name != null && !hasName()) {
             input.name(name);
         }

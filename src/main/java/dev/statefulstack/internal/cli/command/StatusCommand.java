@@ -1,6 +1,6 @@
 package dev.statefulstack.internal.cli.command;
 
-import dev.statefulstack.internal.ops.daily.Status;
+import dev.statefulstack.internal.ops.status.Status;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package dev.statefulstack.internal.cli.command;
 
-import dev.statefulstack.internal.model.action.Console;
-import dev.statefulstack.internal.model.health.Promotion;
-import dev.statefulstack.internal.ops.engine.Options;
-import dev.statefulstack.internal.ops.members.Switchover;
+import dev.statefulstack.internal.ops.engine.ProcedureFlags;
+import dev.statefulstack.internal.ops.health.Promotion;
+import dev.statefulstack.internal.ops.switchover.Switchover;
+import dev.statefulstack.internal.plan.action.Console;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -57,7 +57,7 @@ final class SwitchoverCommand implements Callable<Integer> {
     public Integer call() {
         Commands commands = Objects.requireNonNull(main);
         return Terminal.exitCode(commands, "switchover", () -> {
-            Options options = flags.with(false, false, List.of(), acceptedRisks, Console.DEFAULT_THROTTLE);
+            ProcedureFlags options = flags.with(false, false, List.of(), acceptedRisks, Console.DEFAULT_THROTTLE);
             StackInput.Named named = input.one(commands.err);
             flags.run(commands, named.cluster(), options, new Switchover(named.running(), to));
             return 0;

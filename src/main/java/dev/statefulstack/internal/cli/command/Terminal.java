@@ -1,19 +1,19 @@
 package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.action.KubectlText;
+import dev.statefulstack.internal.cli.script.UserError;
+import dev.statefulstack.internal.findings.Printable;
 import dev.statefulstack.internal.ops.cluster.Interruption;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
-import dev.statefulstack.internal.ops.engine.User;
-import dev.statefulstack.script.Problem;
+import dev.statefulstack.internal.ops.engine.CommandUser;
+import dev.statefulstack.internal.plan.action.KubectlText;
 import java.io.Console;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The person at the command line, for the commands that change a cluster. */
-record Terminal(Commands commands, String context, boolean yes) implements User {
+record Terminal(Commands commands, String context, boolean yes) implements CommandUser {
     /** The exit code of a command that waits for an approval, a flag or a manual step. */
     static final int PAUSED = 3;
 
@@ -58,7 +58,7 @@ record Terminal(Commands commands, String context, boolean yes) implements User 
             exitCode = e.isPause() ? PAUSED : 1;
         } catch (UnusableInputException e) {
             message = command + ": " + e.getMessage();
-        } catch (Problem e) {
+        } catch (UserError e) {
             message = String.valueOf(e.getMessage());
             exitCode = e.exitCode();
         } catch (UncheckedIOException e) {
@@ -73,6 +73,6 @@ record Terminal(Commands commands, String context, boolean yes) implements User 
 
     /** Returns an exit code. */
     interface Work {
-        int run() throws Problem;
+        int run() throws UserError;
     }
 }

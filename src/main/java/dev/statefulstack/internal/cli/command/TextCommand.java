@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.internal.cli.project.Project;
-import dev.statefulstack.script.Problem;
+import dev.statefulstack.internal.cli.script.UserError;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,10 +16,10 @@ abstract class TextCommand extends ProjectCommand {
     private final List<String> environments = new ArrayList<>();
 
     /** Returns the text for these environments, or for all if the list is empty. */
-    abstract String run(Project project, List<String> environments) throws Problem, IOException;
+    abstract String run(Project project, List<String> environments) throws UserError, IOException;
 
     @Override
-    final String run(Project project) throws Problem, IOException {
+    final String run(Project project) throws UserError, IOException {
         return run(project, environments);
     }
 }

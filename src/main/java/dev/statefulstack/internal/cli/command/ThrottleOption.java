@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.action.Console;
+import dev.statefulstack.internal.plan.action.Console;
 import dev.statefulstack.internal.text.values.Quantities;
 import picocli.CommandLine.Option;
 

@@ -1,6 +1,6 @@
 package dev.statefulstack.internal.cli.command;
 
-import dev.statefulstack.check.Nearest;
+import dev.statefulstack.internal.findings.Nearest;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -2,7 +2,6 @@ package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.change.SnapshotParts;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.cli.project.FolderContexts;
 import dev.statefulstack.internal.cli.project.GeneratedFiles;
@@ -11,14 +10,15 @@ import dev.statefulstack.internal.cli.project.NamedContext;
 import dev.statefulstack.internal.cli.project.Progress;
 import dev.statefulstack.internal.cli.project.Project;
 import dev.statefulstack.internal.cli.project.WrittenFiles;
-import dev.statefulstack.internal.model.action.KubectlText;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.cli.script.UserError;
+import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.ops.cluster.ClientPods;
 import dev.statefulstack.internal.ops.cluster.Cluster;
+import dev.statefulstack.internal.plan.SnapshotParts;
+import dev.statefulstack.internal.plan.action.KubectlText;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.internal.text.files.FileNames;
 import dev.statefulstack.plan.KubernetesVersion;
-import dev.statefulstack.script.Problem;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -139,7 +139,7 @@ final class VersionOptions {
     }
 
     /** Returns one comparison per environment, because environments may have objects with the same names. */
-    List<Comparison> comparisons(SourceOptions sources, PrintStream err) throws Problem, IOException {
+    List<Comparison> comparisons(SourceOptions sources, PrintStream err) throws UserError, IOException {
         List<Comparison> all = read(sources, err);
         if (live || context == null) {
             return all;
@@ -151,7 +151,7 @@ final class VersionOptions {
         return all;
     }
 
-    private List<Comparison> read(SourceOptions sources, PrintStream err) throws Problem, IOException {
+    private List<Comparison> read(SourceOptions sources, PrintStream err) throws UserError, IOException {
         if (now != null && (live || against != null)) {
             throw unusable("NEW", now, "with --live or --against, pass only one directory");
         }
@@ -260,7 +260,7 @@ final class VersionOptions {
         return now == null ? old : now;
     }
 
-    private Comparison withScript(SourceOptions sources, PrintStream err) throws Problem, IOException {
+    private Comparison withScript(SourceOptions sources, PrintStream err) throws UserError, IOException {
         sources.refuseWith(ScriptOptions.isScript(old) ? old : input());
         if (now == null && !live) {
             throw new UnusableInputException(old + " is one version, and there is no other to compare it with"
@@ -282,7 +282,7 @@ final class VersionOptions {
         return new Comparison("", "", null, manifests.printedContext(context), before, manifests.manifests());
     }
 
-    private Deployable script(String script, SourceOptions sources, PrintStream err) throws Problem, IOException {
+    private Deployable script(String script, SourceOptions sources, PrintStream err) throws UserError, IOException {
         Project.Folder folder = sources.project(FileNames.path(script), err)
                 .files(layout, List.of())
                 .values()
@@ -328,10 +328,10 @@ final class VersionOptions {
     }
 
     /** Returns the list of generated files; other files are not the project's. Empty if nothing was generated yet. */
-    private static String generatedFileList(String place) throws Problem {
+    private static String generatedFileList(String place) throws UserError {
         String list = Snapshot.texts(place, List.of(WrittenFiles.LIST)).get(WrittenFiles.LIST);
         if (list == null && (Files.exists(FileNames.path(place)) || place.indexOf(':') > 0)) {
-            throw Problem.unreadable(place + " has no list of generated files, " + WrittenFiles.LIST
+            throw UserError.unreadable(place + " has no list of generated files, " + WrittenFiles.LIST
                     + "; run generate for this directory, or pass a directory as NEW");
         }
         return list == null ? "" : list;

@@ -1,4 +1,7 @@
-/** The command line. */
+/**
+ * The command line: one class for each command, with its flags and its help. A command only parses, and calls the folder of its
+ * job. Start with {@link Commands}.
+ */
 @NullMarked
 package dev.statefulstack.internal.cli.command;
 

@@ -1,7 +1,6 @@
 package dev.statefulstack.internal.cli.project;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.stored.IndexText;
 import dev.statefulstack.internal.text.files.FileNames;
 import java.io.IOException;
@@ -16,7 +15,6 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The kubectl contexts of the environments at or below an argument of {@code plan}, from the {@link Index} files there or above. */
-@Internal
 public final class FolderContexts {
     private final String input;
     private final BiFunction<String, Collection<String>, Map<String, String>> reader;

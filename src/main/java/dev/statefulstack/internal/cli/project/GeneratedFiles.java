@@ -1,13 +1,12 @@
 package dev.statefulstack.internal.cli.project;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.manifest.ConfigNames;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.cli.script.UserError;
+import dev.statefulstack.internal.manifest.ConfigNames;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.internal.stored.IndexText;
 import dev.statefulstack.internal.text.files.FileNames;
 import dev.statefulstack.internal.text.yaml.SplitFiles;
-import dev.statefulstack.script.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -23,7 +22,6 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** What the {@link Index} of an output folder says about manifests that were read from its files. */
-@Internal
 public final class GeneratedFiles {
     /** A file, by its name in the index of a folder. */
     private record Listed(Path folder, String name, List<String> all, Map<String, String> contexts) {}
@@ -159,11 +157,11 @@ public final class GeneratedFiles {
     /**
      * Refuses half of a stack in {@link Layout#SPLIT}.
      *
-     * @throws Problem if the other half was not found beside it
+     * @throws UserError if the other half was not found beside it
      */
-    public void requireBothHalves() throws Problem {
+    public void requireBothHalves() throws UserError {
         if (!halves.isEmpty()) {
-            throw Problem.unreadable(
+            throw UserError.unreadable(
                     "only half of a stack is in " + String.join(", ", halves)
                             + "\n  why: the layout split writes NAME.yaml and NAME" + SplitFiles.PROGRAMS
                             + ", and the pods of the first do not start without the second"
@@ -179,11 +177,11 @@ public final class GeneratedFiles {
     /**
      * Returns the kubectl context that the files' environment names.
      *
-     * @throws Problem if they name several
+     * @throws UserError if they name several
      */
-    public NamedContext context() throws Problem {
+    public NamedContext context() throws UserError {
         if (contexts.size() > 1) {
-            throw Problem.unreadable("the manifests are for several kubectl contexts: " + String.join(", ", contexts)
+            throw UserError.unreadable("the manifests are for several kubectl contexts: " + String.join(", ", contexts)
                     + "\n  fix: name the directory of one environment");
         }
         return contexts.isEmpty()

@@ -1,9 +1,9 @@
 package dev.statefulstack.internal.cli.project;
 
+import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.internal.stored.IndexText;
 import dev.statefulstack.internal.text.files.OutputFolder;
 import dev.statefulstack.internal.text.values.ShellWords;
-import dev.statefulstack.script.Problem;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -31,9 +31,9 @@ record Index(String owner, List<String> names) {
     /**
      * Reads the folder's index, or returns an empty index if there is none.
      *
-     * @throws Problem if it has another owner, or lists a file outside the folder
+     * @throws UserError if it has another owner, or lists a file outside the folder
      */
-    static Index read(OutputFolder folder, String owner) throws Problem, IOException {
+    static Index read(OutputFolder folder, String owner) throws UserError, IOException {
         String list = text(folder.path());
         for (String found : IndexText.owners(list)) {
             requireSameOwner(folder, found, owner);
@@ -59,10 +59,10 @@ record Index(String owner, List<String> names) {
         }
     }
 
-    private static void requireSameOwner(OutputFolder folder, String found, String owner) throws Problem {
+    private static void requireSameOwner(OutputFolder folder, String found, String owner) throws UserError {
         if (!found.equals(owner)) {
             String word = ShellWords.quoteIfNeeded(found);
-            throw Problem.wrong("the folder " + folder.path() + " contains the manifests of " + found + ", but "
+            throw UserError.wrong("the folder " + folder.path() + " contains the manifests of " + found + ", but "
                     + (owner.isEmpty() ? "this run has no owner" : "this project is " + owner)
                     + "\n  why: each project would delete the other's files"
                     + "\n  fix: if these are the same stacks, "
@@ -74,7 +74,7 @@ record Index(String owner, List<String> names) {
         }
     }
 
-    private static void refuseOutside(OutputFolder folder, String name) throws Problem {
+    private static void refuseOutside(OutputFolder folder, String name) throws UserError {
         try {
             folder.requireInside(name);
         } catch (IllegalArgumentException e) {
@@ -82,8 +82,8 @@ record Index(String owner, List<String> names) {
         }
     }
 
-    private static Problem unknown(OutputFolder folder, String name, String what) {
-        return Problem.wrong(folder.path().resolve(FILE) + " lists " + name + ", which " + what
+    private static UserError unknown(OutputFolder folder, String name, String what) {
+        return UserError.wrong(folder.path().resolve(FILE) + " lists " + name + ", which " + what
                 + "\n  why: listed files are deleted when their stack is removed"
                 + "\n  fix: remove the line");
     }

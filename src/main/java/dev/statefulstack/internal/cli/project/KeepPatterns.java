@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.cli.project;
 
+import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.internal.text.files.FileNames;
-import dev.statefulstack.script.Problem;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
@@ -13,14 +13,14 @@ final class KeepPatterns {
     private final List<String> patterns;
     private final List<PathMatcher> matchers = new ArrayList<>();
 
-    KeepPatterns(List<String> patterns) throws Problem {
+    KeepPatterns(List<String> patterns) throws UserError {
         this.patterns = patterns;
         for (String pattern : patterns) {
             try {
                 matchers.add(FileSystems.getDefault().getPathMatcher("glob:" + pattern));
             } catch (IllegalArgumentException e) {
-                throw Problem.unreadable("'" + pattern + "' is not a valid pattern of files to keep: " + e.getMessage()
-                        + "\n  fix: kustomization.yaml, *.yaml, or base/** for a whole folder");
+                throw UserError.unreadable("'" + pattern + "' is not a valid pattern of files to keep: "
+                        + e.getMessage() + "\n  fix: kustomization.yaml, *.yaml, or base/** for a whole folder");
             }
         }
     }

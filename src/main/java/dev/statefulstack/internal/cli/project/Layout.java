@@ -1,16 +1,15 @@
 package dev.statefulstack.internal.cli.project;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.check.Printable;
+import dev.statefulstack.internal.cli.script.UserError;
+import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.generate.Programs;
+import dev.statefulstack.internal.text.tree.ListNode;
+import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.tree.Node;
+import dev.statefulstack.internal.text.tree.ScalarNode;
 import dev.statefulstack.internal.text.yaml.SplitFiles;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
-import dev.statefulstack.script.Problem;
 import dev.statefulstack.stack.Manifests;
-import dev.statefulstack.stack.Programs;
-import dev.statefulstack.tree.ListNode;
-import dev.statefulstack.tree.MapNode;
-import dev.statefulstack.tree.Node;
-import dev.statefulstack.tree.ScalarNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,7 +21,6 @@ import java.util.Map;
 import java.util.Set;
 
 /** How manifests are split into files. In every layout, each named environment has a separate folder. */
-@Internal
 public enum Layout {
     /** {@code kafka.yaml}: one file per stack. */
     STACK,
@@ -108,26 +106,26 @@ public enum Layout {
     /**
      * Validates the file names of stacks that have no errors.
      *
-     * @throws Problem if two stacks have the same file name, or a name is reserved
+     * @throws UserError if two stacks have the same file name, or a name is reserved
      */
-    void validateNames(Map<Planned, String> names) throws Problem {
+    void validateNames(Map<Planned, String> names) throws UserError {
         Map<String, Planned> owners = new HashMap<>();
         for (Map.Entry<Planned, String> named : names.entrySet()) {
             Planned planned = named.getKey();
             if (named.getValue().equals(KUSTOMIZATION)) {
-                throw Problem.wrong("the stack name '" + KUSTOMIZATION + "' is reserved  (" + planned.line() + ")"
+                throw UserError.wrong("the stack name '" + KUSTOMIZATION + "' is reserved  (" + planned.line() + ")"
                         + "\n  why: Kustomize, Argo CD and Flux read " + kustomizationFile() + " as their configuration"
                         + "\n  fix: rename the stack");
             }
             if (this == SPLIT && (named.getValue() + YAML).endsWith(SplitFiles.PROGRAMS)) {
-                throw Problem.wrong(
+                throw UserError.wrong(
                         "a stack would be written to " + named.getValue() + YAML + "  (" + planned.line() + ")"
                                 + "\n  why: reviewers skip such files, which are for the library's programs"
                                 + "\n  fix: rename the stack or its namespace, or use another layout");
             }
             Planned twin = owners.put(named.getValue(), planned);
             if (twin != null) {
-                throw Problem.wrong("two stacks would be written to " + named.getValue() + YAML + "  (" + twin.line()
+                throw UserError.wrong("two stacks would be written to " + named.getValue() + YAML + "  (" + twin.line()
                         + ", " + planned.line() + ")"
                         + "\n  why: the second would overwrite the first"
                         + "\n  fix: rename one, or put them in separate environments");

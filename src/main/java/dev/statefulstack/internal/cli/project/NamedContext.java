@@ -1,7 +1,6 @@
 package dev.statefulstack.internal.cli.project;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.script.Problem;
+import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.stack.Environments;
 import java.util.Collections;
 import java.util.Set;
@@ -13,20 +12,19 @@ import java.util.stream.Collectors;
  * @param name empty if none does
  * @param without those environments among them that name none
  */
-@Internal
 public record NamedContext(String name, Set<String> without) {
     public static final NamedContext NONE = new NamedContext("", Collections.emptySet());
 
     /**
      * Returns the name, if it holds for all the manifests.
      *
-     * @throws Problem if an environment would borrow it from another
+     * @throws UserError if an environment would borrow it from another
      */
-    public String ofAll() throws Problem {
+    public String ofAll() throws UserError {
         if (name.isEmpty() || without.isEmpty()) {
             return name;
         }
-        throw Problem.unreadable(
+        throw UserError.unreadable(
                 "the manifests have an environment for the kubectl context '" + name + "', but "
                         + without.stream().sorted().map(Environments::title).collect(Collectors.joining(" and "))
                         + (without.size() == 1 ? " names" : " name") + " no context"

@@ -1,12 +1,11 @@
 package dev.statefulstack.internal.cli.project;
 
-import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.cli.script.ClassPath;
+import dev.statefulstack.internal.cli.script.ScriptCache;
+import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.internal.text.files.OutputFolder;
 import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.internal.text.yaml.SplitFiles;
-import dev.statefulstack.script.ClassPath;
-import dev.statefulstack.script.Problem;
-import dev.statefulstack.script.ScriptCache;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -28,7 +27,6 @@ import java.util.Map;
  * @param name the cluster's name, which must be a DNS label
  * @param image the cluster's image, pinned so that a library upgrade does not change it
  */
-@Internal
 public record NewProject(String system, List<String> staging, List<String> production, String name, String image) {
     /** The file that the user edits next. */
     public static final String SOURCE = "src/main/java/com/example/Platform.java";
@@ -75,15 +73,15 @@ public record NewProject(String system, List<String> staging, List<String> produ
     /**
      * Writes the project.
      *
-     * @throws Problem if one of its files exists, or the name is invalid for the system; nothing is written then
+     * @throws UserError if one of its files exists, or the name is invalid for the system; nothing is written then
      */
-    public void write(Path folder) throws Problem, IOException {
+    public void write(Path folder) throws UserError, IOException {
         Map<String, String> files = files();
         refuseExisting(folder, files);
         Path classes = Files.createTempDirectory("statefulstack");
         try {
             ClassPath.compile("Platform", source(), classes);
-            Sources sources = new Sources(List.of(classes), List.of(), null, ScriptCache.none(), false);
+            StackSources sources = new StackSources(List.of(classes), List.of(), null, ScriptCache.none(), false);
             // Findings about the example, such as its single node in staging, are reported after the first change.
             PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
             new Project(sources, nowhere, false, Progress.NONE)
@@ -98,9 +96,9 @@ public record NewProject(String system, List<String> staging, List<String> produ
     }
 
     /** Rejects existing top-level folders too: other sources may not compile, and other manifests would not match the stacks. */
-    private static void refuseExisting(Path folder, Map<String, String> files) throws Problem {
+    private static void refuseExisting(Path folder, Map<String, String> files) throws UserError {
         if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS) && !Files.isDirectory(folder)) {
-            throw Problem.unreadable(folder + " is not a folder\n  fix: specify a new folder");
+            throw UserError.unreadable(folder + " is not a folder\n  fix: specify a new folder");
         }
         List<String> names = new ArrayList<>(files.keySet());
         names.add(MANIFESTS);
@@ -112,7 +110,7 @@ public record NewProject(String system, List<String> staging, List<String> produ
             }
         }
         if (!there.isEmpty()) {
-            throw Problem.unreadable(
+            throw UserError.unreadable(
                     folder.toAbsolutePath().normalize() + " already contains " + String.join(", ", there)
                             + "\n  why: init never overwrites files, so nothing was written"
                             + "\n  fix: move these away, or specify a new folder: init FOLDER, with Maven -Dstatefulstack.folder=FOLDER");

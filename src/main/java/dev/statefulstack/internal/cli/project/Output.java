@@ -1,10 +1,10 @@
 package dev.statefulstack.internal.cli.project;
 
-import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.cli.script.UserError;
+import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.internal.text.files.FileNames;
 import dev.statefulstack.internal.text.files.OutputFolder;
 import dev.statefulstack.internal.text.yaml.SourceText;
-import dev.statefulstack.script.Problem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ final class Output {
      *
      * @param kept patterns of the user's files in the folder
      */
-    Output(OutputFolder folder, String owner, List<String> kept) throws Problem, IOException {
+    Output(OutputFolder folder, String owner, List<String> kept) throws UserError, IOException {
         this.folder = folder;
         before = Index.read(folder, owner);
         indexed = new HashSet<>(before.names());
@@ -84,9 +84,9 @@ final class Output {
     /**
      * Checks that no file of the user has the name of a generated file.
      *
-     * @throws Problem if writing would overwrite one
+     * @throws UserError if writing would overwrite one
      */
-    void refuseClashes() throws Problem, IOException {
+    void refuseClashes() throws UserError, IOException {
         List<String> clashes = new ArrayList<>();
         for (String name : different.keySet()) {
             Optional<String> text = text(name);
@@ -98,7 +98,7 @@ final class Output {
             }
         }
         if (!clashes.isEmpty()) {
-            throw Problem.wrong(String.join("\n", clashes)
+            throw UserError.wrong(String.join("\n", clashes)
                     + "\n  why: a stack, the objects of .with(...) or --kustomization generate a file with the same name;"
                     + " nothing was written"
                     + "\n  fix: rename your file, and add the new name to --keep; or, to get the generated file, move"
@@ -178,7 +178,7 @@ final class Output {
      *
      * <p>The index is written first, with old and new names, so that the next run can clean up after an interrupted one.
      */
-    void write() throws Problem, IOException {
+    void write() throws UserError, IOException {
         List<String> left = obsolete();
         folder.removeDrafts();
         if (!different.isEmpty() || !left.isEmpty()) {
@@ -195,13 +195,13 @@ final class Output {
         write(Index.FILE, index().text(contexts));
     }
 
-    private void write(String name, byte[] bytes) throws Problem {
+    private void write(String name, byte[] bytes) throws UserError {
         try {
             if (!folder.hasContent(name, bytes)) {
                 folder.write(name, bytes);
             }
         } catch (IOException e) {
-            throw Problem.unreadable("cannot write " + e.getMessage()
+            throw UserError.unreadable("cannot write " + e.getMessage()
                     + "\n  why: no file is half-written, but some may still be from the previous run"
                     + "\n  fix: fix the cause, and run generate again before you apply the folder");
         }

@@ -1,8 +1,8 @@
 package dev.statefulstack.internal.cli.project;
 
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.script.Problem;
-import dev.statefulstack.script.ScriptRunner;
+import dev.statefulstack.internal.cli.script.ScriptRunner;
+import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.stack.Environments;
 import dev.statefulstack.stack.StackGroup;
 import java.util.ArrayList;
@@ -42,11 +42,11 @@ final class PlannedEnvironment {
     /**
      * Returns the kubectl context that it names. Every command that writes its directory, or reads its cluster, asks for this.
      *
-     * @throws Problem if its providers or scripts name different contexts or environments
+     * @throws UserError if its providers or scripts name different contexts or environments
      */
-    NamedContext context() throws Problem {
+    NamedContext context() throws UserError {
         if (scriptsByName.size() > 1) {
-            throw Problem.wrong("several environments would share one directory: " + list(scriptsByName)
+            throw UserError.wrong("several environments would share one directory: " + list(scriptsByName)
                     + "\n  why: the scripts of one directory are applied together, to one cluster"
                     + "\n  fix: emit each environment from a script in its own subdirectory, such as production/shop.jsh,"
                     + " and pass --scripts DIRECTORY");
@@ -55,7 +55,7 @@ final class PlannedEnvironment {
         stacks.forEach(stack -> sources.putIfAbsent(Environments.context(stack.stack()), stack.source()));
         sources.remove("");
         if (sources.size() > 1) {
-            throw Problem.wrong("one environment names several kubectl contexts: " + list(sources)
+            throw UserError.wrong("one environment names several kubectl contexts: " + list(sources)
                     + "\n  why: an environment is applied to one cluster"
                     + "\n  fix: use one context, or put the stacks in separate environments. A script is one"
                     + " environment: pass --scripts DIRECTORY, with a subdirectory for each");

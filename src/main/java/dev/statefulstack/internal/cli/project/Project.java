@@ -1,20 +1,19 @@
 package dev.statefulstack.internal.cli.project;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.PodPatch;
+import dev.statefulstack.internal.cli.script.UserError;
+import dev.statefulstack.internal.findings.Counts;
+import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.PodPatch;
 import dev.statefulstack.internal.text.files.OutputFolder;
 import dev.statefulstack.internal.text.values.Registries;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
-import dev.statefulstack.script.Problem;
-import dev.statefulstack.stack.StackValues;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.Links;
 import dev.statefulstack.stack.Requirement;
 import dev.statefulstack.stack.StackGroup;
+import dev.statefulstack.stack.StackValues;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -29,7 +28,6 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /** Generates, checks and prints the manifests of a project. */
-@Internal
 public final class Project {
     /**
      * The output folder and its options.
@@ -62,7 +60,7 @@ public final class Project {
 
     public static final String NO_STACKS = "no stacks were found";
 
-    private final Sources sources;
+    private final StackSources sources;
     private final PrintStream err;
     private final boolean infos;
     private final Progress progress;
@@ -73,7 +71,7 @@ public final class Project {
      * @param err receives warnings, infos, and the output of providers and scripts
      * @param infos whether to print findings of severity info, and not only count them
      */
-    public Project(Sources sources, PrintStream err, boolean infos, Progress progress) {
+    public Project(StackSources sources, PrintStream err, boolean infos, Progress progress) {
         this.sources = sources;
         this.err = err;
         this.infos = infos;
@@ -83,9 +81,9 @@ public final class Project {
     /**
      * Updates the folder: writes changed files, and deletes the generated files of removed stacks.
      *
-     * @throws Problem if the project has errors; nothing is written then
+     * @throws UserError if the project has errors; nothing is written then
      */
-    public Written generate(Target target) throws Problem, IOException {
+    public Written generate(Target target) throws UserError, IOException {
         return generate(target, changing -> {});
     }
 
@@ -94,7 +92,7 @@ public final class Project {
      *
      * @param before receives the paths of the files that will be written or deleted
      */
-    public Written generate(Target target, Consumer<Set<String>> before) throws Problem, IOException {
+    public Written generate(Target target, Consumer<Set<String>> before) throws UserError, IOException {
         Output output = output(target);
         if (output.isEmpty()) {
             return new Written(NO_STACKS, output.origins());
@@ -131,16 +129,16 @@ public final class Project {
      *
      * @param fixHint the command that updates the folder
      * @return a one-line summary
-     * @throws Problem if the folder is out of date, or the project has errors
+     * @throws UserError if the folder is out of date, or the project has errors
      */
-    public String check(Target target, String fixHint) throws Problem, IOException {
+    public String check(Target target, String fixHint) throws UserError, IOException {
         Output output = output(target);
         if (output.isEmpty()) {
             return NO_STACKS;
         }
         Staleness staleness = new Staleness(new OutputFolder(target.folder()), output);
         if (staleness.isStale()) {
-            throw Problem.wrong(staleness.report(fixHint));
+            throw UserError.wrong(staleness.report(fixHint));
         }
         return target.folder() + ": " + files(output) + ", all up to date";
     }
@@ -149,9 +147,9 @@ public final class Project {
      * Returns all manifests as one YAML stream.
      *
      * @param environments the environments to include; all if empty
-     * @throws Problem if the project has errors, or an environment does not exist
+     * @throws UserError if the project has errors, or an environment does not exist
      */
-    public String print(List<String> environments) throws Problem, IOException {
+    public String print(List<String> environments) throws UserError, IOException {
         StringBuilder all = new StringBuilder();
         for (StackGroup group : validated(planned(environments), environments).values()) {
             String yaml = group.joined().yaml();
@@ -165,9 +163,9 @@ public final class Project {
      * Returns a checklist of what must exist before the first apply.
      *
      * @param environments the environments to include; all if empty
-     * @throws Problem if the project has errors, or an environment does not exist
+     * @throws UserError if the project has errors, or an environment does not exist
      */
-    public String requirements(List<String> environments) throws Problem, IOException {
+    public String requirements(List<String> environments) throws UserError, IOException {
         Map<String, List<Requirement>> all = new LinkedHashMap<>();
         for (Map.Entry<String, StackGroup> environment :
                 validated(planned(environments), environments).entrySet()) {
@@ -181,9 +179,9 @@ public final class Project {
      *
      * @param pairs whether to list only mirrored images, each as its source followed by its name in the mirror
      * @param environments the environments to include; all if empty
-     * @throws Problem if the project has errors, or an environment does not exist
+     * @throws UserError if the project has errors, or an environment does not exist
      */
-    public String images(boolean pairs, List<String> environments) throws Problem, IOException {
+    public String images(boolean pairs, List<String> environments) throws UserError, IOException {
         Map<String, String> all = new TreeMap<>();
         for (StackGroup environment :
                 validated(planned(environments), environments).values()) {
@@ -207,10 +205,10 @@ public final class Project {
      * Returns the patch of one external application.
      *
      * @param application {@code [NAMESPACE/]NAME}; empty for the only one
-     * @throws Problem if the project has errors, or not exactly one application matches
+     * @throws UserError if the project has errors, or not exactly one application matches
      */
     public String patch(String application, PodPatch.Tool tool, String container, List<String> environments)
-            throws Problem, IOException {
+            throws UserError, IOException {
         List<String> choices = new ArrayList<>();
         List<Document> matching = new ArrayList<>();
         validated(planned(environments), environments).forEach((environment, group) -> {
@@ -225,7 +223,7 @@ public final class Project {
             }
         });
         if (matching.size() != 1) {
-            throw Problem.wrong((matching.isEmpty()
+            throw UserError.wrong((matching.isEmpty()
                             ? "there is no external application"
                             : "there are several external applications")
                     + (application.isEmpty() ? "" : " named '" + application + "'") + "\n  fix: "
@@ -236,11 +234,11 @@ public final class Project {
         return PodPatch.of(matching.getFirst(), tool, container);
     }
 
-    private Map<String, PlannedEnvironment> planned(List<String> environments) throws Problem, IOException {
+    private Map<String, PlannedEnvironment> planned(List<String> environments) throws UserError, IOException {
         Map<String, PlannedEnvironment> planned = sources.read(err);
         for (String name : environments) {
             if (!planned.containsKey(name)) {
-                throw Problem.wrong("there is no environment '" + name + "'; " + list(planned.keySet()));
+                throw UserError.wrong("there is no environment '" + name + "'; " + list(planned.keySet()));
             }
         }
         if (planned.isEmpty()) {
@@ -265,9 +263,9 @@ public final class Project {
      *
      * @param environments the environments to include; all if empty
      * @return a folder for every environment; empty for those that are not included
-     * @throws Problem if the project has errors
+     * @throws UserError if the project has errors
      */
-    public Map<String, Folder> files(Layout layout, List<String> environments) throws Problem, IOException {
+    public Map<String, Folder> files(Layout layout, List<String> environments) throws UserError, IOException {
         Map<String, PlannedEnvironment> planned = sources.read(err);
         Map<String, Folder> all = new LinkedHashMap<>();
         for (Map.Entry<String, PlannedEnvironment> each : planned.entrySet()) {
@@ -303,12 +301,12 @@ public final class Project {
      * Builds and checks the stacks of each environment, and keeps all manifests in memory.
      *
      * @param environments the environments to include; all if empty
-     * @throws Problem if one has errors
+     * @throws UserError if one has errors
      */
     private Map<String, StackGroup> validated(Map<String, PlannedEnvironment> planned, List<String> environments)
-            throws Problem {
+            throws UserError {
         Map<String, StackGroup> groups = new LinkedHashMap<>();
-        Findings errors = new Findings(planned.size() > 1);
+        ProjectFindings errors = new ProjectFindings(planned.size() > 1);
         Remarks remarks = new Remarks(planned.size() > 1, infos);
         WholeEnvironments whole = new WholeEnvironments(environments.isEmpty());
         for (Map.Entry<String, PlannedEnvironment> environment : planned.entrySet()) {
@@ -331,19 +329,19 @@ public final class Project {
         return groups;
     }
 
-    private Output output(Target target) throws Problem, IOException {
+    private Output output(Target target) throws UserError, IOException {
         OutputFolder folder = new OutputFolder(target.folder());
         Output output = new Output(folder, target.owner(), target.kept());
         List<Map<Planned, String>> allNames = new ArrayList<>();
         WholeEnvironments whole = new WholeEnvironments(true);
         Map<String, PlannedEnvironment> environments = sources.read(err);
         if (environments.isEmpty() && !output.isEmpty()) {
-            throw Problem.wrong("no stacks were found, but " + target.folder() + " contains generated manifests"
+            throw UserError.wrong("no stacks were found, but " + target.folder() + " contains generated manifests"
                     + "\n  why: all of them would be deleted"
                     + "\n  fix: compile the project, and make its providers public; if you removed the stacks on"
                     + " purpose, delete the folder");
         }
-        Findings errors = new Findings(environments.size() > 1);
+        ProjectFindings errors = new ProjectFindings(environments.size() > 1);
         Remarks remarks = new Remarks(environments.size() > 1, infos);
         for (Map.Entry<String, PlannedEnvironment> environment : environments.entrySet()) {
             PlannedEnvironment planned = environment.getValue();
@@ -381,9 +379,9 @@ public final class Project {
         return output;
     }
 
-    private static void refuse(List<Finding> errors) throws Problem {
+    private static void refuse(List<Finding> errors) throws UserError {
         if (!errors.isEmpty()) {
-            throw Problem.wrong(String.valueOf(new InvalidStackException(errors).getMessage()));
+            throw UserError.wrong(String.valueOf(new InvalidStackException(errors).getMessage()));
         }
     }
 

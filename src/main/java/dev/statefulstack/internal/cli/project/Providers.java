@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.cli.project;
 
+import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.internal.text.redact.Redactor;
-import dev.statefulstack.script.Problem;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.StackProvider;
@@ -33,7 +33,7 @@ record Providers(ClassLoader loader, PrintStream err, boolean stackTraces) {
      *
      * @param problems receives possible providers that cannot be loaded; skipping them would make their manifests look obsolete
      */
-    List<Class<? extends StackProvider>> find(List<Path> folders, List<Problem> problems) throws IOException {
+    List<Class<? extends StackProvider>> find(List<Path> folders, List<UserError> problems) throws IOException {
         List<Class<? extends StackProvider>> found = new ArrayList<>();
         for (Path folder : folders) {
             for (String name : ClassNames.in(folder)) {
@@ -73,21 +73,21 @@ record Providers(ClassLoader loader, PrintStream err, boolean stackTraces) {
         }
     }
 
-    private static Problem unloadable(String name, LinkageError error) {
-        return Problem.unreadable("the class " + name + " cannot be loaded: " + error
+    private static UserError unloadable(String name, LinkageError error) {
+        return UserError.unreadable("the class " + name + " cannot be loaded: " + error
                 + "\n  fix: "
                 + (error instanceof UnsupportedClassVersionError
                         ? "run this with the JDK that compiles the project, or a newer one"
                         : "add its dependencies to the project's class path, or list the providers explicitly"));
     }
 
-    /** @throws Problem if the class does not exist, or is not a provider */
-    Class<? extends StackProvider> named(String name) throws Problem {
+    /** @throws UserError if the class does not exist, or is not a provider */
+    Class<? extends StackProvider> named(String name) throws UserError {
         Class<?> type;
         try {
             type = Class.forName(name, false, loader);
         } catch (ClassNotFoundException e) {
-            throw Problem.unreadable("there is no class " + name
+            throw UserError.unreadable("there is no class " + name
                     + "\n  why: it is listed as a stack provider, but is not on the project's class path"
                     + "\n  fix: compile the project first, and use the fully qualified name, with a $"
                     + " before a nested class");
@@ -95,19 +95,19 @@ record Providers(ClassLoader loader, PrintStream err, boolean stackTraces) {
             throw unloadable(name, e);
         }
         if (!StackProvider.class.isAssignableFrom(type) || isAbstract(type)) {
-            throw Problem.unreadable("the class " + name + " does not provide stacks"
+            throw UserError.unreadable("the class " + name + " does not provide stacks"
                     + "\n  fix: public final class " + type.getSimpleName() + " implements "
                     + StackProvider.class.getSimpleName());
         }
         return type.asSubclass(StackProvider.class);
     }
 
-    /** @throws Problem if the class cannot be instantiated, or throws */
-    List<Environment> environments(Class<? extends StackProvider> type) throws Problem {
+    /** @throws UserError if the class cannot be instantiated, or throws */
+    List<Environment> environments(Class<? extends StackProvider> type) throws UserError {
         List<Environment> environments;
         try {
             environments = constructor(type).newInstance().environments();
-        } catch (Problem e) {
+        } catch (UserError e) {
             throw e;
         } catch (InvocationTargetException | ExceptionInInitializerError e) {
             throw thrown(type, e.getCause() == null ? e : e.getCause());
@@ -116,14 +116,14 @@ record Providers(ClassLoader loader, PrintStream err, boolean stackTraces) {
             throw thrown(type, e);
         }
         if (environments == null || Arrays.asList(environments.toArray()).contains(null)) {
-            throw Problem.wrong(type.getName() + ": environments() returns "
+            throw UserError.wrong(type.getName() + ": environments() returns "
                     + (environments == null ? "null" : "a list that contains null")
                     + "\n  fix: remove the null; return List.of() if there are no environments");
         }
         Set<String> names = new HashSet<>();
         for (Environment environment : environments) {
             if (!names.add(environment.name())) {
-                throw Problem.wrong(type.getName() + ": environments() returns "
+                throw UserError.wrong(type.getName() + ": environments() returns "
                         + (environment.name().isEmpty()
                                 ? "two unnamed environments"
                                 : "the environment '" + environment.name() + "' twice")
@@ -135,7 +135,7 @@ record Providers(ClassLoader loader, PrintStream err, boolean stackTraces) {
     }
 
     private static Constructor<? extends StackProvider> constructor(Class<? extends StackProvider> type)
-            throws Problem {
+            throws UserError {
         try {
             if (isPublic(type)) {
                 return type.getConstructor();
@@ -143,7 +143,7 @@ record Providers(ClassLoader loader, PrintStream err, boolean stackTraces) {
         } catch (NoSuchMethodException e) {
             // Reported below.
         }
-        throw Problem.wrong(type.getName() + ": the provider cannot be instantiated"
+        throw UserError.wrong(type.getName() + ": the provider cannot be instantiated"
                 + "\n  why: it must be a public class (static if nested, and not an enum) with a public no-argument"
                 + " constructor"
                 + "\n  fix: public " + (type.isMemberClass() ? "static " : "") + "final class " + type.getSimpleName()
@@ -151,9 +151,9 @@ record Providers(ClassLoader loader, PrintStream err, boolean stackTraces) {
                 + "() {} }, or make the class abstract if it is a base class");
     }
 
-    private Problem thrown(Class<?> type, Throwable thrown) {
+    private UserError thrown(Class<?> type, Throwable thrown) {
         if (thrown instanceof InvalidStackException invalid) {
-            return Problem.wrong(String.valueOf(invalid.getMessage()));
+            return UserError.wrong(String.valueOf(invalid.getMessage()));
         }
         StringBuilder text = new StringBuilder(type.getName())
                 .append(": the provider throws ")
@@ -175,7 +175,7 @@ record Providers(ClassLoader loader, PrintStream err, boolean stackTraces) {
             thrown.printStackTrace(new PrintWriter(trace));
             text.append("\n\n").append(trace.toString().stripTrailing());
         }
-        return Problem.wrong(Redactor.text(text.toString()));
+        return UserError.wrong(Redactor.text(text.toString()));
     }
 
     /** Whether the frame is in neither the JDK nor this library. */

@@ -1,9 +1,9 @@
 package dev.statefulstack.internal.cli.project;
 
-import dev.statefulstack.check.Counts;
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.check.Printable;
 import dev.statefulstack.check.Severity;
+import dev.statefulstack.internal.findings.Counts;
+import dev.statefulstack.internal.findings.Printable;
 import java.io.PrintStream;
 import java.util.List;
 
@@ -13,8 +13,8 @@ import java.util.List;
  */
 final class Remarks {
     private final boolean infos;
-    private final Findings printed;
-    private final Findings counted;
+    private final ProjectFindings printed;
+    private final ProjectFindings counted;
 
     /**
      * Creates an empty collection.
@@ -24,8 +24,8 @@ final class Remarks {
      */
     Remarks(boolean areNamed, boolean infos) {
         this.infos = infos;
-        printed = new Findings(areNamed);
-        counted = new Findings(areNamed);
+        printed = new ProjectFindings(areNamed);
+        counted = new ProjectFindings(areNamed);
     }
 
     void add(String environment, List<Finding> findings, boolean isNew) {

@@ -50,7 +50,7 @@ final class Staleness {
                 files.append("\nchanged  ").append(file.getKey());
                 if (changed <= MAX_DIFFS) {
                     files.append("  (- in the folder, + from the stacks)\n")
-                            .append(Difference.between(
+                            .append(FileDifference.between(
                                     text(there.get()), file.getValue().get()));
                 } else {
                     files.append('\n');

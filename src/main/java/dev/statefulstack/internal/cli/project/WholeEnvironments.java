@@ -29,7 +29,7 @@ final class WholeEnvironments {
     }
 
     /** Adds these checks' findings, which replace less specific findings about the same mistake. */
-    void check(Findings errors, Remarks remarks) {
+    void check(ProjectFindings errors, Remarks remarks) {
         for (Finding finding : Environments.check(links, isComplete)) {
             errors.remove(finding.rule().replaced());
             if (finding.severity() == Severity.ERROR) {

@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.cli.project;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.stored.IndexText;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -9,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 
 /** Groups the generated manifests of a folder by environment. */
-@Internal
 public final class WrittenFiles {
     /** The file in the folder that lists them. */
     public static final String LIST = Index.FILE;

@@ -1,4 +1,7 @@
-/** A platform repository: its stacks, and the folder of manifests generated from them. */
+/**
+ * A platform repository: its stacks, and the folder of manifests that {@code generate} writes and {@code check} compares. Start
+ * with {@link Project}.
+ */
 @NullMarked
 package dev.statefulstack.internal.cli.project;
 

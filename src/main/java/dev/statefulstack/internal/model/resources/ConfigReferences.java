@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.model.resources;
 
-import dev.statefulstack.annotation.Internal;
 import io.fabric8.kubernetes.api.model.ConfigMapEnvSource;
 import io.fabric8.kubernetes.api.model.ConfigMapKeySelector;
 import io.fabric8.kubernetes.api.model.ConfigMapProjection;
@@ -24,7 +23,6 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Rewrites the ConfigMap references in generated objects, including those that edits added. */
-@Internal
 public final class ConfigReferences {
     private ConfigReferences() {}
 

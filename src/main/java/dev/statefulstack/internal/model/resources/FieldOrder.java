@@ -1,6 +1,6 @@
 package dev.statefulstack.internal.model.resources;
 
-import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.internal.text.tree.MapNode;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;

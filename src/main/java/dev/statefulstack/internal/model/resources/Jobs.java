@@ -1,10 +1,10 @@
 package dev.statefulstack.internal.model.resources;
 
-import dev.statefulstack.internal.model.stack.Group;
-import dev.statefulstack.internal.model.stack.PodRole;
-import dev.statefulstack.internal.model.stack.StackModel;
-import dev.statefulstack.internal.model.stack.SyncWave;
-import dev.statefulstack.internal.model.stack.Task;
+import dev.statefulstack.internal.model.Group;
+import dev.statefulstack.internal.model.PodRole;
+import dev.statefulstack.internal.model.StackModel;
+import dev.statefulstack.internal.model.SyncWave;
+import dev.statefulstack.internal.model.Task;
 import dev.statefulstack.plan.KubernetesVersion;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;

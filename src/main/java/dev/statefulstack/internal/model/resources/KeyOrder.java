@@ -1,6 +1,6 @@
 package dev.statefulstack.internal.model.resources;
 
-import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.internal.text.tree.MapNode;
 import java.util.Comparator;
 
 /** Sorts user-defined keys by name, because the iteration order of {@code Map.of} differs between JVM runs. */

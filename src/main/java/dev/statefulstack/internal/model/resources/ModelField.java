@@ -3,7 +3,7 @@ package dev.statefulstack.internal.model.resources;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.statefulstack.tree.ScalarNode;
+import dev.statefulstack.internal.text.tree.ScalarNode;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Field;
 import java.util.Collection;

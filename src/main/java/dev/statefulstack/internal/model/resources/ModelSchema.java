@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.model.resources;
 
-import dev.statefulstack.annotation.Internal;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.lang.reflect.Field;
@@ -13,7 +12,6 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The field names and types of built-in Kubernetes resources, read from fabric8's classes, for validating YAML. */
-@Internal
 public final class ModelSchema {
     private static final String MODEL = "io.fabric8.kubernetes.api.model.";
 

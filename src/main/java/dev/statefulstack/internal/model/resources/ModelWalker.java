@@ -1,11 +1,10 @@
 package dev.statefulstack.internal.model.resources;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.tree.ListNode;
-import dev.statefulstack.tree.MapNode;
-import dev.statefulstack.tree.Node;
+import dev.statefulstack.internal.text.tree.ListNode;
+import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.tree.Node;
+import dev.statefulstack.internal.text.tree.ScalarNode;
 import dev.statefulstack.tree.Position;
-import dev.statefulstack.tree.ScalarNode;
 import io.fabric8.kubernetes.api.model.AnyType;
 import io.fabric8.kubernetes.api.model.Duration;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -27,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Jackson is not used, because loading it would dominate the startup time.
  */
-@Internal
 public final class ModelWalker {
     /** Deeper than any manifest; Jackson stops at the same depth (StreamWriteConstraints). */
     private static final int MAX_DEPTH = 500;

@@ -1,11 +1,11 @@
 package dev.statefulstack.internal.model.resources;
 
-import dev.statefulstack.internal.model.stack.Exporter;
-import dev.statefulstack.internal.model.stack.Labels;
-import dev.statefulstack.internal.model.stack.Monitor;
-import dev.statefulstack.internal.model.stack.PodRole;
-import dev.statefulstack.internal.model.stack.ServiceModel;
-import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.Exporter;
+import dev.statefulstack.internal.model.Labels;
+import dev.statefulstack.internal.model.Monitor;
+import dev.statefulstack.internal.model.PodRole;
+import dev.statefulstack.internal.model.ServiceModel;
+import dev.statefulstack.internal.model.StackModel;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;

@@ -1,9 +1,8 @@
 package dev.statefulstack.internal.model.resources;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.stack.Storage;
+import dev.statefulstack.internal.model.Storage;
+import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.plan.Env;
-import dev.statefulstack.tree.MapNode;
 import io.fabric8.kubernetes.api.model.ConfigMapEnvSource;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvFromSource;
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 
 /** Builds the part of a pod template that connects one container to its servers. */
-@Internal
 public final class PodFragment {
     private PodFragment() {}
 

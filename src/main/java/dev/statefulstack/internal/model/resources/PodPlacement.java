@@ -1,12 +1,12 @@
 package dev.statefulstack.internal.model.resources;
 
-import dev.statefulstack.internal.model.stack.Group;
-import dev.statefulstack.internal.model.stack.NodeConstraints;
-import dev.statefulstack.internal.model.stack.NodeLabel;
-import dev.statefulstack.internal.model.stack.Placement;
-import dev.statefulstack.internal.model.stack.PodRole;
-import dev.statefulstack.internal.model.stack.Safeguards;
-import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.Group;
+import dev.statefulstack.internal.model.NodeConstraints;
+import dev.statefulstack.internal.model.NodeLabel;
+import dev.statefulstack.internal.model.Placement;
+import dev.statefulstack.internal.model.PodRole;
+import dev.statefulstack.internal.model.Safeguards;
+import dev.statefulstack.internal.model.StackModel;
 import dev.statefulstack.plan.Toleration;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.NodeAffinity;

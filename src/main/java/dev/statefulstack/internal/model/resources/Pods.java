@@ -1,14 +1,14 @@
 package dev.statefulstack.internal.model.resources;
 
-import dev.statefulstack.internal.model.stack.Container;
-import dev.statefulstack.internal.model.stack.Exporter;
-import dev.statefulstack.internal.model.stack.Group;
-import dev.statefulstack.internal.model.stack.Lifecycle;
-import dev.statefulstack.internal.model.stack.Resources;
-import dev.statefulstack.internal.model.stack.Sidecar;
-import dev.statefulstack.internal.model.stack.StackModel;
-import dev.statefulstack.internal.model.stack.Storage;
-import dev.statefulstack.internal.model.stack.Task;
+import dev.statefulstack.internal.model.Container;
+import dev.statefulstack.internal.model.Exporter;
+import dev.statefulstack.internal.model.Group;
+import dev.statefulstack.internal.model.Lifecycle;
+import dev.statefulstack.internal.model.Resources;
+import dev.statefulstack.internal.model.Sidecar;
+import dev.statefulstack.internal.model.StackModel;
+import dev.statefulstack.internal.model.Storage;
+import dev.statefulstack.internal.model.Task;
 import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Port;
@@ -61,7 +61,7 @@ final class Pods {
         pod.setAutomountServiceAccountToken(group.kind() == Group.Kind.STATEFUL
                 && !model.placement().rbac().grants().isEmpty());
         List<io.fabric8.kubernetes.api.model.Container> before = copies(group.container(), group.storage());
-        for (Container.Step step : group.lifecycle().initContainers()) {
+        for (Container.OneShotCommand step : group.lifecycle().initContainers()) {
             before.add(container(group.container().running(step), group.storage()));
         }
         pod.setInitContainers(before);
@@ -229,7 +229,7 @@ final class Pods {
     /** Runs after the copies, because it writes next to them. It does not get the server's environment variables. */
     private io.fabric8.kubernetes.api.model.Container keystore(
             Container member, Storage storage, Storage.Keystore keystore) {
-        Container.Step step = new Container.Step("make-keystore", null, keystore.command());
+        Container.OneShotCommand step = new Container.OneShotCommand("make-keystore", null, keystore.command());
         io.fabric8.kubernetes.api.model.Container made =
                 container(member.withEnv(List.of()).running(step), new Storage(List.of(), storage.scratch()));
         if (!keystore.secrets().isEmpty()) {

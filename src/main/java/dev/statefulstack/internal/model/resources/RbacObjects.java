@@ -1,8 +1,8 @@
 package dev.statefulstack.internal.model.resources;
 
-import dev.statefulstack.internal.model.stack.PodRole;
-import dev.statefulstack.internal.model.stack.Rbac;
-import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.PodRole;
+import dev.statefulstack.internal.model.Rbac;
+import dev.statefulstack.internal.model.StackModel;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ServiceAccount;

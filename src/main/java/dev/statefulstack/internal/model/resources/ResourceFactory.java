@@ -1,15 +1,14 @@
 package dev.statefulstack.internal.model.resources;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.stack.Certificate;
-import dev.statefulstack.internal.model.stack.ConfigData;
-import dev.statefulstack.internal.model.stack.Group;
-import dev.statefulstack.internal.model.stack.Monitor;
-import dev.statefulstack.internal.model.stack.PodRole;
-import dev.statefulstack.internal.model.stack.Safeguards;
-import dev.statefulstack.internal.model.stack.ServiceModel;
-import dev.statefulstack.internal.model.stack.StackModel;
-import dev.statefulstack.internal.model.stack.Task;
+import dev.statefulstack.internal.model.Certificate;
+import dev.statefulstack.internal.model.ConfigData;
+import dev.statefulstack.internal.model.Group;
+import dev.statefulstack.internal.model.Monitor;
+import dev.statefulstack.internal.model.PodRole;
+import dev.statefulstack.internal.model.Safeguards;
+import dev.statefulstack.internal.model.ServiceModel;
+import dev.statefulstack.internal.model.StackModel;
+import dev.statefulstack.internal.model.Task;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -23,7 +22,6 @@ import java.util.List;
  *
  * <p>It uses constructors and setters, because fabric8's nested builders are about a hundred times slower and every run takes this path.
  */
-@Internal
 public final class ResourceFactory {
     private final StackModel model;
 
@@ -51,7 +49,7 @@ public final class ResourceFactory {
         }
         for (Certificate certificate : model.parts().certificates()) {
             if (certificate.issuer() != null) {
-                resources.add(new Certificates(this, model).build(certificate, certificate.issuer()));
+                resources.add(new CertificateObjects(this, model).build(certificate, certificate.issuer()));
             }
         }
         Services services = new Services(this, model);

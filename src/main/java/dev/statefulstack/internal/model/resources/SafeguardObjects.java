@@ -1,16 +1,16 @@
 package dev.statefulstack.internal.model.resources;
 
-import dev.statefulstack.internal.model.stack.Client;
-import dev.statefulstack.internal.model.stack.Clients;
-import dev.statefulstack.internal.model.stack.Exporter;
-import dev.statefulstack.internal.model.stack.Labels;
-import dev.statefulstack.internal.model.stack.Monitor;
-import dev.statefulstack.internal.model.stack.PodRole;
-import dev.statefulstack.internal.model.stack.PrometheusSettings;
-import dev.statefulstack.internal.model.stack.Safeguards;
-import dev.statefulstack.internal.model.stack.ServiceModel;
-import dev.statefulstack.internal.model.stack.StackModel;
-import dev.statefulstack.internal.model.stack.Task;
+import dev.statefulstack.internal.model.Client;
+import dev.statefulstack.internal.model.Clients;
+import dev.statefulstack.internal.model.Exporter;
+import dev.statefulstack.internal.model.Labels;
+import dev.statefulstack.internal.model.Monitor;
+import dev.statefulstack.internal.model.PodRole;
+import dev.statefulstack.internal.model.PrometheusSettings;
+import dev.statefulstack.internal.model.Safeguards;
+import dev.statefulstack.internal.model.ServiceModel;
+import dev.statefulstack.internal.model.StackModel;
+import dev.statefulstack.internal.model.Task;
 import dev.statefulstack.internal.text.values.PortRange;
 import dev.statefulstack.plan.Port;
 import io.fabric8.kubernetes.api.model.HasMetadata;

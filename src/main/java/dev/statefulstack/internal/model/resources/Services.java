@@ -1,8 +1,8 @@
 package dev.statefulstack.internal.model.resources;
 
-import dev.statefulstack.internal.model.stack.Labels;
-import dev.statefulstack.internal.model.stack.ServiceModel;
-import dev.statefulstack.internal.model.stack.StackModel;
+import dev.statefulstack.internal.model.Labels;
+import dev.statefulstack.internal.model.ServiceModel;
+import dev.statefulstack.internal.model.StackModel;
 import dev.statefulstack.plan.Port;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.IntOrString;

@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.model.resources;
 
-import dev.statefulstack.internal.model.stack.Storage;
-import dev.statefulstack.internal.model.stack.Storage.Files.Source;
+import dev.statefulstack.internal.model.Storage;
+import dev.statefulstack.internal.model.Storage.Files.Source;
 import io.fabric8.kubernetes.api.model.ConfigMapVolumeSource;
 import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
 import io.fabric8.kubernetes.api.model.EphemeralVolumeSource;

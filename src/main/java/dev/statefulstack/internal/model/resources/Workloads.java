@@ -1,12 +1,12 @@
 package dev.statefulstack.internal.model.resources;
 
-import dev.statefulstack.internal.model.stack.Group;
-import dev.statefulstack.internal.model.stack.Identity;
-import dev.statefulstack.internal.model.stack.Labels;
-import dev.statefulstack.internal.model.stack.Lifecycle;
-import dev.statefulstack.internal.model.stack.StackModel;
-import dev.statefulstack.internal.model.stack.Storage;
-import dev.statefulstack.internal.model.stack.SyncWave;
+import dev.statefulstack.internal.model.Group;
+import dev.statefulstack.internal.model.Identity;
+import dev.statefulstack.internal.model.Labels;
+import dev.statefulstack.internal.model.Lifecycle;
+import dev.statefulstack.internal.model.StackModel;
+import dev.statefulstack.internal.model.Storage;
+import dev.statefulstack.internal.model.SyncWave;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.ObjectMeta;

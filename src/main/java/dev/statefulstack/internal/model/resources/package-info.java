@@ -1,4 +1,7 @@
-/** Converts a plan to Kubernetes objects, and those objects to document trees. It depends on no system. */
+/**
+ * Converts a stack's model to Kubernetes objects, and those objects to trees. It knows no system. Start with
+ * {@link ResourceFactory}.
+ */
 @NullMarked
 package dev.statefulstack.internal.model.resources;
 

@@ -1,20 +1,18 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.internal.ops.backups.RestorePreview;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.drift.Drift;
 import dev.statefulstack.internal.ops.drift.StackDrift;
+import dev.statefulstack.internal.ops.engine.ClusterSession;
 import dev.statefulstack.internal.ops.engine.DriftCheck;
-import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.GitOpsSuspension;
+import dev.statefulstack.internal.ops.engine.LiveState;
+import dev.statefulstack.internal.ops.engine.ProcedureFlags;
 import dev.statefulstack.internal.ops.engine.ServerHealth;
-import dev.statefulstack.internal.ops.engine.Session;
-import dev.statefulstack.internal.ops.engine.Survey;
-import dev.statefulstack.internal.ops.engine.Suspension;
-import dev.statefulstack.internal.ops.engine.Target;
+import dev.statefulstack.internal.ops.engine.TargetManifests;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.StackName;
 import dev.statefulstack.internal.ops.runner.ClusterProcedure;
@@ -23,6 +21,7 @@ import dev.statefulstack.internal.ops.runner.ProcedureRunner;
 import dev.statefulstack.internal.ops.secrets.PassphraseCopies;
 import dev.statefulstack.internal.ops.secrets.SecretPlan;
 import dev.statefulstack.internal.ops.secrets.SecretStatus.State;
+import dev.statefulstack.internal.plan.SystemComparison;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +34,6 @@ import java.util.stream.Collectors;
  *
  * @param hasDetails whether the preview shows each object, Secret and command
  */
-@Internal
 public record Apply(Snapshot manifests, List<SystemComparison> systems, boolean hasDetails)
         implements ClusterProcedure {
     private static final String PURPOSE = "apply the plan";
@@ -43,16 +41,17 @@ public record Apply(Snapshot manifests, List<SystemComparison> systems, boolean 
     @Override
     public Optional<PlannedSteps> plan(ProcedureRunner runner) {
         Cluster cluster = runner.cluster();
-        Options options = runner.options();
-        Target target = new Target(manifests);
-        Survey survey = Survey.of(cluster, target);
-        Planner planner = new Planner(cluster, target, systems, options);
-        Proposal proposal = planner.propose(survey, Collections.emptySet(), Collections.emptySet());
+        ProcedureFlags options = runner.options();
+        TargetManifests target = new TargetManifests(manifests);
+        LiveState survey = LiveState.of(cluster, target);
+        ApplyPlanner planner = new ApplyPlanner(cluster, target, systems, options);
+        ApplyPlan proposal = planner.propose(survey, Collections.emptySet(), Collections.emptySet());
         SecretPlan secrets = SecretPlan.of(target.documents(), systems, cluster);
-        Certificates certificates =
-                new Certificates(secrets.certificates(target.documents()), proposal, systems, options);
-        runner.out().print(new Preview(proposal, secrets, certificates, options, cluster.context()).text(hasDetails));
-        Suspension suspension = new Suspension(cluster, target, "apply");
+        RolloutCertificates certificates =
+                new RolloutCertificates(secrets.certificates(target.documents()), proposal, systems, options);
+        runner.out()
+                .print(new ApplyPreview(proposal, secrets, certificates, options, cluster.context()).text(hasDetails));
+        GitOpsSuspension suspension = new GitOpsSuspension(cluster, target, "apply");
         if (!options.ignoresGitOps()) {
             suspension.continueEarlier();
         }
@@ -79,8 +78,8 @@ public record Apply(Snapshot manifests, List<SystemComparison> systems, boolean 
         Set<StackName> renewed = certificates.renewedStacks();
         Set<StackName> locked = proposal.firstStacks();
         locked.addAll(renewed);
-        Consumer<Session> steps = session -> {
-            Rounds loop = new Rounds(session, planner, systems, proposal, renewed, next -> confirm(runner, next));
+        Consumer<ClusterSession> steps = session -> {
+            ApplyLoop loop = new ApplyLoop(session, planner, systems, proposal, renewed, next -> confirm(runner, next));
             // A GitOps tool can change the objects until it is suspended, so the plan's premises are checked only now.
             loop.lock(locked);
             secrets.create(message -> message.lines().forEach(session.log::heading));
@@ -97,7 +96,7 @@ public record Apply(Snapshot manifests, List<SystemComparison> systems, boolean 
                 .finishing(session -> finish(runner, session)));
     }
 
-    private void finish(ProcedureRunner runner, Session session) {
+    private void finish(ProcedureRunner runner, ClusterSession session) {
         new MissingReplicas(manifests.documents(), systems).restore(runner, session);
         new DriftCheck(runner.cluster(), manifests.documents(), runner.out()).run(session);
         PassphraseCopies.require(session.kube, manifests.documents());
@@ -108,20 +107,22 @@ public record Apply(Snapshot manifests, List<SystemComparison> systems, boolean 
     private Optional<PlannedSteps> planDriftCheck(ProcedureRunner runner) {
         DriftCheck check = new DriftCheck(runner.cluster(), manifests.documents(), runner.out());
         Drift drift = check.read(new ServerHealth(runner.cluster().kube(), runner.diagnostics()));
-        List<LiveStack> stacks = drift.outdated().stream().map(StackDrift::stack).toList();
+        List<LiveStack> stacks =
+                drift.outdated().stream().map(StackDrift::stack).toList();
         if (stacks.isEmpty()) {
             check.conclude(drift);
             return Optional.empty();
         }
         runner.preview("With your approval, apply runs the Job that compares these stacks with their declarations: "
                 + stacks.stream().map(LiveStack::toString).collect(Collectors.joining(", ")));
-        return Optional.of(new PlannedSteps(PURPOSE, stacks.stream().map(StackName::of).toList(), check::run)
-                .ifDeclined(() -> check.conclude(drift))
-                .finishing(session -> session.log.heading("the servers have all that is declared")));
+        return Optional.of(
+                new PlannedSteps(PURPOSE, stacks.stream().map(StackName::of).toList(), check::run)
+                        .ifDeclined(() -> check.conclude(drift))
+                        .finishing(session -> session.log.heading("the servers have all that is declared")));
     }
 
     @Override
-    public void checkArguments(Options options) {
+    public void checkArguments(ProcedureFlags options) {
         if (manifests.isTransformed()) {
             throw StoppedException.failed("Kustomize transforms these manifests, so nothing was changed"
                     + "\n  fix: kubectl kustomize DIRECTORY | statefulstack apply --yes -");
@@ -140,11 +141,13 @@ public record Apply(Snapshot manifests, List<SystemComparison> systems, boolean 
     }
 
     /** Prints a later plan, and throws unless it may run. */
-    private void confirm(ProcedureRunner runner, Proposal next) {
-        Options options = runner.options();
+    private void confirm(ProcedureRunner runner, ApplyPlan next) {
+        ProcedureFlags options = runner.options();
         SecretPlan secrets = SecretPlan.of(next.manifests(), systems, runner.cluster());
-        Certificates certificates = new Certificates(secrets.certificates(next.manifests()), next, systems, options);
-        Preview preview = new Preview(next, secrets, certificates, options, runner.cluster().context());
+        RolloutCertificates certificates =
+                new RolloutCertificates(secrets.certificates(next.manifests()), next, systems, options);
+        ApplyPreview preview = new ApplyPreview(
+                next, secrets, certificates, options, runner.cluster().context());
         runner.out().print("\n" + preview.text(hasDetails));
         runner.out().flush();
         next.check(options);
@@ -152,7 +155,7 @@ public record Apply(Snapshot manifests, List<SystemComparison> systems, boolean 
         runner.confirm(PURPOSE);
     }
 
-    private static void createNamespaces(Session session, Planner planner, List<String> namespaces) {
+    private static void createNamespaces(ClusterSession session, ApplyPlanner planner, List<String> namespaces) {
         for (String namespace : namespaces) {
             session.cluster.createNamespace(namespace);
             session.log.heading("created  namespace " + namespace);

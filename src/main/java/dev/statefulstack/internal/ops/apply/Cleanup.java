@@ -1,26 +1,26 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.change.StackSystems;
-import dev.statefulstack.change.SystemComparison;
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Operation;
-import dev.statefulstack.internal.model.action.Wait;
 import dev.statefulstack.internal.ops.engine.ActionRunner;
+import dev.statefulstack.internal.ops.engine.ClusterSession;
 import dev.statefulstack.internal.ops.engine.RunningStack;
-import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.ops.engine.SessionConsole;
 import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.OperationRecord.Section;
 import dev.statefulstack.internal.ops.live.StackName;
-import dev.statefulstack.internal.ops.members.Replacement;
+import dev.statefulstack.internal.ops.replace.Replacement;
 import dev.statefulstack.internal.ops.rollout.RollingRestart;
+import dev.statefulstack.internal.plan.StackSystems;
+import dev.statefulstack.internal.plan.SystemComparison;
+import dev.statefulstack.internal.plan.action.Action;
+import dev.statefulstack.internal.plan.action.ActionKind;
+import dev.statefulstack.internal.plan.action.Wait;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
 /** Pays what the operation record of one stack owes, before {@code apply} changes that stack. Each part is safe to run twice. */
-record Cleanup(Session session, StackName stack, List<SystemComparison> systems) {
+record Cleanup(ClusterSession session, StackName stack, List<SystemComparison> systems) {
     /** Whether a record has notes that any {@code apply} of its stack must settle. */
     static boolean isOwed(OperationRecord record) {
         return record.has(Section.REPLACE) || record.has(Section.REBALANCE);
@@ -28,15 +28,15 @@ record Cleanup(Session session, StackName stack, List<SystemComparison> systems)
 
     /** Takes back the steps of an abandoned operation. A Job that it has left may still work on a volume, so that ends first. */
     void undo(Resolution resolution, ActionRunner runner) {
-        Journal writer = new Journal(session.records);
+        ApplyRecordWriter writer = new ApplyRecordWriter(session.records);
         session.log.heading("abandoning the unfinished apply of " + stack);
         writer.abandon(resolution.operation());
         for (Action action : resolution.undo()) {
             session.lock.check();
-            if (action.kind() instanceof Operation.RunJob job) {
+            if (action.kind() instanceof ActionKind.RunJob job) {
                 runner.jobs().end(job.job());
             } else if (session.options.isRepair()
-                    && (action.kind() instanceof Wait || action.kind() instanceof Operation.InPod)) {
+                    && (action.kind() instanceof Wait || action.kind() instanceof ActionKind.InPod)) {
                 session.log.line("warning: --repair does not wait for the servers, so run this when they are ready: "
                         + RunningStack.line(session.cluster.context(), action));
             } else {

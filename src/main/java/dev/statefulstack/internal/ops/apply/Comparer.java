@@ -1,15 +1,15 @@
 package dev.statefulstack.internal.ops.apply;
-import dev.statefulstack.change.VersionComparison;
 
 import dev.statefulstack.change.Change;
-import dev.statefulstack.change.ProcedureKind;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.change.Snapshots;
-import dev.statefulstack.change.StackSystems;
-import dev.statefulstack.change.SystemComparison;
-import dev.statefulstack.change.Turn;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.ops.live.StackName;
+import dev.statefulstack.internal.plan.Snapshots;
+import dev.statefulstack.internal.plan.StackSystems;
+import dev.statefulstack.internal.plan.SystemComparison;
+import dev.statefulstack.internal.plan.VersionComparison;
+import dev.statefulstack.internal.plan.steps.ProcedureKind;
+import dev.statefulstack.internal.plan.steps.StepGroup;
 import dev.statefulstack.plan.KubernetesVersion;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -21,7 +21,7 @@ import java.util.TreeSet;
 /** Plans changes for one cluster, without reading it. */
 record Comparer(List<SystemComparison> systems, KubernetesVersion version, String context) {
     /** The plan of one stack by itself. */
-    record Alone(Change change, Track stackActions) {
+    record StackPlan(Change change, StackActions stackActions) {
         Set<ProcedureKind> procedures() {
             Set<ProcedureKind> all = new TreeSet<>();
             change.procedures().values().forEach(all::addAll);
@@ -48,16 +48,17 @@ record Comparer(List<SystemComparison> systems, KubernetesVersion version, Strin
                 : this;
     }
 
-    Alone plan(StackName stack, Goal storedTarget) {
-        Snapshot manifests = Snapshot.of(stack.toString(), storedTarget.manifests()).withWholeStacks(file -> storedTarget.isWhole());
-        Change change =
-                of(storedTarget.hasFormerSteps()).change(Snapshots.ofCluster(storedTarget.baseline()), manifests, answers(storedTarget));
-        Schedule group = new Schedule(Turn.whole(change), Collections.singleton(stack), "", 0);
-        return new Alone(change, new Track(group, group.positions()));
+    StackPlan plan(StackName stack, StoredTarget storedTarget) {
+        Snapshot manifests =
+                Snapshot.of(stack.toString(), storedTarget.manifests()).withWholeStacks(file -> storedTarget.isWhole());
+        Change change = of(storedTarget.hasFormerSteps())
+                .change(Snapshots.ofCluster(storedTarget.baseline()), manifests, answers(storedTarget));
+        NumberedStepGroup group = new NumberedStepGroup(StepGroup.whole(change), Collections.singleton(stack), "", 0);
+        return new StackPlan(change, new StackActions(group, group.positions()));
     }
 
     /** Returns the dry run's answers as they were when the operation began. */
-    static Map<Document, String> answers(Goal storedTarget) {
+    static Map<Document, String> answers(StoredTarget storedTarget) {
         Map<Document, String> answers = new LinkedHashMap<>();
         storedTarget.manifests().stream()
                 .filter(each -> storedTarget.accepted().contains(each.toString()))

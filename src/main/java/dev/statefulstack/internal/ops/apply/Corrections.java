@@ -1,13 +1,13 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.change.AppliedManifest;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.plan.AppliedManifest;
+import dev.statefulstack.internal.text.tree.ListNode;
+import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.tree.Node;
 import dev.statefulstack.internal.text.values.Quantities;
-import dev.statefulstack.tree.ListNode;
-import dev.statefulstack.tree.MapNode;
-import dev.statefulstack.tree.Node;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Set;
@@ -21,7 +21,7 @@ final class Corrections {
 
     /** Returns the script's manifests, and those of the operation that a partial script lacks. */
     static List<Document> over(List<Document> stored, List<Document> script) {
-        Set<String> given = Schedule.names(script);
+        Set<String> given = NumberedStepGroup.names(script);
         Set<String> kinds = script.stream().map(Document::kind).collect(Collectors.toSet());
         // A Job is named by its content, so the script's Jobs replace the stored ones.
         return Stream.concat(

@@ -4,14 +4,14 @@ import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Step;
 import dev.statefulstack.change.Verdict;
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Actions;
-import dev.statefulstack.internal.model.action.Operation;
-import dev.statefulstack.internal.model.action.Write;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.StoppedWorkloads;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.StoppedWorkloads;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.engine.Guard;
+import dev.statefulstack.internal.plan.action.Action;
+import dev.statefulstack.internal.plan.action.ActionKind;
+import dev.statefulstack.internal.plan.action.Actions;
+import dev.statefulstack.internal.plan.action.Write;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -45,7 +45,7 @@ final class Disruptions {
     /** Whether an earlier step has begun to stop the stacks that call {@code stopped()}. */
     private boolean hasStopBegun;
 
-    Disruptions(Proposal proposal, Schedule group) {
+    Disruptions(ApplyPlan proposal, NumberedStepGroup group) {
         Change change = proposal.change();
         namespaces = proposal.survey().target().namespaces();
         steps = group.steps();
@@ -90,7 +90,7 @@ final class Disruptions {
      *
      * @param notApplied reads the cluster, and keeps the manifests that it lacks
      */
-    List<Guard> beforeResuming(Position position, UnaryOperator<List<Document>> notApplied) {
+    List<Guard> beforeResuming(StepPosition position, UnaryOperator<List<Document>> notApplied) {
         List<Action> actions = steps.get(position.step()).actions();
         List<Action> begun = actions.subList(0, position.action() + 1);
         List<Action> rest = actions.subList(position.action(), actions.size());
@@ -174,7 +174,7 @@ final class Disruptions {
         Set<String> restarted = new LinkedHashSet<>();
         Set<String> reduced = new LinkedHashSet<>();
         Set<String> irreversible = new LinkedHashSet<>();
-        for (Document document : Schedule.applied(step)) {
+        for (Document document : NumberedStepGroup.applied(step)) {
             if (shrinking.contains(document.toString())) {
                 reduced.add(system(document));
             } else if (rolling.contains(document.toString())) {
@@ -187,7 +187,7 @@ final class Disruptions {
             if (object == null
                     || !object.kind().equals("StatefulSet")
                     || action.impact() == Action.Impact.NONE
-                    || action.kind() instanceof Operation.MoveVolumes) {
+                    || action.kind() instanceof ActionKind.MoveVolumes) {
                 continue;
             }
             if (action.impact() == Action.Impact.DISRUPTS) {
@@ -200,7 +200,7 @@ final class Disruptions {
         // A stop is checked once, before it takes down the first client. After that, the health checks lack members.
         boolean beginsStop = !hasStopBegun
                 && (step.actions().stream().anyMatch(Disruptions::stops)
-                        || Schedule.applied(step).stream().anyMatch(StoppedWorkloads::is));
+                        || NumberedStepGroup.applied(step).stream().anyMatch(StoppedWorkloads::is));
         if (beginsStop) {
             reduced.addAll(stopping);
         }
@@ -230,7 +230,7 @@ final class Disruptions {
                     !disrupted.add(system));
             found.add(guard);
             // A step with manifests waits for its own pods.
-            if (commanded.contains(system) && Schedule.applied(step).isEmpty() && !followsManifests) {
+            if (commanded.contains(system) && NumberedStepGroup.applied(step).isEmpty() && !followsManifests) {
                 inTransition.add(system);
             }
         }
@@ -239,7 +239,7 @@ final class Disruptions {
 
     private boolean restarts(Step step, Document set) {
         return rolling.contains(set.toString())
-                && Schedule.names(Schedule.applied(step)).contains(set.toString());
+                && NumberedStepGroup.names(NumberedStepGroup.applied(step)).contains(set.toString());
     }
 
     /** A live object has a namespace, which its manifest may leave out. */

@@ -1,17 +1,17 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.change.AppliedManifest;
-import dev.statefulstack.internal.model.action.Operation;
-import dev.statefulstack.internal.model.manifest.Claims;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Claims;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.OperationRecord.Section;
-import dev.statefulstack.tree.ListNode;
-import dev.statefulstack.tree.MapNode;
-import dev.statefulstack.tree.Node;
-import dev.statefulstack.tree.ScalarNode;
+import dev.statefulstack.internal.plan.AppliedManifest;
+import dev.statefulstack.internal.plan.action.ActionKind;
+import dev.statefulstack.internal.text.tree.ListNode;
+import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.tree.Node;
+import dev.statefulstack.internal.text.tree.ScalarNode;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,7 +24,7 @@ record DroppedMove(Kube kube, OperationRecord record, List<Document> script) {
     Document baseline(Document live) {
         Workload set = new Workload(live);
         if (!set.isStatefulSet()
-                || !StackProgress.of(record.section(Section.APPLY)).steps().contains(Operation.MoveVolumes.key(set))
+                || !StackProgress.of(record.section(Section.APPLY)).steps().contains(ActionKind.MoveVolumes.key(set))
                 || set.replicas() == 0
                 || AppliedManifest.find(script, live)
                         .filter(wanted -> classes(new Workload(wanted)).equals(classes(set)))

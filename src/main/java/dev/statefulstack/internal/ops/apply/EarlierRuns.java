@@ -1,12 +1,12 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Groups;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Groups;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
-import dev.statefulstack.internal.ops.engine.Options;
-import dev.statefulstack.internal.ops.engine.Session;
-import dev.statefulstack.internal.ops.engine.Survey;
+import dev.statefulstack.internal.ops.engine.ClusterSession;
+import dev.statefulstack.internal.ops.engine.LiveState;
+import dev.statefulstack.internal.ops.engine.ProcedureFlags;
 import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.OperationRecord.Section;
 import dev.statefulstack.internal.ops.live.StackName;
@@ -31,10 +31,11 @@ import java.util.stream.Collectors;
  */
 record EarlierRuns(
         Map<StackName, UnfinishedApply> operations,
-        Map<JournalConversion, List<Journal.Entry>> converted,
+        Map<JournalConversion, List<ApplyRecordWriter.DescribedApply>> converted,
         List<JournalConversion> kept) {
     /** Reads their Secrets. It throws if a record is damaged. */
-    static EarlierRuns of(Kube kube, Survey survey, Set<StackName> stacks, Comparer comparer, Options options) {
+    static EarlierRuns of(
+            Kube kube, LiveState survey, Set<StackName> stacks, Comparer comparer, ProcedureFlags options) {
         EarlierRuns found = new EarlierRuns(new TreeMap<>(), new LinkedHashMap<>(), new ArrayList<>());
         for (FormerJournal entry : survey.records().journals()) {
             JournalConversion journal = new JournalConversion(entry, kube, survey);
@@ -59,7 +60,7 @@ record EarlierRuns(
         return found;
     }
 
-    private void open(Kube kube, String namespace, List<OperationRecord> records, Options options) {
+    private void open(Kube kube, String namespace, List<OperationRecord> records, ProcedureFlags options) {
         List<String> names = records.stream()
                 .map(record -> OperationRecord.name(record.stack()))
                 .toList();
@@ -97,10 +98,10 @@ record EarlierRuns(
     }
 
     /** Replaces the converted journals with records. The session holds the locks of their stacks. */
-    void convert(Session session) {
+    void convert(ClusterSession session) {
         converted.forEach((journal, entries) -> {
             journal.checkUnchanged();
-            new Journal(session.records).create(entries);
+            new ApplyRecordWriter(session.records).create(entries);
             journal.delete();
         });
     }

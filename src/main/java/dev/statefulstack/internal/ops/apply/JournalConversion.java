@@ -1,26 +1,26 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.change.Snapshots;
 import dev.statefulstack.change.Step;
-import dev.statefulstack.change.Turn;
-import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Operation;
-import dev.statefulstack.internal.model.action.ResourceType;
-import dev.statefulstack.internal.model.action.Write;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.apply.StackProgress.Mark;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.engine.LiveState;
 import dev.statefulstack.internal.ops.engine.Owners;
 import dev.statefulstack.internal.ops.engine.RunningStack;
-import dev.statefulstack.internal.ops.engine.Survey;
-import dev.statefulstack.internal.ops.engine.Target;
+import dev.statefulstack.internal.ops.engine.TargetManifests;
 import dev.statefulstack.internal.ops.live.StackName;
+import dev.statefulstack.internal.plan.AppliedManifest;
+import dev.statefulstack.internal.plan.Snapshots;
+import dev.statefulstack.internal.plan.action.Action;
+import dev.statefulstack.internal.plan.action.ActionKind;
+import dev.statefulstack.internal.plan.action.ResourceType;
+import dev.statefulstack.internal.plan.action.Write;
+import dev.statefulstack.internal.plan.steps.StepGroup;
 import dev.statefulstack.internal.stored.FormerConfig;
 import dev.statefulstack.internal.stored.FormerJournal;
 import java.io.IOException;
@@ -47,18 +47,18 @@ final class JournalConversion {
     private final FormerJournal journal;
     private final Document entry;
     private final Kube kube;
-    private final Survey survey;
+    private final LiveState survey;
     private final Owners owners;
-    private final Position signed;
+    private final StepPosition signed;
     private int signatures;
 
-    JournalConversion(FormerJournal journal, Kube kube, Survey survey) {
+    JournalConversion(FormerJournal journal, Kube kube, LiveState survey) {
         this.journal = journal;
         this.kube = kube;
         this.survey = survey;
         entry = journal.configMap();
         owners = survey.target().owners();
-        signed = new Position(journal.step(), journal.action());
+        signed = new StepPosition(journal.step(), journal.action());
     }
 
     /** Returns the stacks of the script that the journal lists. It does not tell which of them it changes. */
@@ -75,14 +75,14 @@ final class JournalConversion {
     }
 
     /** Returns the operation of each stack that it changes; empty unless the script and the cluster confirm its target. */
-    Optional<List<Journal.Entry>> convert(Comparer comparer) {
+    Optional<List<ApplyRecordWriter.DescribedApply>> convert(Comparer comparer) {
         for (Document secret :
                 isOfScript() ? kube.get(entry.namespace(), "secret/" + entry.name()) : List.<Document>of()) {
             try {
                 return convert(
                         comparer,
                         SigningKey.in(secret),
-                        FormerJournal.Baseline.parse(Goal.unpacked(secret, "baseline")));
+                        FormerJournal.Baseline.parse(StoredTarget.unpacked(secret, "baseline")));
             } catch (IOException | IllegalArgumentException damaged) {
                 break;
             }
@@ -90,8 +90,9 @@ final class JournalConversion {
         return Optional.empty();
     }
 
-    private Optional<List<Journal.Entry>> convert(Comparer comparer, SigningKey key, FormerJournal.Baseline baseline) {
-        Target target = survey.target();
+    private Optional<List<ApplyRecordWriter.DescribedApply>> convert(
+            Comparer comparer, SigningKey key, FormerJournal.Baseline baseline) {
+        TargetManifests target = survey.target();
         Set<String> accepted = IntStream.range(
                         0,
                         journal.digest().equals(target.digest())
@@ -109,22 +110,24 @@ final class JournalConversion {
                 .or(() -> convert(comparer, key, objects, FormerConfig.in(manifests, objects.documents()), accepted));
     }
 
-    private Optional<List<Journal.Entry>> convert(
+    private Optional<List<ApplyRecordWriter.DescribedApply>> convert(
             Comparer comparer, SigningKey key, Snapshot objects, List<Document> manifests, Set<String> accepted) {
-        Target target = survey.target();
+        TargetManifests target = survey.target();
         boolean prunes = manifests.stream().allMatch(each -> Snapshots.isWhole(target.manifests(), each));
         for (boolean hasFormerSteps : List.of(false, true)) {
             for (boolean isWhole : List.of(prunes, !prunes)) {
-                Goal storedTarget = new Goal(objects.documents(), manifests, accepted, isWhole, hasFormerSteps);
+                StoredTarget storedTarget =
+                        new StoredTarget(objects.documents(), manifests, accepted, isWhole, hasFormerSteps);
                 Change change = comparer.of(hasFormerSteps)
                         .change(
                                 objects,
                                 Snapshots.with(target.manifests(), manifests, each -> isWhole),
                                 Comparer.answers(storedTarget));
-                Turn stepGroup = Turn.whole(change);
-                Schedule group = new Schedule(stepGroup, owners.of(stepGroup.objects()), "", 0);
+                StepGroup stepGroup = StepGroup.whole(change);
+                NumberedStepGroup group = new NumberedStepGroup(stepGroup, owners.of(stepGroup.objects()), "", 0);
                 signatures = 0;
-                Position position = change.isApplicable() ? search(key, stepGroup.steps(), new ArrayList<>()) : null;
+                StepPosition position =
+                        change.isApplicable() ? search(key, stepGroup.steps(), new ArrayList<>()) : null;
                 if (position != null && isInCluster(group, position)) {
                     return Optional.of(entries(change, group, position, storedTarget));
                 }
@@ -138,7 +141,7 @@ final class JournalConversion {
      *
      * @param counts how many actions each of our first steps had then; 0 if it did not exist
      */
-    private @Nullable Position search(SigningKey key, List<Step> steps, List<Integer> counts) {
+    private @Nullable StepPosition search(SigningKey key, List<Step> steps, List<Integer> counts) {
         List<Integer> present = IntStream.range(0, counts.size())
                 .filter(i -> counts.get(i) > 0)
                 .boxed()
@@ -152,10 +155,10 @@ final class JournalConversion {
                 return null;
             }
             if (signed.step() >= present.size()) {
-                return Position.before(present.isEmpty() ? 0 : present.getLast() + 1);
+                return StepPosition.before(present.isEmpty() ? 0 : present.getLast() + 1);
             }
             int step = present.get(signed.step());
-            return new Position(
+            return new StepPosition(
                     step,
                     counts.get(step) == steps.get(step).actions().size()
                             ? signed.action()
@@ -170,7 +173,7 @@ final class JournalConversion {
         }
         for (int count : choices) {
             counts.add(count);
-            Position found = signatures < MOST_SIGNATURES ? search(key, steps, counts) : null;
+            StepPosition found = signatures < MOST_SIGNATURES ? search(key, steps, counts) : null;
             counts.removeLast();
             if (found != null) {
                 return found;
@@ -180,15 +183,15 @@ final class JournalConversion {
     }
 
     private static boolean dependsOnBytes(Step step) {
-        return !Schedule.applied(step).isEmpty()
+        return !NumberedStepGroup.applied(step).isEmpty()
                 || step.actions().stream()
-                        .allMatch(action -> action.kind() instanceof Operation.Call
+                        .allMatch(action -> action.kind() instanceof ActionKind.KubectlCall
                                 && action.impact() == Action.Impact.NONE
                                 && !(action.kind() instanceof Write.Update));
     }
 
-    private boolean isInCluster(Schedule group, Position position) {
-        for (Position each :
+    private boolean isInCluster(NumberedStepGroup group, StepPosition position) {
+        for (StepPosition each :
                 group.positions().stream().filter(position::isPast).toList()) {
             Action action = group.action(each);
             boolean namesTarget = action.kind() instanceof Write.Patch patch
@@ -205,32 +208,36 @@ final class JournalConversion {
                 .toList();
         List<Document> live = applied.stream()
                 .flatMap(set ->
-                        AppliedManifest.find(survey.objects().documents(), set).map(AppliedManifest::asManifest).stream())
+                        AppliedManifest.find(survey.objects().documents(), set)
+                                .map(AppliedManifest::asManifest)
+                                .stream())
                 .toList();
-        return !group.isProcedure() || Journal.describe(applied).equals(Journal.describe(live));
+        return !group.isProcedure() || ApplyRecordWriter.describe(applied).equals(ApplyRecordWriter.describe(live));
     }
 
-    private List<Journal.Entry> entries(Change change, Schedule group, Position position, Goal all) {
-        Set<StackName> procedures = owners.of(Turn.in(change).stream()
-                .filter(Turn::isProcedure)
+    private List<ApplyRecordWriter.DescribedApply> entries(
+            Change change, NumberedStepGroup group, StepPosition position, StoredTarget all) {
+        Set<StackName> procedures = owners.of(StepGroup.in(change).stream()
+                .filter(StepGroup::isProcedure)
                 .flatMap(stepGroup -> stepGroup.objects().stream())
                 .toList());
         Map<StackName, List<Document>> baseline = owners.group(all.baseline());
         Map<StackName, List<Document>> manifests = owners.group(all.manifests());
-        List<Journal.Entry> entries = new ArrayList<>();
-        Track.all(group, owners).forEach((stack, stackActions) -> {
-            Goal storedTarget = new Goal(
+        List<ApplyRecordWriter.DescribedApply> entries = new ArrayList<>();
+        StackActions.all(group, owners).forEach((stack, stackActions) -> {
+            StoredTarget storedTarget = new StoredTarget(
                     baseline.getOrDefault(stack, List.of()),
                     manifests.getOrDefault(stack, List.of()),
                     all.accepted(),
                     all.isWhole(),
                     all.hasFormerSteps());
-            Journal.Entry converted = Journal.Entry.at(position, stackActions, UnfinishedApply.begin(stack, storedTarget));
+            ApplyRecordWriter.DescribedApply converted = ApplyRecordWriter.DescribedApply.at(
+                    position, stackActions, UnfinishedApply.begin(stack, storedTarget));
             StackProgress progress = converted.operation().progress();
             entries.add(
                     procedures.contains(stack)
                             ? converted
-                            : new Journal.Entry(
+                            : new ApplyRecordWriter.DescribedApply(
                                     converted
                                             .operation()
                                             .with(progress.without(Mark.PROCEDURE)

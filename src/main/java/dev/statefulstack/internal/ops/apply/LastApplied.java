@@ -1,10 +1,10 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.change.AppliedManifest;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.TrackingMarks;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.TrackingMarks;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.gitops.GitOps;
+import dev.statefulstack.internal.plan.AppliedManifest;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -28,7 +28,10 @@ final class LastApplied {
                     "record the last applied manifests",
                     () -> cluster.live(lacking).stream().noneMatch(AppliedManifest::isServerSide),
                     "",
-                    lacking.stream().map(AppliedManifest::of).map(TrackingMarks::without).toList(),
+                    lacking.stream()
+                            .map(AppliedManifest::of)
+                            .map(TrackingMarks::without)
+                            .toList(),
                     "--create-annotation");
         }
         return bySize.getOrDefault(true, List.of());

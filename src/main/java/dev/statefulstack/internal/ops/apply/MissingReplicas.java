@@ -1,19 +1,16 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.change.StackSystems;
-import dev.statefulstack.change.SystemComparison;
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.health.Administration;
-import dev.statefulstack.internal.model.health.Fact;
-import dev.statefulstack.internal.model.health.HealthCheck;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.ops.engine.ClusterSession;
 import dev.statefulstack.internal.ops.engine.Premises;
 import dev.statefulstack.internal.ops.engine.RunningStack;
-import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.ops.engine.SessionConsole;
+import dev.statefulstack.internal.ops.health.Administration;
+import dev.statefulstack.internal.ops.health.Fact;
+import dev.statefulstack.internal.ops.health.HealthCheck;
 import dev.statefulstack.internal.ops.live.Answers;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
@@ -21,6 +18,9 @@ import dev.statefulstack.internal.ops.live.StackName;
 import dev.statefulstack.internal.ops.runner.ClusterProcedure;
 import dev.statefulstack.internal.ops.runner.PlannedSteps;
 import dev.statefulstack.internal.ops.runner.ProcedureRunner;
+import dev.statefulstack.internal.plan.StackSystems;
+import dev.statefulstack.internal.plan.SystemComparison;
+import dev.statefulstack.internal.plan.action.Action;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -53,7 +53,7 @@ record MissingReplicas(List<Document> manifests, List<SystemComparison> systems)
     }
 
     /** Follows the steps of an approved plan. */
-    void restore(ProcedureRunner runner, Session session) {
+    void restore(ProcedureRunner runner, ClusterSession session) {
         StoppedException.within("the manifests are applied, but ", ProcedureRunner.RUN_AGAIN, () -> {
             for (LiveStack stack : find(runner)) {
                 session.hold(List.of(StackName.of(stack)));
@@ -62,7 +62,7 @@ record MissingReplicas(List<Document> manifests, List<SystemComparison> systems)
         });
     }
 
-    private static void rebalance(Session session, LiveStack stack) {
+    private static void rebalance(ClusterSession session, LiveStack stack) {
         session.log.heading("adding the missing replicas of " + stack);
         Action action =
                 Objects.requireNonNull(system(stack).rebalance(stack.sets(), List.of(), Collections.emptyMap()));
@@ -86,7 +86,8 @@ record MissingReplicas(List<Document> manifests, List<SystemComparison> systems)
             HealthCheck question = Objects.requireNonNull(question(manifest));
             Answers.Answer answer = new Answers(kube, Kube.QUICK).to(new Answers.Query(member, question));
             if (!answer.isGiven()) {
-                runner.preview("warning: it is unknown whether " + stack + " has all its replicas: " + answer.failure());
+                runner.preview(
+                        "warning: it is unknown whether " + stack + " has all its replicas: " + answer.failure());
                 continue;
             }
             List<Fact> facts = question.facts().apply(answer.text());

@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.plan.action.Action;
 import java.util.List;
 
 /**
@@ -13,7 +13,12 @@ import java.util.List;
  * @param objects the stack's objects after those
  */
 record Resolution(
-        Kind kind, UnfinishedApply operation, Goal storedTarget, boolean isScript, List<Action> undo, List<Document> objects) {
+        Kind kind,
+        UnfinishedApply operation,
+        StoredTarget storedTarget,
+        boolean isScript,
+        List<Action> undo,
+        List<Document> objects) {
     enum Kind {
         CONTINUE,
         /** The run first applies a plain change, and then continues. */

@@ -1,19 +1,19 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
-import dev.statefulstack.change.ProcedureKind;
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Wait;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.ops.apply.Comparer.Alone;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.ops.apply.Comparer.StackPlan;
 import dev.statefulstack.internal.ops.apply.Resolution.Kind;
 import dev.statefulstack.internal.ops.apply.StackProgress.Mark;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
-import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.ProcedureFlags;
 import dev.statefulstack.internal.ops.engine.RunningStack;
+import dev.statefulstack.internal.plan.AppliedManifest;
+import dev.statefulstack.internal.plan.action.Action;
+import dev.statefulstack.internal.plan.action.Wait;
+import dev.statefulstack.internal.plan.steps.ProcedureKind;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -34,15 +34,15 @@ import java.util.stream.Collectors;
 final class Resolver {
     private final Comparer comparer;
     private final UnfinishedApply operation;
-    private final Goal storedTarget;
+    private final StoredTarget storedTarget;
     private final StackProgress progress;
     private final List<Document> live;
-    private final Options options;
-    private final Alone plan;
-    private final Position position;
-    private final Footprint footprint;
+    private final ProcedureFlags options;
+    private final StackPlan plan;
+    private final StepPosition position;
+    private final PartialChanges footprint;
 
-    Resolver(Comparer comparer, UnfinishedApply operation, List<Document> live, Options options) {
+    Resolver(Comparer comparer, UnfinishedApply operation, List<Document> live, ProcedureFlags options) {
         this.comparer = comparer;
         this.operation = operation;
         this.live = live;
@@ -51,7 +51,7 @@ final class Resolver {
         progress = operation.progress();
         plan = comparer.plan(operation.stack(), storedTarget);
         position = plan.stackActions().position(progress);
-        footprint = new Footprint(storedTarget, plan.stackActions(), position, live);
+        footprint = new PartialChanges(storedTarget, plan.stackActions(), position, live);
     }
 
     /**
@@ -73,13 +73,14 @@ final class Resolver {
             return afterForeignChange();
         }
         if (isSame) {
-            return continueWith(isWhole == storedTarget.isWhole() ? script : storedTarget.manifests(), script, mayCorrectFirst);
+            return continueWith(
+                    isWhole == storedTarget.isWhole() ? script : storedTarget.manifests(), script, mayCorrectFirst);
         }
         if (UnfinishedApply.mayDrop(options)) {
             return abandon();
         }
-        Alone wanted = comparer.plan(operation.stack(), storedTarget.with(script));
-        Alone next = from(storedTarget.manifests(), script);
+        StackPlan wanted = comparer.plan(operation.stack(), storedTarget.with(script));
+        StackPlan next = from(storedTarget.manifests(), script);
         Set<ProcedureKind> reverted = plan.procedures();
         reverted.removeIf(
                 kind -> !wanted.change().isApplicable() || wanted.procedures().contains(kind));
@@ -141,7 +142,7 @@ final class Resolver {
         return kinds.contains(ProcedureKind.SCALE_UP) || kinds.contains(ProcedureKind.SCALE_DOWN);
     }
 
-    private Resolution correct(List<Document> script, Alone wanted, boolean mayCorrectFirst) {
+    private Resolution correct(List<Document> script, StackPlan wanted, boolean mayCorrectFirst) {
         boolean isApplied = progress.is(Mark.APPLIED);
         // Other images have passed neither the rehearsal nor the checks before the first step.
         if (!progress.is(Mark.COMMITTED)
@@ -161,7 +162,7 @@ final class Resolver {
     /** Continues with the script's images and higher limits, which the operation may need to finish. The rest follows it. */
     private Resolution correctContainers(List<Document> script, boolean mayCorrectFirst) {
         List<Document> corrected = Corrections.ofContainers(storedTarget.manifests(), script);
-        Alone steps = comparer.plan(operation.stack(), storedTarget.with(corrected));
+        StackPlan steps = comparer.plan(operation.stack(), storedTarget.with(corrected));
         boolean fits = !progress.is(Mark.APPLIED)
                 && isPlain(from(storedTarget.manifests(), corrected))
                 && steps.change().isApplicable()
@@ -171,10 +172,10 @@ final class Resolver {
     }
 
     private Resolution continueWith(List<Document> manifests, List<Document> script, boolean mayCorrectFirst) {
-        Goal continued = storedTarget.with(manifests);
+        StoredTarget continued = storedTarget.with(manifests);
         Kind kind = Kind.CONTINUE;
         if (progress.is(Mark.APPLIED) && mayCorrectFirst) {
-            Alone rollout = from(live, script);
+            StackPlan rollout = from(live, script);
             boolean isCorrection = rollout.stackActions().group().applied().stream()
                     .anyMatch(each -> !each.kind().equals("Job") || !storedTarget.has(script));
             kind = isCorrection && isPlain(rollout) ? Kind.CORRECT : Kind.CONTINUE;
@@ -182,17 +183,18 @@ final class Resolver {
         return new Resolution(kind, operation, continued, continued.has(script), List.of(), live);
     }
 
-    private Alone from(List<Document> objects, List<Document> manifests) {
+    private StackPlan from(List<Document> objects, List<Document> manifests) {
         return comparer.plan(
-                operation.stack(), new Goal(objects, manifests, Collections.emptySet(), storedTarget.isWhole(), false));
+                operation.stack(),
+                new StoredTarget(objects, manifests, Collections.emptySet(), storedTarget.isWhole(), false));
     }
 
     /** Whether a change needs no procedure and no flag. A new patch release may have a backup as its only step. */
-    private boolean isPlain(Alone change) {
+    private boolean isPlain(StackPlan change) {
         return change.change().isApplicable()
                 && change.procedures().stream().allMatch(kind -> kind == ProcedureKind.UPGRADE)
-                && change.stackActions().remaining(Position.START).stream().noneMatch(Action::isPointOfNoReturn)
-                && Proposal.risks(change.change().of(List.of(Effect.AT_RISK)), options)
+                && change.stackActions().remaining(StepPosition.START).stream().noneMatch(Action::isPointOfNoReturn)
+                && ApplyPlan.risks(change.change().of(List.of(Effect.AT_RISK)), options)
                         .isEmpty();
     }
 
@@ -226,10 +228,10 @@ final class Resolver {
         return UnfinishedApply.refusal(
                 committed() + ", and these manifests contradict it: " + why,
                 "run statefulstack apply"
-                        + Journal.flags(plan.stackActions().remaining(position)).stream()
+                        + ApplyRecordWriter.flags(plan.stackActions().remaining(position)).stream()
                                 .map(" "::concat)
                                 .collect(Collectors.joining())
-                        + " with the manifests that began it: " + Journal.describe(storedTarget.manifests()));
+                        + " with the manifests that began it: " + ApplyRecordWriter.describe(storedTarget.manifests()));
     }
 
     private String committed() {

@@ -1,24 +1,15 @@
 package dev.statefulstack.internal.ops.apply;
 
-import dev.statefulstack.change.AppliedManifest;
-import dev.statefulstack.change.RolloutHold;
-import dev.statefulstack.change.StackSystems;
-import dev.statefulstack.change.SystemComparison;
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Actions;
-import dev.statefulstack.internal.model.action.Operation;
-import dev.statefulstack.internal.model.action.Wait;
-import dev.statefulstack.internal.model.action.Write;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Groups;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.ServerSideApply;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Groups;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.ServerSideApply;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.engine.ClusterSession;
 import dev.statefulstack.internal.ops.engine.Guard;
 import dev.statefulstack.internal.ops.engine.RunningStack;
-import dev.statefulstack.internal.ops.engine.Session;
 import dev.statefulstack.internal.ops.gitops.GitOps;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
@@ -26,6 +17,15 @@ import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.rollout.Evictions;
 import dev.statefulstack.internal.ops.rollout.HeldSets;
 import dev.statefulstack.internal.ops.rollout.Roller;
+import dev.statefulstack.internal.plan.AppliedManifest;
+import dev.statefulstack.internal.plan.RolloutHold;
+import dev.statefulstack.internal.plan.StackSystems;
+import dev.statefulstack.internal.plan.SystemComparison;
+import dev.statefulstack.internal.plan.action.Action;
+import dev.statefulstack.internal.plan.action.ActionKind;
+import dev.statefulstack.internal.plan.action.Actions;
+import dev.statefulstack.internal.plan.action.Wait;
+import dev.statefulstack.internal.plan.action.Write;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -45,8 +45,8 @@ final class Rollouts {
     /** The major and minor version in the tag of an image. */
     private static final Pattern SERIES = Pattern.compile(":[a-z]*(\\d+\\.\\d+)[^/]*$");
 
-    private final Proposal proposal;
-    private final Session session;
+    private final ApplyPlan proposal;
+    private final ClusterSession session;
     private final Disruptions disruptions;
     private final Evictions evictions;
     private final List<LiveStack> stacks;
@@ -58,9 +58,9 @@ final class Rollouts {
     private final Set<String> unapplied;
 
     Rollouts(
-            Proposal proposal,
-            Schedule group,
-            Session session,
+            ApplyPlan proposal,
+            NumberedStepGroup group,
+            ClusterSession session,
             List<SystemComparison> systems,
             Disruptions disruptions,
             List<Document> unapplied) {
@@ -73,7 +73,7 @@ final class Rollouts {
                 .stream()
                 .map(Workload::document)
                 .toList();
-        this.unapplied = new HashSet<>(Schedule.names(unapplied.stream()
+        this.unapplied = new HashSet<>(NumberedStepGroup.names(unapplied.stream()
                 .filter(each -> !AppliedManifest.isIn(sets, each))
                 .toList()));
         evictions = new Evictions(session);
@@ -106,7 +106,7 @@ final class Rollouts {
                 .flatMap(member ->
                         Stream.of(member.set().document(), member.asStarted().document()));
         long series = Stream.concat(Stream.of(set), running)
-                .flatMap(each -> SERIES.matcher(Footprint.image(each)).results())
+                .flatMap(each -> SERIES.matcher(PartialChanges.image(each)).results())
                 .map(tag -> tag.group(1))
                 .distinct()
                 .count();
@@ -121,18 +121,17 @@ final class Rollouts {
 
     /** Does what must precede the action, and returns the action to run in its place. */
     Action prepare(Action action, boolean followsManifests) {
-        Operation kind = action.kind();
+        ActionKind kind = action.kind();
         Document target = action.target();
-        if (kind instanceof Operation.Apply apply) {
-            unapplied.removeAll(Schedule.names(apply.documents()));
+        if (kind instanceof ActionKind.ApplyManifests apply) {
+            unapplied.removeAll(NumberedStepGroup.names(apply.documents()));
             return Actions.apply(
                     apply.source(),
                     apply.selector(),
                     apply.documents().stream().map(this::withHold).toList());
         }
         if (kind instanceof Write.RolloutRestart && target != null && canHold(target)) {
-            session.runner()
-                    .run(RolloutHold.hold(target), "holding the rollout of " + WorkloadStatus.resource(target));
+            session.runner().run(RolloutHold.hold(target), "holding the rollout of " + WorkloadStatus.resource(target));
             held.put(target.toString(), target);
         } else if (target != null && (kind instanceof Wait.RolledOut || kind instanceof Wait.JobComplete)) {
 
@@ -228,7 +227,7 @@ final class Rollouts {
         if (!rollers.isEmpty()) {
             StoppedException.within("", rollback(due), () -> Roller.run(session, rollers));
         }
-        held.keySet().removeAll(Schedule.names(due));
+        held.keySet().removeAll(NumberedStepGroup.names(due));
     }
 
     private Guard.Scope scope(LiveStack stack) {
@@ -278,7 +277,9 @@ final class Rollouts {
     }
 
     private Optional<Document> former(Document manifest) {
-        return manifest.kind().equals("StatefulSet") ? AppliedManifest.find(proposal.baseline(), manifest) : Optional.empty();
+        return manifest.kind().equals("StatefulSet")
+                ? AppliedManifest.find(proposal.baseline(), manifest)
+                : Optional.empty();
     }
 
     private Optional<LiveStack> stackOf(Document set) {

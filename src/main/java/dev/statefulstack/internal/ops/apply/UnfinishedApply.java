@@ -1,9 +1,9 @@
 package dev.statefulstack.internal.ops.apply;
 
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
-import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.ProcedureFlags;
 import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.OperationRecord.Section;
@@ -15,13 +15,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code apply} in a stack's operation record, after its signature was checked. */
-record UnfinishedApply(StackName stack, SigningKey key, Goal storedTarget, StackProgress progress) {
+record UnfinishedApply(StackName stack, SigningKey key, StoredTarget storedTarget, StackProgress progress) {
     /** The id for {@code --accept-risk} that drops an operation. */
     static final String RISK = "unfinished-operation";
 
     private static final String SIGNATURE = "signature";
 
-    static UnfinishedApply begin(StackName stack, Goal storedTarget) {
+    static UnfinishedApply begin(StackName stack, StoredTarget storedTarget) {
         return new UnfinishedApply(stack, SigningKey.random(), storedTarget, StackProgress.of(Collections.emptyMap()));
     }
 
@@ -45,7 +45,7 @@ record UnfinishedApply(StackName stack, SigningKey key, Goal storedTarget, Stack
             if (!key.sign(signed(record.stack(), data)).equals(data.get(SIGNATURE))) {
                 throw damaged(record, "was edited");
             }
-            return new UnfinishedApply(record.stack(), key, Goal.of(record.stack(), secret), progress);
+            return new UnfinishedApply(record.stack(), key, StoredTarget.of(record.stack(), secret), progress);
         } catch (IOException | IllegalArgumentException | UnusableInputException e) {
             throw damaged(record, "has a damaged Secret");
         }
@@ -65,7 +65,7 @@ record UnfinishedApply(StackName stack, SigningKey key, Goal storedTarget, Stack
     }
 
     /** Whether the user accepts that an operation is dropped. */
-    static boolean mayDrop(Options options) {
+    static boolean mayDrop(ProcedureFlags options) {
         return options.acceptedRisks().contains(RISK);
     }
 

@@ -1,5 +1,6 @@
 /**
- * Runs the steps of a plan against a cluster. {@link dev.statefulstack.internal.ops.apply.Apply} is the entry point.
+ * The command {@code apply}: decides what new manifests mean for unfinished operations, and runs the steps of the plan. Start
+ * with {@link Apply}.
  */
 @NullMarked
 package dev.statefulstack.internal.ops.apply;

@@ -25,7 +25,7 @@ record BackupList(
         String location,
         String method,
         List<BackupLine> entries,
-        Map<String, History.Archive> archives,
+        Map<String, BackupHistory.Archive> archives,
         List<Gap> gaps,
         List<Sample> samples,
         @Nullable BackupLine chosen) {
@@ -45,7 +45,7 @@ record BackupList(
         String location = "";
         String method = "";
         List<BackupLine> entries = new ArrayList<>();
-        Map<String, History.Archive> archives = new HashMap<>();
+        Map<String, BackupHistory.Archive> archives = new HashMap<>();
         List<Gap> gaps = new ArrayList<>();
         List<Sample> samples = new ArrayList<>();
         List<String> lines = log.lines().toList();
@@ -58,12 +58,12 @@ record BackupList(
                 BackupLine entry = BackupLine.of(words);
                 entries.add(entry);
                 if (entry.hasArchive()) {
-                    archives.putIfAbsent(entry.history(), History.Archive.UNKNOWN);
+                    archives.putIfAbsent(entry.history(), BackupHistory.Archive.UNKNOWN);
                 }
             } else if (words.length >= 6 && words[0].equals("archive")) {
                 archives.put(
                         words[1],
-                        new History.Archive(
+                        new BackupHistory.Archive(
                                 words[2],
                                 isTime(words[3]) ? words[3] : "",
                                 BackupLine.optional(words, 4),
@@ -111,30 +111,30 @@ record BackupList(
     }
 
     /** Returns the histories, the one with the newest data first. */
-    List<History> histories() {
+    List<BackupHistory> histories() {
         return entries.stream()
                 .map(BackupLine::history)
                 .distinct()
                 .map(this::history)
-                .sorted(Comparator.comparing(History::reach).reversed())
+                .sorted(Comparator.comparing(BackupHistory::reach).reversed())
                 .toList();
     }
 
     /** @param name that of an entry's history */
-    History history(String name) {
-        return new History(
+    BackupHistory history(String name) {
+        return new BackupHistory(
                 name,
                 entries.stream().filter(entry -> entry.history().equals(name)).toList(),
                 archives.get(name));
     }
 
     /** Whether calls must name the history. The end of an archive needs it, because a restored cluster starts a newer history. */
-    boolean needsName(History history) {
+    boolean needsName(BackupHistory history) {
         return history.archive() != null || history.entries().size() < entries.size();
     }
 
     /** Returns the Java call that restores this point. */
-    String call(History.Point point) {
+    String call(BackupHistory.Point point) {
         return "." + method + "(store.of(\"" + namespace + "\", \"" + stack + "\")"
                 + (point.isEnd() ? ".toTheEnd()" : ".at(\"" + point.time() + "\")")
                 + (needsName(point.history()) ? ".history(\"" + point.history().name() + "\")" : "")
@@ -142,14 +142,14 @@ record BackupList(
     }
 
     /** Returns a warning for each sign that older backups have data that this point lacks. */
-    List<String> losses(History.Point point) {
+    List<String> losses(BackupHistory.Point point) {
         List<String> warnings = new ArrayList<>();
         BackupLine own = point.lastBackup();
-        for (History source : histories()) {
+        for (BackupHistory source : histories()) {
             String fork = own.origin().startsWith(source.name() + "@")
                     ? own.origin().substring(source.name().length() + 1)
                     : "";
-            History.Point best = source.best();
+            BackupHistory.Point best = source.best();
             if (best != null && isTime(fork) && !isSince(fork, best.time())) {
                 warnings.add("warning: this history began with a restore up to " + fork
                         + ", and lacks what its source wrote until " + best.time() + ". To restore the source instead: "
@@ -161,8 +161,8 @@ record BackupList(
                         !entry.hasFailed() && !isSince(entry.time(), own.time()) && entry.bytes() > 2 * own.bytes())
                 .reduce((older, newer) -> newer)
                 .ifPresent(larger -> {
-                    History history = history(larger.history());
-                    History.Point best = larger.equals(history.newest()) ? history.best() : null;
+                    BackupHistory history = history(larger.history());
+                    BackupHistory.Point best = larger.equals(history.newest()) ? history.best() : null;
                     warnings.add("warning: the data has halved since the backup of " + larger.time()
                             + ". If that was a loss: " + call(best == null ? history.at(larger.time()) : best));
                 });

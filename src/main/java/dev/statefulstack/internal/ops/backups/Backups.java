@@ -1,12 +1,11 @@
 package dev.statefulstack.internal.ops.backups;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.manifest.BackupJobs;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.StoppedWorkloads;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.model.stack.BackupPaths;
+import dev.statefulstack.internal.manifest.BackupJobs;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.StoppedWorkloads;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.model.backup.BackupPaths;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.ClusterJob;
 import dev.statefulstack.internal.ops.cluster.Kube;
@@ -18,10 +17,9 @@ import java.util.List;
 import java.util.function.BiPredicate;
 
 /** Lists, takes and tests the backups of one stack. Methods throw {@link UnusableInputException} if kubectl fails. */
-@Internal
 public final class Backups {
     /** The outcome of a Job, with its log or the list. */
-    public record Result(boolean isSuccess, String text) {
+    public record JobResult(boolean isSuccess, String text) {
         /** Returns why it has failed, redacted: the last error of the log, or else all of it. */
         public String problem() {
             String log = text.strip();
@@ -63,11 +61,11 @@ public final class Backups {
         return cronJob.namespace() + "/" + stack();
     }
 
-    public Result take() {
+    public JobResult take() {
         return runOnce(cronJob, BackupList::hasBackupSince);
     }
 
-    public Result test() {
+    public JobResult test() {
         return runOnce(
                 BackupJobs.cronJobs(documents, BackupPaths.TEST).stream()
                         .filter(job -> job.document()
@@ -84,37 +82,38 @@ public final class Backups {
      *
      * @param hasEffect whether the catalog shows the work of a Job that was created at that time
      */
-    private Result runOnce(Workload scheduled, BiPredicate<BackupList, String> hasEffect) {
+    private JobResult runOnce(Workload scheduled, BiPredicate<BackupList, String> hasEffect) {
         if (scheduled.equals(cronJob)
                 && StoppedWorkloads.areIn(documents, cronJob.document().stackId())) {
-            return new Result(false, "the stack is stopped\n  fix: remove .stopped(), and run statefulstack apply");
+            return new JobResult(false, "the stack is stopped\n  fix: remove .stopped(), and run statefulstack apply");
         }
         if (kube.get(cronJob.namespace(), "cronjob/" + scheduled.name()).isEmpty()) {
-            return new Result(false, "the cluster has no " + scheduled.document() + "\n  fix: run statefulstack apply");
+            return new JobResult(
+                    false, "the cluster has no " + scheduled.document() + "\n  fix: run statefulstack apply");
         }
         ClusterJob job = jobs.newJob(scheduled.name());
         // The API server's clock, since that of a laptop may be wrong.
         String created = jobs.output(job.createFrom(scheduled.name(), "-o", "jsonpath={.metadata.creationTimestamp}"));
-        Result result = jobs.await(job);
+        JobResult result = jobs.await(job);
         if (result != null) {
             return result;
         }
         // The CronJob deletes a restore test that has passed at once, to free its volume.
-        Result log = jobs.list(ListJob.Store.OWN);
+        JobResult log = jobs.list(ListJob.Store.OWN);
         if (log.isSuccess() && hasEffect.test(BackupList.parse(cronJob.namespace(), stack(), log.text()), created)) {
-            return new Result(true, "");
+            return new JobResult(true, "");
         }
-        return new Result(
+        return new JobResult(
                 false,
                 "the Job " + job.name() + " has disappeared, and "
                         + (log.isSuccess() ? "the catalog shows no result of it" : "the catalog cannot be read")
                         + "\n  fix: find out what deletes Jobs in this namespace, and run the same command");
     }
 
-    public Result list() {
-        Result log = jobs.list(ListJob.Store.OWN);
+    public JobResult list() {
+        JobResult log = jobs.list(ListJob.Store.OWN);
         return log.isSuccess()
-                ? new Result(true, ListText.of(BackupList.parse(cronJob.namespace(), stack(), log.text())))
+                ? new JobResult(true, ListText.of(BackupList.parse(cronJob.namespace(), stack(), log.text())))
                 : log;
     }
 

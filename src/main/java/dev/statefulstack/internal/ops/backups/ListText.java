@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.ops.backups;
 
-import dev.statefulstack.check.Counts;
-import dev.statefulstack.internal.ops.backups.History.Point;
+import dev.statefulstack.internal.findings.Counts;
+import dev.statefulstack.internal.ops.backups.BackupHistory.Point;
 import dev.statefulstack.internal.stored.BackupLine;
 import java.util.List;
 import java.util.Locale;
@@ -9,7 +9,7 @@ import java.util.Locale;
 /** What {@code backups} prints for a stack: the table, and then the calls of each history, the one with the newest data first. */
 final class ListText {
     private final BackupList list;
-    private final List<History> histories;
+    private final List<BackupHistory> histories;
     private final StringBuilder text = new StringBuilder();
     private boolean hasCall;
 
@@ -60,7 +60,7 @@ final class ListText {
 
     /** Says which times cannot be restored, and what the samples have covered unless that is everything. */
     private void addUncovered() {
-        for (History history : histories) {
+        for (BackupHistory history : histories) {
             String of = histories.size() > 1 ? " of the history " + history.name() : "";
             list.gaps().stream()
                     .filter(gap -> gap.history().equals(history.name()))
@@ -75,7 +75,7 @@ final class ListText {
         }
     }
 
-    private static String coverage(History history, BackupList.Sample sample) {
+    private static String coverage(BackupHistory history, BackupList.Sample sample) {
         long more = sample.count() - sample.examples().size();
         return history.entries().stream()
                         .filter(entry -> entry.ref().equals(sample.ref()))
@@ -86,7 +86,7 @@ final class ListText {
                 + (more > 0 ? " and " + more + " more" : "");
     }
 
-    private void addCalls(History history) {
+    private void addCalls(BackupHistory history) {
         if (list.needsName(history)) {
             String version = history.version(history.newest());
             add("history " + history.name() + ": " + (version.isEmpty() ? "" : "version " + version + ", ")
@@ -115,7 +115,7 @@ final class ListText {
         hasCall = true;
     }
 
-    private static String reach(History history) {
+    private static String reach(BackupHistory history) {
         if (history.archive() == null) {
             return "last backup at " + history.reach();
         }

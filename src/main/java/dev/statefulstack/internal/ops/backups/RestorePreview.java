@@ -1,13 +1,12 @@
 package dev.statefulstack.internal.ops.backups;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.manifest.BackupJobs;
-import dev.statefulstack.internal.model.manifest.BackupSettingsFile;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.StoppedWorkloads;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.manifest.BackupJobs;
+import dev.statefulstack.internal.manifest.BackupSettingsFile;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.StoppedWorkloads;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.ProgressLog;
@@ -29,7 +28,6 @@ import java.util.TreeMap;
  * <p>A stack that restores its own backups takes the place of the original, so its clients lose whatever the restore leaves out. That
  * needs {@link #LATER_DATA}, also if the source cannot be read. A copy under another name gets only a warning.
  */
-@Internal
 public final class RestorePreview {
     /** The value of {@code --accept-risk}. */
     static final String LATER_DATA = "restore-leaves-later-data";
@@ -37,7 +35,7 @@ public final class RestorePreview {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     /** @param isLatest whether the source certainly has no later data */
-    private record Outcome(String text, boolean isLatest) {}
+    private record ExpectedRestore(String text, boolean isLatest) {}
 
     private RestorePreview() {}
 
@@ -70,7 +68,7 @@ public final class RestorePreview {
                 StoreJobs jobs =
                         new StoreJobs(reader, manifests, cluster, TIMEOUT, new ProgressLog(out, cluster.timer()));
                 BackupSettingsFile settings = settings(own);
-                Outcome outcome = read(name, jobs, settings);
+                ExpectedRestore outcome = read(name, jobs, settings);
                 out.print(Printable.text(outcome.text() + existingVolumes(own, cluster.kube())));
                 if (!outcome.isLatest()
                         && String.join("/", settings.sourceStack()).equals(name)) {
@@ -101,22 +99,22 @@ public final class RestorePreview {
                         && !settings(manifests).restore().equals(settings(live).restore()));
     }
 
-    private static Outcome read(String stack, StoreJobs jobs, BackupSettingsFile settings) {
-        Backups.Result log;
+    private static ExpectedRestore read(String stack, StoreJobs jobs, BackupSettingsFile settings) {
+        Backups.JobResult log;
         try {
             log = jobs.list(ListJob.Store.SOURCE);
         } catch (UnusableInputException e) {
-            log = new Backups.Result(false, String.valueOf(e.getMessage()));
+            log = new Backups.JobResult(false, String.valueOf(e.getMessage()));
         }
         List<String> source = settings.sourceStack();
         BackupList list = BackupList.parse(source.get(0), source.get(1), log.text());
         BackupLine chosen = list.chosen();
         if (log.isSuccess() && chosen != null) {
-            return new Outcome(
+            return new ExpectedRestore(
                     RestoreText.of(stack, list, chosen, settings.restoreTime()),
                     RestoreText.isLatest(list, chosen, settings.restoreTime()));
         }
-        return new Outcome(
+        return new ExpectedRestore(
                 "warning: it is unknown up to which time " + stack
                         + " is restored, and whether the bucket has later data\n  cause: "
                         + (log.isSuccess() ? "the Job has named no backup" : log.problem()) + "\n",

@@ -1,6 +1,6 @@
 package dev.statefulstack.internal.ops.backups;
 
-import dev.statefulstack.internal.ops.backups.History.Point;
+import dev.statefulstack.internal.ops.backups.BackupHistory.Point;
 import dev.statefulstack.internal.stored.BackupLine;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +14,7 @@ final class RestoreText {
      * @param wanted the time of {@code .at}; empty for {@code .toTheEnd()}
      */
     static String of(String stack, BackupList list, BackupLine chosen, String wanted) {
-        History history = list.history(chosen.history());
+        BackupHistory history = list.history(chosen.history());
         Point point = point(list, chosen, wanted);
         String version = history.version(chosen);
         List<String> lines = new ArrayList<>();
@@ -61,7 +61,7 @@ final class RestoreText {
     }
 
     private static Point point(BackupList list, BackupLine chosen, String wanted) {
-        History history = list.history(chosen.history());
+        BackupHistory history = list.history(chosen.history());
         return history.archive() == null
                 ? history.at(chosen.time())
                 : wanted.isEmpty() ? new Point(history, history.reach(), true) : history.at(wanted);
@@ -75,7 +75,7 @@ final class RestoreText {
     }
 
     /** Returns an empty string only if the history certainly has nothing after the point. */
-    private static String laterData(BackupList list, History history, Point point) {
+    private static String laterData(BackupList list, BackupHistory history, Point point) {
         boolean isOwn = history.name().equals(point.history().name());
         String holder = isOwn ? "the bucket" : "the history " + history.name();
         Point best = history.best();

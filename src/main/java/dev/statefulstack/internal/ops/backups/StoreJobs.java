@@ -1,12 +1,12 @@
 package dev.statefulstack.internal.ops.backups;
 
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.model.stack.BackupPaths;
-import dev.statefulstack.internal.model.stack.Task;
-import dev.statefulstack.internal.ops.backups.Backups.Result;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.model.Task;
+import dev.statefulstack.internal.model.backup.BackupPaths;
+import dev.statefulstack.internal.ops.backups.Backups.JobResult;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.ClusterJob;
 import dev.statefulstack.internal.ops.cluster.Kube;
@@ -15,9 +15,9 @@ import dev.statefulstack.internal.ops.cluster.Read;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
-import dev.statefulstack.tree.MapNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -44,7 +44,7 @@ final class StoreJobs {
     }
 
     /** Returns the log of a Job that lists the store. */
-    Result list(ListJob.Store store) {
+    JobResult list(ListJob.Store store) {
         ClusterJob job = newJob(Task.name(reader.document().stack(), BackupPaths.BACKUP));
         ListJob list = ListJob.of(reader, store, documents, job.name());
         for (MapNode volume : Nodes.maps(list.pod(), "volumes")) {
@@ -52,7 +52,7 @@ final class StoreJobs {
             String key = Nodes.text(
                     Nodes.maps(volume, "secret", "items").stream().findFirst().orElse(null), "key");
             if (!secret.isEmpty() && lacks(secret, key)) {
-                return new Result(
+                return new JobResult(
                         false,
                         "the Secret " + reader.namespace() + "/" + secret + " is missing, or lacks the key " + key
                                 + "\n  fix: create it with the store's keys, and the passphrase that the backups were taken with");
@@ -62,7 +62,7 @@ final class StoreJobs {
         if (!account.isEmpty()
                 && kube.readAs("name", reader.namespace(), "serviceaccount/" + account)
                         .isAbsent()) {
-            return new Result(
+            return new JobResult(
                     false,
                     "the ServiceAccount " + reader.namespace() + "/" + account
                             + " is missing, so no Job can read the store\n  fix: create it first");
@@ -71,11 +71,11 @@ final class StoreJobs {
             String uid = output(job.create(list.job(), "-o", "jsonpath={.metadata.uid}"));
             // The Job owns the ConfigMap, so Kubernetes deletes both.
             output(kube.call(job.namespace(), YamlWriter.write(List.of(list.configMapOf(uid))), "create", "-f", "-"));
-            Result result = await(job);
+            JobResult result = await(job);
             // Without that line, an empty log would pass for an empty store.
             return result != null && (!result.isSuccess() || BackupList.isList(result.text()))
                     ? result
-                    : new Result(
+                    : new JobResult(
                             false,
                             "the Job " + job.name() + " or its log has disappeared\n  fix: run the same command");
         } finally {
@@ -95,12 +95,12 @@ final class StoreJobs {
 
     /** Returns null if the Job disappears. */
     @Nullable
-    Result await(ClusterJob job) {
+    JobResult await(ClusterJob job) {
         try {
             WorkloadStatus status = job.await(timeout, true);
-            return status == null ? null : new Result(!status.hasFailed(), job.log(status));
+            return status == null ? null : new JobResult(!status.hasFailed(), job.log(status));
         } catch (StoppedException e) {
-            return new Result(
+            return new JobResult(
                     false,
                     e.getMessage() + "\n  fix: run statefulstack doctor, or raise --timeout. The Job was not stopped");
         }

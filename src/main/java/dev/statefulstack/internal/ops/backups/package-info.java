@@ -1,4 +1,4 @@
-/** The command {@code backups}: lists, takes and tests backups by running Jobs. It knows no system. */
+/** The command {@code backups}: lists, takes and tests backups by running Jobs. Start with {@link Backups}. */
 @NullMarked
 package dev.statefulstack.internal.ops.backups;
 

@@ -1,8 +1,7 @@
 package dev.statefulstack.internal.ops.cluster;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.ServerSideApply;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.ServerSideApply;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,7 +9,6 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** One {@code kubectl apply} of manifests on standard input. */
-@Internal
 public record ApplyCall(List<Document> manifests, boolean isServerSide) {
     /** Returns the calls that apply the manifests in their order. Large ones are applied on the server side, and so are the given ones. */
     public static List<ApplyCall> of(List<Document> manifests, Predicate<Document> alsoServerSide) {

@@ -1,13 +1,12 @@
 package dev.statefulstack.internal.ops.cluster;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.BlockedPods;
 import dev.statefulstack.change.Change;
-import dev.statefulstack.internal.analysis.diff.EmbeddedJson;
-import dev.statefulstack.internal.model.manifest.ClientPod;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.ServiceAddress;
+import dev.statefulstack.internal.manifest.ClientPod;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.EmbeddedJson;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.ServiceAddress;
+import dev.statefulstack.internal.plan.BlockedPods;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -22,7 +21,6 @@ import java.util.regex.Pattern;
  *
  * @param unread what could not be searched; empty for nothing
  */
-@Internal
 public record ClientPods(List<ClientPod> all, String unread) {
     /** kubectl prints maps and lists as JSON in one line. Whole pods of a large cluster would be too much to parse. */
     private static final String PODS = """

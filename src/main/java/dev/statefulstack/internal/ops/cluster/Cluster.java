@@ -1,26 +1,25 @@
 package dev.statefulstack.internal.ops.cluster;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.KubectlOutput;
-import dev.statefulstack.change.RequiredSpread;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.change.StuckPods;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.change.UnusedConfigMaps;
-import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.ExternalPods;
-import dev.statefulstack.internal.model.manifest.LabelSelectors;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.PodPatch;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.model.stack.ServiceModel;
+import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.ExternalPods;
+import dev.statefulstack.internal.manifest.LabelSelectors;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.PodPatch;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.model.ServiceModel;
+import dev.statefulstack.internal.plan.KubectlOutput;
+import dev.statefulstack.internal.plan.UnusedConfigMaps;
+import dev.statefulstack.internal.plan.checks.RequiredSpread;
+import dev.statefulstack.internal.plan.steps.StuckPods;
+import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.tree.ScalarNode;
 import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.plan.KubernetesVersion;
-import dev.statefulstack.tree.MapNode;
-import dev.statefulstack.tree.ScalarNode;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,7 +38,6 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A live cluster, accessed through the user's kubectl. {@code plan} only reads it, and never reads Secrets. */
-@Internal
 public final class Cluster {
     /** The kinds that stacks generate, apart from custom resources. */
     private static final String KINDS =
@@ -315,7 +313,7 @@ public final class Cluster {
 
     /** The same for some of the version's objects. They may depend on the others. */
     public Map<Document, String> dryRun(Snapshot version, Predicate<Document> which) {
-        return new DryRun(this, version.documents(), err).answers(which);
+        return new ServerDryRun(this, version.documents(), err).answers(which);
     }
 
     /** Whether the namespace is known not to exist. A user who may not read namespaces cannot create one either. */

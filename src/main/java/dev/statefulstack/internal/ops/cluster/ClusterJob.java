@@ -1,11 +1,10 @@
 package dev.statefulstack.internal.ops.cluster;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
-import dev.statefulstack.tree.MapNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +13,6 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The life cycle of a Job that a command runs: create it, wait for it, read its log, and delete it. */
-@Internal
 public record ClusterJob(Kube kube, Timer timer, Waiter waiter, String namespace, String name) {
     /** A pod that has not started by then probably lacks a Secret or an image. */
     private static final Duration START = Duration.ofMinutes(5);

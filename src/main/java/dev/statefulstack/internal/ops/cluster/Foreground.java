@@ -1,13 +1,11 @@
 package dev.statefulstack.internal.ops.cluster;
 
-import dev.statefulstack.annotation.Internal;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
 /** Runs kubectl or a client for as long as the user wants, without a timeout. For all other calls, see {@link Kube}. */
-@Internal
 public interface Foreground {
     /**
      * Runs kubectl with the standard output and error of this process, and returns its exit code.

@@ -1,9 +1,6 @@
 package dev.statefulstack.internal.ops.cluster;
 
-import dev.statefulstack.annotation.Internal;
-
 /** Ctrl-C reaches kubectl too. The failure of that call is no fault of the cluster, and is not reported. */
-@Internal
 public final class Interruption {
     private Interruption() {}
 

@@ -1,13 +1,13 @@
 package dev.statefulstack.internal.ops.cluster;
 
-import dev.statefulstack.internal.model.manifest.BackupJobs;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.BackupJobs;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.text.redact.Redactor;
+import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.tree.Node;
 import dev.statefulstack.internal.text.values.Lists;
-import dev.statefulstack.tree.MapNode;
-import dev.statefulstack.tree.Node;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

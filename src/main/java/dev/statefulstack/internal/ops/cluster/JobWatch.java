@@ -1,8 +1,8 @@
 package dev.statefulstack.internal.ops.cluster;
 
-import dev.statefulstack.internal.model.manifest.BackupJobs;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.BackupJobs;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Workload;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,9 +1,8 @@
 package dev.statefulstack.internal.ops.cluster;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.text.redact.Redactor;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +15,6 @@ import java.util.regex.Pattern;
  * {@link #write} is confirmed by its effect.
  */
 @FunctionalInterface
-@Internal
 public interface Kube {
     /** For a call that the API server answers at once. */
     Duration QUICK = Duration.ofMinutes(2);

@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.ops.cluster;
 
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.check.Counts;
+import dev.statefulstack.internal.findings.Counts;
 import dev.statefulstack.internal.text.files.Subprocess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.ops.cluster;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +15,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Runs calls to pods in parallel, so that the timeouts of hung servers do not add up. */
-@Internal
 public final class ParallelCalls {
     private static final int THREADS = 8;
 

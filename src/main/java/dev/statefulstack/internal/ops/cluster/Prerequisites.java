@@ -1,15 +1,13 @@
 package dev.statefulstack.internal.ops.cluster;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Objects that the API server looks up when it admits another object, such as the Role of a RoleBinding. */
-@Internal
 public final class Prerequisites {
     /** In the order in which they are applied. */
     private static final List<String> KINDS = List.of(

@@ -1,8 +1,7 @@
 package dev.statefulstack.internal.ops.cluster;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.text.redact.Redactor;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -16,7 +15,6 @@ import java.util.function.Function;
  * <p>No line shows a secret of the command's manifests. Only text from outside is also searched for what looks like a secret, because
  * a line of ours such as {@code pod/auth-0: not ready} looks like one too.
  */
-@Internal
 public final class ProgressLog {
     private static final Duration SILENCE = Duration.ofMinutes(1);
 

@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.ops.cluster;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
 import org.jspecify.annotations.Nullable;
 
@@ -8,7 +7,6 @@ import org.jspecify.annotations.Nullable;
  * Makes the paths for kubectl's {@code --raw}. The server's URL can have a path, as behind Rancher, and kubectl drops that from raw
  * requests before 1.34. Source: kubernetes/kubernetes pull request 131165.
  */
-@Internal
 public final class RawPaths {
     private final Kube kube;
     private @Nullable String serverPath;

@@ -1,13 +1,11 @@
 package dev.statefulstack.internal.ops.cluster;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.KubectlOutput;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.plan.KubectlOutput;
 import java.util.List;
 
 /** The result of a read: found, absent or unknown. Only an absent one shows that something does not exist. */
-@Internal
 public record Read(Kube.Result result) {
     public boolean isFound() {
         return result.isSuccess() && !result.out().isBlank();

@@ -1,11 +1,10 @@
 package dev.statefulstack.internal.ops.cluster;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.model.stack.DesiredState;
-import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.model.DesiredState;
+import dev.statefulstack.internal.model.SecurePaths;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A pod of a stack's reconcile Job or resync CronJob, and the report of its last finished attempt. {@link DesiredState} defines the format.
  */
-@Internal
 public record ReconcileRun(Document pod) {
     private static final Pattern LINE = Pattern.compile("(error|warning): (.+?); fix: (.+)", Pattern.DOTALL);
 
@@ -94,20 +92,21 @@ public record ReconcileRun(Document pod) {
      *
      * @param kube null if there is no cluster to read the log from
      */
-    public List<Mismatch> report(String stack, @Nullable Kube kube) {
+    public List<DriftItem> report(String stack, @Nullable Kube kube) {
         String target = stack + " -n " + pod.namespace();
-        List<Mismatch> kept = parse(message(), target);
+        List<DriftItem> kept = parse(message(), target);
         if (!isTruncated()) {
             return kept;
         }
-        List<Mismatch> all = kube == null
+        List<DriftItem> all = kube == null
                 ? List.of()
                 : parse(attempts().log(kube, "--previous=" + attempts().isRunning()), target);
         if (!all.isEmpty() && all.size() >= kept.size()) {
             return all;
         }
         // The unread part may have errors.
-        kept.add(new Mismatch(true, "the Job has found more differences, and its log could not be read", logCommand()));
+        kept.add(
+                new DriftItem(true, "the Job has found more differences, and its log could not be read", logCommand()));
         return kept;
     }
 
@@ -122,13 +121,13 @@ public record ReconcileRun(Document pod) {
         return message().getBytes(StandardCharsets.UTF_8).length >= limit;
     }
 
-    private static List<Mismatch> parse(String text, String target) {
-        List<Mismatch> found = new ArrayList<>();
+    private static List<DriftItem> parse(String text, String target) {
+        List<DriftItem> found = new ArrayList<>();
         text.lines()
                 .distinct()
                 .map(LINE::matcher)
                 .filter(Matcher::matches)
-                .forEach(line -> found.add(new Mismatch(
+                .forEach(line -> found.add(new DriftItem(
                         line.group(1).equals("error"),
                         line.group(2),
                         line.group(3).replace("{stack}", target))));

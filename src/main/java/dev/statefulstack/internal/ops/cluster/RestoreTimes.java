@@ -1,16 +1,14 @@
 package dev.statefulstack.internal.ops.cluster;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.model.manifest.BackupSettingsFile;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.manifest.BackupSettingsFile;
+import dev.statefulstack.internal.manifest.Document;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Checks the times of restores. That needs a clock, which neither generation nor the comparison of manifests has. */
-@Internal
 public final class RestoreTimes {
     private RestoreTimes() {}
 

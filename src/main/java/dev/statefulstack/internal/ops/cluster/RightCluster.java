@@ -1,11 +1,10 @@
 package dev.statefulstack.internal.ops.cluster;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.EnvironmentChange;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.model.Labels;
+import dev.statefulstack.internal.plan.checks.EnvironmentChange;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +13,6 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps a command from using the cluster of another environment. */
-@Internal
 public final class RightCluster {
     private RightCluster() {}
 

@@ -1,13 +1,11 @@
 package dev.statefulstack.internal.ops.cluster;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** A command ends before its last step. The message says why, and what to do. */
-@Internal
 public final class StoppedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -1,13 +1,11 @@
 package dev.statefulstack.internal.ops.cluster;
 
-import dev.statefulstack.annotation.Internal;
 import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /** A monotonic clock, which tests replace. */
-@Internal
 public interface Timer {
     Timer SYSTEM = new Timer() {
         @Override

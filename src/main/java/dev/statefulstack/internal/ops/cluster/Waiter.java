@@ -1,9 +1,8 @@
 package dev.statefulstack.internal.ops.cluster;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,7 +19,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Polls until a condition holds. The timeout restarts with each status that is new, so a long rollout needs no long timeout. */
-@Internal
 public final class Waiter {
     public static final Duration POLL = Duration.ofSeconds(3);
 
@@ -227,7 +225,7 @@ public final class Waiter {
                 log.line("warning: " + workload + " is gone. It has a TTL, so its result is unknown");
             }
         }
-        String readiness = Readiness.of(statuses) + jobs.notes(statuses);
+        String readiness = ReadinessLine.of(statuses) + jobs.notes(statuses);
         return absent.isEmpty()
                 ? new Poll(pending.isEmpty(), readiness)
                 : Poll.pending(

@@ -1,14 +1,12 @@
 package dev.statefulstack.internal.ops.cluster;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.RolloutHold;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.plan.RolloutHold;
 import java.util.List;
 import java.util.Locale;
 
 /** Reads the status of a StatefulSet, Deployment, DaemonSet or Job that the API server has printed. */
-@Internal
 public record WorkloadStatus(Document live) {
     private static final List<String> KINDS = List.of("StatefulSet", "Deployment", "DaemonSet", "Job");
 

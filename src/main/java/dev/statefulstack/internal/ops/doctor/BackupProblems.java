@@ -1,14 +1,14 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.internal.model.action.KubectlText;
-import dev.statefulstack.internal.model.manifest.BackupJobs;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.model.stack.BackupPaths;
-import dev.statefulstack.internal.model.stack.Labels;
-import dev.statefulstack.tree.MapNode;
-import dev.statefulstack.tree.Node;
+import dev.statefulstack.internal.manifest.BackupJobs;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.model.Labels;
+import dev.statefulstack.internal.model.backup.BackupPaths;
+import dev.statefulstack.internal.plan.action.KubectlText;
+import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.tree.Node;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,9 +29,9 @@ final class BackupProblems {
 
     /** Returns the report; empty if all is well. */
     static String in(LiveObjects live) {
-        Map<String, Pod> newest = new TreeMap<>();
+        Map<String, LivePod> newest = new TreeMap<>();
         Map<String, Long> successes = new HashMap<>();
-        for (Pod pod : live.pods()) {
+        for (LivePod pod : live.pods()) {
             String key = key(new Workload(pod.document()));
             if (key.isEmpty() || pod.isBeingDeleted()) {
                 continue;
@@ -45,16 +45,16 @@ final class BackupProblems {
         for (Document cronJob : live.all("CronJob")) {
             successes.merge(
                     key(new Workload(cronJob)),
-                    Pod.second(Nodes.text(cronJob.root(), "status", "lastSuccessfulTime")),
+                    LivePod.second(Nodes.text(cronJob.root(), "status", "lastSuccessfulTime")),
                     Math::max);
         }
         StringBuilder text = new StringBuilder();
         newest.forEach((key, pod) -> {
             if (created(pod) > successes.getOrDefault(key, -1L)) {
-                text.append(Problem.line(key))
+                text.append(DiagnosedProblem.line(key))
                         .append(": the last run has failed\n")
                         .append("  cause: ")
-                        .append(Problem.line(cause(live, pod)))
+                        .append(DiagnosedProblem.line(cause(live, pod)))
                         .append('\n')
                         .append("  next:  ")
                         .append(KubectlText.call(
@@ -78,15 +78,15 @@ final class BackupProblems {
                         + workload.podLabels().get(Labels.INSTANCE);
     }
 
-    private static long created(Pod pod) {
-        return Pod.second(Nodes.text(pod.document().root(), "metadata", "creationTimestamp"));
+    private static long created(LivePod pod) {
+        return LivePod.second(Nodes.text(pod.document().root(), "metadata", "creationTimestamp"));
     }
 
     /** The scripts print their error last. Empty if the pod has not failed. */
-    private static String cause(LiveObjects live, Pod pod) {
+    private static String cause(LiveObjects live, LivePod pod) {
         for (MapNode status : pod.containers()) {
             Node exit = Nodes.find(status, "state", "terminated") == null
-                    ? Pod.lastExit(status)
+                    ? LivePod.lastExit(status)
                     : Nodes.find(status, "state", "terminated");
             String code = Nodes.text(exit, "exitCode");
             if (Nodes.text(exit, "reason").equals("OOMKilled")) {

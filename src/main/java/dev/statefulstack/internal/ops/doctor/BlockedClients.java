@@ -1,11 +1,10 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.check.Counts;
-import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.manifest.ClientPod;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Documents;
+import dev.statefulstack.internal.findings.Counts;
+import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.manifest.ClientPod;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Documents;
 import dev.statefulstack.internal.ops.cluster.ClientPods;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.Read;
@@ -18,7 +17,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Reports the pods that have a stack's address, and that its NetworkPolicies block. That may be intended, so each is a warning. */
-@Internal
 public final class BlockedClients {
     private BlockedClients() {}
 

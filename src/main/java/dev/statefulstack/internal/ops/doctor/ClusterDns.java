@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.ops.doctor.Problem.Kind;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.ops.doctor.DiagnosedProblem.Kind;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -17,23 +17,23 @@ final class ClusterDns {
 
     private ClusterDns() {}
 
-    static List<Pod> servers(LiveObjects live) {
+    static List<LivePod> servers(LiveObjects live) {
         return live.all("Pod").stream()
                 .filter(pod -> pod.namespace().equals(NAMESPACE))
                 .filter(pod ->
                         Nodes.text(pod.root(), "metadata", "labels", "k8s-app").equals("kube-dns"))
-                .map(Pod::new)
+                .map(LivePod::new)
                 .toList();
     }
 
     /** Null if a server is ready, or none is visible. */
-    static @Nullable Problem problem(LiveObjects live) {
-        List<Pod> servers = servers(live);
-        if (servers.isEmpty() || servers.stream().anyMatch(Pod::isReady)) {
+    static @Nullable DiagnosedProblem problem(LiveObjects live) {
+        List<LivePod> servers = servers(live);
+        if (servers.isEmpty() || servers.stream().anyMatch(LivePod::isReady)) {
             return null;
         }
-        Problem first = Objects.requireNonNull(new PodProblems(live, servers.getFirst()).first());
-        return new Problem(
+        DiagnosedProblem first = Objects.requireNonNull(new PodProblems(live, servers.getFirst()).first());
+        return new DiagnosedProblem(
                 Kind.CAUSE,
                 "",
                 "no cluster DNS pod is ready: pod " + first.pod() + ": " + first.what(),

@@ -1,10 +1,9 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.check.Counts;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.findings.Counts;
+import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.ParallelCalls;
 import dev.statefulstack.internal.ops.cluster.Read;
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 
 /** Reads what {@link Doctor} needs from a live cluster. What it cannot read is reported, and never taken for absent. */
-@Internal
 public final class ClusterReader {
     public static final String KINDS =
             "statefulsets,pods,services,endpointslices,persistentvolumeclaims,poddisruptionbudgets,events";

@@ -1,6 +1,6 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.internal.model.health.FatalMessage;
+import dev.statefulstack.internal.ops.health.FatalMessage;
 import java.util.List;
 
 /** Fatal log messages that any server can print. */

@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.internal.model.health.Advice;
-import dev.statefulstack.internal.model.health.Fact;
+import dev.statefulstack.internal.ops.health.Advice;
+import dev.statefulstack.internal.ops.health.Fact;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -16,14 +16,14 @@ final class Copies {
     /** PVCs that were created within this many seconds belong to the same bootstrap. */
     private static final int SAME_START = 600;
 
-    private final Members members;
+    private final DiagnosedSet members;
     private final Map<String, Observation> states = new HashMap<>();
-    private final List<Pod> survivors;
+    private final List<LivePod> survivors;
 
     /** The two with the oldest PVCs: one of them is not the pod that the advice is about. */
-    private final List<Pod> oldestCopies;
+    private final List<LivePod> oldestCopies;
 
-    Copies(Members members, List<Observation> observations) {
+    Copies(DiagnosedSet members, List<Observation> observations) {
         this.members = members;
         for (Observation each : observations) {
             if (each.fact().kind() == Fact.Kind.EMPTY || each.fact().kind() == Fact.Kind.HAS_DATA) {
@@ -54,27 +54,27 @@ final class Copies {
                 + (state.fact().kind() == Fact.Kind.HAS_DATA ? 1 : 0);
     }
 
-    private List<Pod> findSurvivors() {
-        List<Pod> empty = empty();
+    private List<LivePod> findSurvivors() {
+        List<LivePod> empty = empty();
         if (empty.size() * 2 < members.set().replicas()) {
             return List.of();
         }
-        List<Pod> proven = pods(this::hasData);
+        List<LivePod> proven = pods(this::hasData);
         if (!proven.isEmpty()) {
             return proven.stream()
-                    .sorted(Comparator.comparingLong((Pod pod) -> -position(pod)))
+                    .sorted(Comparator.comparingLong((LivePod pod) -> -position(pod)))
                     .toList();
         }
         long firstEmpty = empty.stream().mapToLong(this::created).min().orElse(0);
-        List<Pod> older = pods(pod -> !isEmpty(pod) && created(pod) > 0 && created(pod) + SAME_START < firstEmpty);
+        List<LivePod> older = pods(pod -> !isEmpty(pod) && created(pod) > 0 && created(pod) + SAME_START < firstEmpty);
         // Ready members with the lowest ordinals, followed by empty ones, are also what scaling up looks like.
-        boolean mayBeScaling = older.stream().allMatch(Pod::isReady)
+        boolean mayBeScaling = older.stream().allMatch(LivePod::isReady)
                 && older.equals(members.pods().subList(0, older.size()));
         return mayBeScaling ? List.of() : older;
     }
 
     /** If at least half of the members are empty: the members with data, the most up-to-date first. Otherwise none. */
-    List<Pod> survivors() {
+    List<LivePod> survivors() {
         return survivors;
     }
 
@@ -82,30 +82,30 @@ final class Copies {
      * The members whose PVCs are much older than those of most others, which is only a hint. New PVCs also come from scaling, so
      * none count if one of them has been ready together with the new ones.
      */
-    List<Pod> oldestVolumes() {
+    List<LivePod> oldestVolumes() {
         long newest = members.pods().stream().mapToLong(this::created).max().orElse(0);
         long oldest = members.pods().stream().mapToLong(this::created).min().orElse(0);
-        List<Pod> old = pods(pod -> created(pod) <= oldest + SAME_START);
+        List<LivePod> old = pods(pod -> created(pod) <= oldest + SAME_START);
         boolean isLeftOut =
                 old.stream().allMatch(pod -> !pod.isReady() && pod.readinessChanged() <= newest + SAME_START);
         return oldest > 0 && isLeftOut && old.size() * 2 < members.pods().size() ? old : List.of();
     }
 
-    List<Pod> empty() {
+    List<LivePod> empty() {
         return pods(this::isEmpty);
     }
 
-    boolean hasData(Pod pod) {
+    boolean hasData(LivePod pod) {
         return is(pod, Fact.Kind.HAS_DATA);
     }
 
     /** The system's description of the member's data; may be empty. */
-    String note(Pod pod) {
+    String note(LivePod pod) {
         Observation state = states.get(pod.name());
         return state == null ? "" : state.fact().what();
     }
 
-    String print(Advice advice, @Nullable Pod pod) {
+    String print(Advice advice, @Nullable LivePod pod) {
         if (pod == null) {
             return advice.text();
         }
@@ -122,11 +122,11 @@ final class Copies {
     }
 
     /** A ready member on a newer volume is no proof: it may have started a new, empty cluster. */
-    private @Nullable String otherCopy(Pod pod) {
+    private @Nullable String otherCopy(LivePod pod) {
         if (!survivors.isEmpty() && !isEmpty(pod)) {
             return null;
         }
-        for (Pod copy : oldestCopies) {
+        for (LivePod copy : oldestCopies) {
             if (!copy.name().equals(pod.name()) && created(copy) <= created(pod) + SAME_START) {
                 return copy.name();
             }
@@ -134,25 +134,25 @@ final class Copies {
         return null;
     }
 
-    private boolean isEmpty(Pod pod) {
+    private boolean isEmpty(LivePod pod) {
         return is(pod, Fact.Kind.EMPTY);
     }
 
-    private boolean is(Pod pod, Fact.Kind kind) {
+    private boolean is(LivePod pod, Fact.Kind kind) {
         Observation state = states.get(pod.name());
         return state != null && state.fact().kind() == kind;
     }
 
-    private long position(Pod pod) {
+    private long position(LivePod pod) {
         Observation state = states.get(pod.name());
         return state == null ? 0 : state.fact().position();
     }
 
-    private long created(Pod pod) {
+    private long created(LivePod pod) {
         return members.live().oldestClaimCreated(pod);
     }
 
-    private List<Pod> pods(Predicate<Pod> condition) {
+    private List<LivePod> pods(Predicate<LivePod> condition) {
         return members.pods().stream().filter(condition).toList();
     }
 }

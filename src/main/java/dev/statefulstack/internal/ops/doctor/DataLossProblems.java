@@ -1,8 +1,8 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.internal.model.health.Diagnostics;
-import dev.statefulstack.internal.model.health.Recovery;
-import dev.statefulstack.internal.ops.doctor.Problem.Kind;
+import dev.statefulstack.internal.ops.doctor.DiagnosedProblem.Kind;
+import dev.statefulstack.internal.ops.health.Diagnostics;
+import dev.statefulstack.internal.ops.health.Recovery;
 import java.util.List;
 import java.util.Objects;
 
@@ -10,12 +10,12 @@ import java.util.Objects;
 final class DataLossProblems {
     private DataLossProblems() {}
 
-    static List<Problem> of(Members members, Evidence evidence) {
+    static List<DiagnosedProblem> of(DiagnosedSet members, Evidence evidence) {
         Copies copies = evidence.copies();
         if (copies.survivors().isEmpty()) {
             return hint(members, copies);
         }
-        Pod survivor = copies.survivors().getFirst();
+        LivePod survivor = copies.survivors().getFirst();
         List<String> survivors = names(copies.survivors());
         List<String> empty = names(copies.empty());
         String note = copies.hasData(survivor) ? copies.note(survivor) : "judging by the age of its PVC";
@@ -37,7 +37,7 @@ final class DataLossProblems {
                 survivors,
                 empty,
                 empty.stream().filter(pod -> evidence.gate(pod) != null).toList(),
-                names(members.pods().stream().filter(Pod::isReady).toList())));
+                names(members.pods().stream().filter(LivePod::isReady).toList())));
         if (commands.isEmpty()) {
             String why = keep
                     + ". No manual recovery applies now. If the empty members do not start to copy the data, run doctor again";
@@ -45,13 +45,13 @@ final class DataLossProblems {
         }
         StringBuilder recover = new StringBuilder("rebuild the cluster from " + survivor.name() + "\n");
         commands.forEach(command -> recover.append(command.indent(4)));
-        return List.of(new Problem(Kind.DATA_LOST, "", what, keep, "", recover.toString()));
+        return List.of(new DiagnosedProblem(Kind.DATA_LOST, "", what, keep, "", recover.toString()));
     }
 
-    private static List<Problem> hint(Members members, Copies copies) {
-        List<Pod> old = copies.oldestVolumes();
+    private static List<DiagnosedProblem> hint(DiagnosedSet members, Copies copies) {
+        List<LivePod> old = copies.oldestVolumes();
         if (old.isEmpty()
-                || old.stream().anyMatch(Pod::isBeingDeleted)
+                || old.stream().anyMatch(LivePod::isBeingDeleted)
                 || members.pods().stream().filter(copies::hasData).count() > old.size()) {
             return List.of();
         }
@@ -65,7 +65,7 @@ final class DataLossProblems {
                 "pvc"));
     }
 
-    private static List<String> names(List<Pod> pods) {
-        return pods.stream().map(Pod::name).toList();
+    private static List<String> names(List<LivePod> pods) {
+        return pods.stream().map(LivePod::name).toList();
     }
 }

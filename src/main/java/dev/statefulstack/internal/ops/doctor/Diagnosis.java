@@ -1,10 +1,10 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.internal.model.health.Diagnostics;
-import dev.statefulstack.internal.model.manifest.BackupJobs;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.model.stack.Labels;
-import dev.statefulstack.internal.ops.doctor.Problem.Kind;
+import dev.statefulstack.internal.manifest.BackupJobs;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.model.Labels;
+import dev.statefulstack.internal.ops.doctor.DiagnosedProblem.Kind;
+import dev.statefulstack.internal.ops.health.Diagnostics;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -16,7 +16,7 @@ import java.util.Map;
  *
  * @param problems the root cause first; empty for a healthy StatefulSet
  */
-record Diagnosis(Members members, List<Problem> problems) {
+record Diagnosis(DiagnosedSet members, List<DiagnosedProblem> problems) {
     /** Root causes first, healthy StatefulSets last. */
     static final Comparator<Diagnosis> ORDER = Comparator.comparing(Diagnosis::isHealthy)
             .thenComparing(each ->
@@ -26,7 +26,9 @@ record Diagnosis(Members members, List<Problem> problems) {
     private static final int MAX_PODS = 5;
 
     Diagnosis {
-        problems = problems.stream().sorted(Comparator.comparing(Problem::kind)).toList();
+        problems = problems.stream()
+                .sorted(Comparator.comparing(DiagnosedProblem::kind))
+                .toList();
     }
 
     boolean isHealthy() {
@@ -41,8 +43,8 @@ record Diagnosis(Members members, List<Problem> problems) {
                 || !problems.getFirst().canFollowFrom(worst.problems.getFirst())) {
             return this;
         }
-        Problem cause = worst.problems.getFirst();
-        List<Problem> all = new ArrayList<>(List.of(new Problem(
+        DiagnosedProblem cause = worst.problems.getFirst();
+        List<DiagnosedProblem> all = new ArrayList<>(List.of(new DiagnosedProblem(
                 cause.kind(),
                 "",
                 "the " + worst.members.set().document() + " of the same system is unhealthy",
@@ -62,18 +64,19 @@ record Diagnosis(Members members, List<Problem> problems) {
 
     String text() {
         Workload set = members.set();
-        StringBuilder text = new StringBuilder(Problem.line(set.document().toString())).append(": ");
+        StringBuilder text =
+                new StringBuilder(DiagnosedProblem.line(set.document().toString())).append(": ");
         text.append(members.ready()).append(" of ").append(set.replicas()).append(" pods are ready\n");
         if (isHealthy()) {
             return text + notes();
         }
-        Problem cause = problems.getFirst();
-        Map<String, List<Problem>> lines = lines(problems);
+        DiagnosedProblem cause = problems.getFirst();
+        Map<String, List<DiagnosedProblem>> lines = lines(problems);
         List<String> besides = new ArrayList<>();
         List<String> consequences = new ArrayList<>();
         String first = "";
-        for (Map.Entry<String, List<Problem>> line : lines.entrySet()) {
-            Problem reason = line.getValue().getFirst();
+        for (Map.Entry<String, List<DiagnosedProblem>> line : lines.entrySet()) {
+            DiagnosedProblem reason = line.getValue().getFirst();
             String told = pods(line.getValue()) + reason.what();
             if (first.isEmpty()) {
                 first = told;
@@ -109,9 +112,9 @@ record Diagnosis(Members members, List<Problem> problems) {
     }
 
     /** Groups identical reasons of several pods into one line. */
-    static Map<String, List<Problem>> lines(List<Problem> reasons) {
-        Map<String, List<Problem>> lines = new LinkedHashMap<>();
-        for (Problem reason : reasons) {
+    static Map<String, List<DiagnosedProblem>> lines(List<DiagnosedProblem> reasons) {
+        Map<String, List<DiagnosedProblem>> lines = new LinkedHashMap<>();
+        for (DiagnosedProblem reason : reasons) {
             lines.computeIfAbsent(
                             reason.kind() + (reason.pod().isEmpty() ? " " : " pod ") + reason.what(),
                             key -> new ArrayList<>())
@@ -120,8 +123,9 @@ record Diagnosis(Members members, List<Problem> problems) {
         return lines;
     }
 
-    static String pods(List<Problem> reasons) {
-        List<String> pods = reasons.stream().map(Problem::pod).distinct().toList();
+    static String pods(List<DiagnosedProblem> reasons) {
+        List<String> pods =
+                reasons.stream().map(DiagnosedProblem::pod).distinct().toList();
         if (pods.getFirst().isEmpty()) {
             return "";
         }

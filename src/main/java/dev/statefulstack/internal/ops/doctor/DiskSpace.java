@@ -1,7 +1,6 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.health.HealthCheck;
+import dev.statefulstack.internal.ops.health.HealthCheck;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,7 +9,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The size and free space of one file system according to {@code df}, in KiB. */
-@Internal
 public record DiskSpace(long size, long free) {
     /** Servers fail earlier than at zero: PostgreSQL and etcd allocate log segments of 16 and 64 MB at once. */
     private static final long MIN_FREE = 64 * 1024;

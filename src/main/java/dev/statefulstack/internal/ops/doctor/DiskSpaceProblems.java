@@ -1,12 +1,12 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.internal.model.action.KubectlText;
-import dev.statefulstack.internal.model.health.Fact;
-import dev.statefulstack.internal.model.manifest.Groups;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.ops.doctor.Problem.Kind;
+import dev.statefulstack.internal.manifest.Groups;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.ops.doctor.DiagnosedProblem.Kind;
 import dev.statefulstack.internal.ops.doctor.Question.Answer;
-import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.internal.ops.health.Fact;
+import dev.statefulstack.internal.plan.action.KubectlText;
+import dev.statefulstack.internal.text.tree.MapNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -25,24 +25,25 @@ final class DiskSpaceProblems {
     /** The kernel returns the same error for resources other than volumes. */
     private static final Pattern NO_VOLUME = Pattern.compile("(?i)shared memory|semaphore|inotify|file watcher");
 
-    private static final List<Mount> SCRATCH = List.of(new Mount("/tmp", ""), new Mount("/dev/shm", ""));
+    private static final List<MountedVolume> SCRATCH =
+            List.of(new MountedVolume("/tmp", ""), new MountedVolume("/dev/shm", ""));
 
     private static final String EXPAND =
             "expand it: raise .storage(...) in the stack, or the size in volumeClaimTemplates,"
                     + " and follow the steps of statefulstack plan. The StorageClass needs allowVolumeExpansion: true."
                     + " Keep the server's files: it may need every one of them";
 
-    private final Pod pod;
+    private final LivePod pod;
     private final Evidence evidence;
     private final Map<String, DiskSpace> spaceByClaim = new LinkedHashMap<>();
-    private final Map<String, Problem> reasonByVolume = new LinkedHashMap<>();
+    private final Map<String, DiagnosedProblem> reasonByVolume = new LinkedHashMap<>();
 
-    private DiskSpaceProblems(Pod pod, Evidence evidence) {
+    private DiskSpaceProblems(LivePod pod, Evidence evidence) {
         this.pod = pod;
         this.evidence = evidence;
     }
 
-    static List<Problem> of(Members members, Evidence evidence) {
+    static List<DiagnosedProblem> of(DiagnosedSet members, Evidence evidence) {
         Map<String, List<Answer>> measured = new HashMap<>();
         evidence.answers().stream()
                 .filter(answer -> answer.question().topic() == Question.Topic.DISK_SPACE)
@@ -51,8 +52,8 @@ final class DiskSpaceProblems {
         evidence.observations().stream()
                 .filter(each -> each.fact().kind() == Fact.Kind.VOLUME_FULL)
                 .forEach(each -> Groups.add(reported, each.pod(), each));
-        List<Problem> reasons = new ArrayList<>();
-        for (Pod pod : members.pods()) {
+        List<DiagnosedProblem> reasons = new ArrayList<>();
+        for (LivePod pod : members.pods()) {
             DiskSpaceProblems space = new DiskSpaceProblems(pod, evidence);
             measured.getOrDefault(pod.name(), List.of()).forEach(space::measure);
             reported.getOrDefault(pod.name(), List.of()).forEach(space::reported);
@@ -69,7 +70,7 @@ final class DiskSpaceProblems {
 
     private void measure(Answer answer) {
         Map<String, DiskSpace> spaces = DiskSpace.parse(answer.text());
-        for (Mount mount : pod.claimMounts(answer.question().container())) {
+        for (MountedVolume mount : pod.claimMounts(answer.question().container())) {
             DiskSpace space = spaces.get(mount.path());
             if (space != null) {
                 spaceByClaim.put(mount.claim(), space);
@@ -107,7 +108,8 @@ final class DiskSpaceProblems {
             full(claims, said, "df shows free space, so the volume may be out of inodes or have a quota");
         } else if (running != null && !pod.isReady()) {
             String what = "the volume " + claims.getFirst() + " was full, but has free space again; " + said;
-            reasonByVolume.putIfAbsent(claims.getFirst(), new Problem(Kind.NOT_READY, pod.name(), what, "", command));
+            reasonByVolume.putIfAbsent(
+                    claims.getFirst(), new DiagnosedProblem(Kind.NOT_READY, pod.name(), what, "", command));
         }
     }
 
@@ -124,15 +126,15 @@ final class DiskSpaceProblems {
 
     /** The PVCs that a message can refer to: the one mounted at the path in it, or else all of the container's. */
     private List<String> claims(String container, String message) {
-        List<Mount> mounts = new ArrayList<>(pod.mounts(container));
+        List<MountedVolume> mounts = new ArrayList<>(pod.mounts(container));
         mounts.addAll(SCRATCH);
-        Mount named = mounts.stream()
+        MountedVolume named = mounts.stream()
                 .filter(mount -> mount.isNamedIn(message))
                 .max(Comparator.comparingInt(mount -> mount.path().length()))
                 .orElse(null);
         return (named == null ? mounts : List.of(named))
                 .stream()
-                        .map(Mount::claim)
+                        .map(MountedVolume::claim)
                         .filter(claim -> !claim.isEmpty())
                         .distinct()
                         .toList();
@@ -146,7 +148,7 @@ final class DiskSpaceProblems {
         String why = EXPAND + (more.isEmpty() ? "" : ". " + more);
         reasonByVolume.putIfAbsent(
                 claim,
-                new Problem(
+                new DiagnosedProblem(
                         Kind.VOLUME_FULL,
                         pod.name(),
                         what,
@@ -157,7 +159,7 @@ final class DiskSpaceProblems {
     private void outsidePvcs(String proof, String command) {
         reasonByVolume.putIfAbsent(
                 "",
-                new Problem(
+                new DiagnosedProblem(
                         pod.isReady() ? Kind.UNRELATED : Kind.CAUSE,
                         pod.name(),
                         "it has run out of space outside its PVCs: " + proof,

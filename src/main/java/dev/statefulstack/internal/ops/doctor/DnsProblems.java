@@ -1,23 +1,23 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.ServiceDocument;
-import dev.statefulstack.internal.ops.doctor.Problem.Kind;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.ServiceDocument;
+import dev.statefulstack.internal.ops.doctor.DiagnosedProblem.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Problems with the pods' DNS names, which come from the StatefulSet's headless Service. */
 final class DnsProblems {
-    private final Members members;
+    private final DiagnosedSet members;
     private final String name;
-    private final List<Problem> problems = new ArrayList<>();
+    private final List<DiagnosedProblem> problems = new ArrayList<>();
 
-    private DnsProblems(Members members) {
+    private DnsProblems(DiagnosedSet members) {
         this.members = members;
         name = members.set().serviceName();
     }
 
-    static List<Problem> of(Members members) {
+    static List<DiagnosedProblem> of(DiagnosedSet members) {
         DnsProblems names = new DnsProblems(members);
         if (!names.name.isEmpty() && members.live().isReadable("Service")) {
             names.service();
@@ -63,12 +63,12 @@ final class DnsProblems {
 
     /** Pods that are not ready have endpoints too, but no DNS records unless the Service sets publishNotReadyAddresses. */
     private void endpoints(ServiceDocument service) {
-        for (Pod pod : members.pods()) {
+        for (LivePod pod : members.pods()) {
             String address = pod.status("podIP");
             if (pod.isRunning()
                     && !address.isEmpty()
                     && members.live().endpoints(service.document(), pod).isEmpty()) {
-                problems.add(Members.problem(
+                problems.add(DiagnosedSet.problem(
                         Kind.CAUSE,
                         pod,
                         "the Service " + name + " selects it, but has no endpoint with its address " + address,
@@ -81,7 +81,7 @@ final class DnsProblems {
         }
         if (members.set().replicas() > 1
                 && members.ready() == 0
-                && members.pods().stream().anyMatch(Pod::isRunning)
+                && members.pods().stream().anyMatch(LivePod::isRunning)
                 && !service.text("publishNotReadyAddresses").equals("true")) {
             problems.add(members.problem(
                     Kind.NOT_READY,
@@ -96,10 +96,10 @@ final class DnsProblems {
     }
 
     /** Hostname and subdomain are set when the pod is created, and a recreated StatefulSet adopts the old pods. */
-    private void host(Pod pod) {
+    private void host(LivePod pod) {
         String host = pod.spec("hostname") + "." + pod.spec("subdomain");
         if (!host.equals(pod.name() + "." + name)) {
-            problems.add(Members.problem(
+            problems.add(DiagnosedSet.problem(
                     Kind.CAUSE,
                     pod,
                     "its DNS name is " + host + ", but its peers look up " + pod.name() + "." + name,

@@ -1,18 +1,17 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.check.Counts;
-import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.health.Diagnostics;
-import dev.statefulstack.internal.model.health.Fact;
-import dev.statefulstack.internal.model.health.FatalMessage;
-import dev.statefulstack.internal.model.health.Usage;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Groups;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.ops.doctor.Problem.Kind;
+import dev.statefulstack.internal.findings.Counts;
+import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Groups;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.ops.doctor.DiagnosedProblem.Kind;
 import dev.statefulstack.internal.ops.doctor.Question.Answer;
+import dev.statefulstack.internal.ops.health.Diagnostics;
+import dev.statefulstack.internal.ops.health.Fact;
+import dev.statefulstack.internal.ops.health.FatalMessage;
+import dev.statefulstack.internal.ops.health.Usage;
 import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,7 +25,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Diagnoses unhealthy StatefulSets from the output of {@code kubectl get -o yaml}. */
-@Internal
 public final class Doctor {
     /** The namespace of the cluster DNS pods. */
     public static final String DNS_NAMESPACE = ClusterDns.NAMESPACE;
@@ -38,7 +36,7 @@ public final class Doctor {
 
     private final LiveObjects live;
     private final Redactor redactor;
-    private final List<Members> sets = new ArrayList<>();
+    private final List<DiagnosedSet> sets = new ArrayList<>();
 
     /**
      * Takes a snapshot of live objects.
@@ -57,10 +55,10 @@ public final class Doctor {
         redactor = Document.redactor(objects);
         List<FatalMessage> endings = new ArrayList<>();
         systems.forEach(system -> endings.addAll(system.fatalMessages()));
-        live = new LiveObjects(objects, unseen, endings, Pod.second(readAt));
+        live = new LiveObjects(objects, unseen, endings, LivePod.second(readAt));
         List<Workload> statefulSets = live.statefulSets();
         Selections selections = new Selections(live, statefulSets);
-        statefulSets.forEach(set -> sets.add(Members.of(live, selections, systems, set)));
+        statefulSets.forEach(set -> sets.add(DiagnosedSet.of(live, selections, systems, set)));
     }
 
     /** Whether the report needs the CronJobs besides these objects. */
@@ -92,14 +90,14 @@ public final class Doctor {
     }
 
     /** Reports on each StatefulSet: the root cause, its likely consequences, and the next command. */
-    public Report report(List<Log.Text> logs, List<Answer> answers) {
+    public DoctorReport report(List<Log.Text> logs, List<Answer> answers) {
         List<Diagnosis> alone = new ArrayList<>();
         Map<Document, List<Answer>> answersBySet = new HashMap<>();
         answers.forEach(answer -> Groups.add(answersBySet, answer.question().set(), answer));
         Map<Document, List<Log.Text>> logsBySet = new HashMap<>();
         logs.forEach(text -> Groups.add(logsBySet, text.log().set(), text));
-        Problem dns = ClusterDns.problem(live);
-        for (Members members : sets) {
+        DiagnosedProblem dns = ClusterDns.problem(live);
+        for (DiagnosedSet members : sets) {
             Document set = members.set().document();
             Evidence evidence = new Evidence(
                     members, logsBySet.getOrDefault(set, List.of()), answersBySet.getOrDefault(set, List.of()));
@@ -117,9 +115,11 @@ public final class Doctor {
         all.forEach(diagnosis -> text.append(diagnosis.text())
                 .append(warnings(
                         answersBySet.getOrDefault(diagnosis.members().set().document(), List.of()))));
-        List<Pod> orphans = live.isReadable("StatefulSet") ? orphans() : List.of();
-        for (Pod orphan : orphans) {
-            text.append("pod ").append(Problem.line(orphan.name())).append(": its StatefulSet does not exist\n");
+        List<LivePod> orphans = live.isReadable("StatefulSet") ? orphans() : List.of();
+        for (LivePod orphan : orphans) {
+            text.append("pod ")
+                    .append(DiagnosedProblem.line(orphan.name()))
+                    .append(": its StatefulSet does not exist\n");
             text.append("  why:   no controller recreates the pod if it is lost; apply the manifests again\n");
         }
         if (!isHealthy && live.hasRead(DNS) && ClusterDns.servers(live).isEmpty()) {
@@ -128,7 +128,7 @@ public final class Doctor {
         }
         String backups = BackupProblems.in(live);
         text.append(backups).append(unanswered(answers));
-        return new Report(
+        return new DoctorReport(
                 Printable.text(redactor.message(text.toString())), isHealthy && orphans.isEmpty() && backups.isEmpty());
     }
 
@@ -174,8 +174,8 @@ public final class Doctor {
         StringBuilder text =
                 new StringBuilder("asked: " + Counts.of(answers.size(), "command") + " in running pods; answers: "
                         + answers.stream().filter(Answer::isGiven).count() + "\n");
-        List<Problem> missing = new ArrayList<>();
-        List<Problem> unmeasured = new ArrayList<>();
+        List<DiagnosedProblem> missing = new ArrayList<>();
+        List<DiagnosedProblem> unmeasured = new ArrayList<>();
         Map<String, Set<String>> absentTools = new TreeMap<>();
         for (Answer answer : answers) {
             if (!answer.absentTool().isEmpty()) {
@@ -186,7 +186,7 @@ public final class Doctor {
                 (answer.question().topic() == Question.Topic.DISK_SPACE ? unmeasured : missing).add(answer.missing());
             }
         }
-        for (List<Problem> line : Diagnosis.lines(missing).values()) {
+        for (List<DiagnosedProblem> line : Diagnosis.lines(missing).values()) {
             text.append("no answer: " + Diagnosis.pods(line) + line.getFirst().what() + "\n  asked: "
                     + line.getFirst().next() + "\n");
         }
@@ -208,13 +208,13 @@ public final class Doctor {
      *
      * @param isHealthy whether no problem was found
      */
-    public record Report(String text, boolean isHealthy) {}
+    public record DoctorReport(String text, boolean isHealthy) {}
 
     /** Pods whose StatefulSet was deleted with {@code --cascade=orphan}. */
-    private List<Pod> orphans() {
+    private List<LivePod> orphans() {
         return live.pods().stream()
                 .filter(pod -> {
-                    String label = pod.labels().getOrDefault(Pod.NAME_LABEL, "");
+                    String label = pod.labels().getOrDefault(LivePod.NAME_LABEL, "");
                     return !label.isEmpty()
                             && Nodes.items(pod.document().root(), "metadata", "ownerReferences")
                                     .isEmpty();
@@ -222,8 +222,9 @@ public final class Doctor {
                 .toList();
     }
 
-    private static List<Problem> problems(Members members, @Nullable Problem dns, Evidence evidence) {
-        List<Problem> reasons = new ArrayList<>();
+    private static List<DiagnosedProblem> problems(
+            DiagnosedSet members, @Nullable DiagnosedProblem dns, Evidence evidence) {
+        List<DiagnosedProblem> reasons = new ArrayList<>();
         if (members.set().replicas() == 0) {
             return reasons;
         }

@@ -1,12 +1,12 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.internal.model.action.KubectlText;
-import dev.statefulstack.internal.model.health.Diagnostics;
-import dev.statefulstack.internal.model.health.Fact;
-import dev.statefulstack.internal.model.health.LogMessage;
-import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.ops.doctor.Question.Answer;
-import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.internal.ops.health.Diagnostics;
+import dev.statefulstack.internal.ops.health.Fact;
+import dev.statefulstack.internal.ops.health.LogMessage;
+import dev.statefulstack.internal.plan.action.KubectlText;
+import dev.statefulstack.internal.text.tree.MapNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,28 +16,28 @@ import org.jspecify.annotations.Nullable;
 
 /** What the logs and the answers of one StatefulSet's pods prove about the present. */
 final class Evidence {
-    private final Members members;
+    private final DiagnosedSet members;
     private final List<Answer> answers;
     private final Map<List<Object>, Log.Text> logs = new HashMap<>();
     private final Map<String, GateLine> gateLines = new HashMap<>();
     private final List<Observation> observations = new ArrayList<>();
     private final Copies copies;
 
-    Evidence(Members members, List<Log.Text> texts, List<Answer> answers) {
+    Evidence(DiagnosedSet members, List<Log.Text> texts, List<Answer> answers) {
         this.members = members;
         this.answers = answers;
         for (Log.Text text : texts) {
             logs.put(
                     List.of(text.log().pod(), text.log().container(), text.log().hasExited()), text);
         }
-        for (Pod pod : members.pods()) {
+        for (LivePod pod : members.pods()) {
             pod.containers().forEach(status -> readLogs(pod, status));
         }
         answers.stream().filter(Answer::isGiven).forEach(answer -> observations.addAll(answer.observations()));
         copies = new Copies(members, observations);
     }
 
-    private void readLogs(Pod pod, MapNode status) {
+    private void readLogs(LivePod pod, MapNode status) {
         String container = Nodes.text(status, "name");
         List<String> exited = ExitMessages.lines(beforeExit(pod, status));
         List<String> running = ExitMessages.lines(running(pod, container));
@@ -75,28 +75,28 @@ final class Evidence {
         return index;
     }
 
-    static String logCommand(Pod pod, String container, boolean isPrevious) {
+    static String logCommand(LivePod pod, String container, boolean isPrevious) {
         return KubectlText.call(pod.document(), "logs", pod.name(), "-c", container) + (isPrevious ? " --previous" : "")
                 + " --tail=50";
     }
 
     /** The end of the log and the termination message of the container's last exit; empty once the pod has recovered. */
-    String beforeExit(Pod pod, MapNode status) {
+    String beforeExit(LivePod pod, MapNode status) {
         if (!members.live().isLastExitCurrent(pod, status)) {
             return "";
         }
         Log.Text log = logs.get(List.of(pod.name(), Nodes.text(status, "name"), true));
-        return (log == null ? "" : log.current()) + Nodes.text(Pod.lastExit(status), "message");
+        return (log == null ? "" : log.current()) + Nodes.text(LivePod.lastExit(status), "message");
     }
 
     /** The current part of a running container's log; empty if it was not read. */
-    String running(Pod pod, String container) {
+    String running(LivePod pod, String container) {
         Log.Text log = logs.get(List.of(pod.name(), container, false));
         return log == null ? "" : log.current();
     }
 
     /** What a running container has logged since the objects were read. */
-    String justLogged(Pod pod, String container) {
+    String justLogged(LivePod pod, String container) {
         Log.Text log = logs.get(List.of(pod.name(), container, false));
         return log == null ? "" : log.since(members.live().now());
     }

@@ -1,7 +1,6 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.health.FatalMessage;
+import dev.statefulstack.internal.ops.health.FatalMessage;
 import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -9,7 +8,6 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the cause of an exit in the end of a container's log, or in its termination message. */
-@Internal
 public final class ExitMessages {
     /** How many of a log's last lines are searched. */
     public static final int LOG_LINES = 500;

@@ -1,6 +1,6 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.internal.model.health.Fact;
+import dev.statefulstack.internal.ops.health.Fact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

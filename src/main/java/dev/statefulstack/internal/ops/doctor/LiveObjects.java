@@ -1,11 +1,11 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.internal.model.health.FatalMessage;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Groups;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Groups;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.ops.health.FatalMessage;
+import dev.statefulstack.internal.text.tree.MapNode;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,11 +32,11 @@ final class LiveObjects {
     private final Map<String, List<Document>> byKind = new HashMap<>();
     private final Map<List<String>, Document> byName = new HashMap<>();
     private final Map<List<String>, List<MapNode>> eventsByObject = new HashMap<>();
-    private final Map<List<String>, List<Endpoint>> endpointsByServiceAndPod = new HashMap<>();
+    private final Map<List<String>, List<SliceEndpoint>> endpointsByServiceAndPod = new HashMap<>();
     private final Set<List<String>> servicesWithReadyEndpoint = new HashSet<>();
-    private final Map<List<String>, List<Pod>> podsBySet = new HashMap<>();
-    private final Map<List<String>, Pod> readyPodBySet = new HashMap<>();
-    private final Map<List<String>, List<Pod>> activePodsByClaim = new HashMap<>();
+    private final Map<List<String>, List<LivePod>> podsBySet = new HashMap<>();
+    private final Map<List<String>, LivePod> readyPodBySet = new HashMap<>();
+    private final Map<List<String>, List<LivePod>> activePodsByClaim = new HashMap<>();
     private final Map<String, List<Document>> setsByStack = new HashMap<>();
     private final Map<String, Pattern> reasonPatterns = new HashMap<>();
 
@@ -67,7 +67,7 @@ final class LiveObjects {
         for (Document event : all("Event")) {
             newest = Math.max(newest, second(event.root()));
         }
-        for (Pod pod : pods()) {
+        for (LivePod pod : pods()) {
             newest = Math.max(newest, pod.readinessChanged());
         }
         return newest;
@@ -75,8 +75,10 @@ final class LiveObjects {
 
     private static long second(MapNode event) {
         return Math.max(
-                Pod.second(Nodes.text(event, "series", "lastObservedTime")),
-                Math.max(Pod.second(Nodes.text(event, "lastTimestamp")), Pod.second(Nodes.text(event, "eventTime"))));
+                LivePod.second(Nodes.text(event, "series", "lastObservedTime")),
+                Math.max(
+                        LivePod.second(Nodes.text(event, "lastTimestamp")),
+                        LivePod.second(Nodes.text(event, "eventTime"))));
     }
 
     /** The second in which the objects were read; for a file, its newest timestamp. */
@@ -85,8 +87,8 @@ final class LiveObjects {
     }
 
     /** Whether the container's last exit is still relevant. */
-    boolean isLastExitCurrent(Pod pod, MapNode status) {
-        if (Pod.lastExit(status).entries().isEmpty() || pod.hasCompleted(status)) {
+    boolean isLastExitCurrent(LivePod pod, MapNode status) {
+        if (LivePod.lastExit(status).entries().isEmpty() || pod.hasCompleted(status)) {
             return false;
         }
         return Nodes.find(status, "state", "running") == null
@@ -96,13 +98,13 @@ final class LiveObjects {
     }
 
     /** Whether the pod's node became unreachable, and no container has started or been probed since. */
-    boolean hasLostNode(Pod pod) {
+    boolean hasLostNode(LivePod pod) {
         if (pod.isReady()) {
             return false;
         }
         if (eventMessage(pod.document(), "NodeNotReady").isEmpty()) {
             // The event expires after an hour, and the evicted pod stays.
-            long deadline = Pod.second(Nodes.text(pod.document().root(), "metadata", "deletionTimestamp"));
+            long deadline = LivePod.second(Nodes.text(pod.document().root(), "metadata", "deletionTimestamp"));
             return deadline > 0
                     && now - deadline > GRACE
                     && Nodes.text(pod.condition("DisruptionTarget"), "reason").equals("DeletionByTaintManager");
@@ -112,17 +114,17 @@ final class LiveObjects {
     }
 
     /** Whether the newest event with these reasons dates from the pod's current period of unreadiness. */
-    boolean isCurrent(Pod pod, String reasons) {
+    boolean isCurrent(LivePod pod, String reasons) {
         long second = lastEventSecond(pod.document(), reasons);
         return second == 0 || second >= pod.readinessChanged() - GRACE;
     }
 
     /** The second in which the oldest of a pod's PVCs was created; 0 if it has none, or they were not read. */
-    long oldestClaimCreated(Pod pod) {
+    long oldestClaimCreated(LivePod pod) {
         long oldest = 0;
         for (String name : pod.claims()) {
             Document claim = find("PersistentVolumeClaim", pod.document().namespace(), name);
-            long second = claim == null ? 0 : Pod.second(Nodes.text(claim.root(), "metadata", "creationTimestamp"));
+            long second = claim == null ? 0 : LivePod.second(Nodes.text(claim.root(), "metadata", "creationTimestamp"));
             oldest = oldest == 0 ? second : Math.min(oldest, second);
         }
         return oldest;
@@ -137,7 +139,7 @@ final class LiveObjects {
     private void indexEndpoints(Document slice) {
         String service = Nodes.text(slice.root(), "metadata", "labels", "kubernetes.io/service-name");
         for (MapNode node : Nodes.maps(slice.root(), "endpoints")) {
-            Endpoint endpoint = new Endpoint(node);
+            SliceEndpoint endpoint = new SliceEndpoint(node);
             Groups.add(endpointsByServiceAndPod, List.of(slice.namespace(), service, endpoint.podName()), endpoint);
             if (endpoint.isReady()) {
                 servicesWithReadyEndpoint.add(List.of(slice.namespace(), service));
@@ -145,7 +147,7 @@ final class LiveObjects {
         }
     }
 
-    private void indexPod(Pod pod) {
+    private void indexPod(LivePod pod) {
         List<String> set = setOf(pod);
         Groups.add(podsBySet, set, pod);
         if (pod.isReady()) {
@@ -158,7 +160,7 @@ final class LiveObjects {
         }
     }
 
-    private static List<String> setOf(Pod pod) {
+    private static List<String> setOf(LivePod pod) {
         return List.of(pod.document().namespace(), ORDINAL.matcher(pod.name()).replaceFirst(""));
     }
 
@@ -185,17 +187,17 @@ final class LiveObjects {
     }
 
     /** All pods, including those of other workloads. */
-    List<Pod> pods() {
-        return all("Pod").stream().map(Pod::new).toList();
+    List<LivePod> pods() {
+        return all("Pod").stream().map(LivePod::new).toList();
     }
 
     /** The pods of the same StatefulSet, including this one. */
-    List<Pod> siblings(Pod pod) {
+    List<LivePod> siblings(LivePod pod) {
         return podsBySet.getOrDefault(setOf(pod), List.of());
     }
 
     /** The StatefulSets that these pods belong to, each once. */
-    List<Document> setsOf(List<Pod> pods) {
+    List<Document> setsOf(List<LivePod> pods) {
         return pods.stream()
                 .map(LiveObjects::setOf)
                 .distinct()
@@ -206,15 +208,15 @@ final class LiveObjects {
 
     /** The first of the pods of the same StatefulSet that is ready; null if none is. */
     @Nullable
-    Pod readySibling(Pod pod) {
+    LivePod readySibling(LivePod pod) {
         return readyPodBySet.get(setOf(pod));
     }
 
     /** Another pod that mounts one of this pod's PVCs, and has not terminated; null if there is none. */
     @Nullable
-    Pod sharingClaim(Pod pod) {
+    LivePod sharingClaim(LivePod pod) {
         for (String claim : pod.claims()) {
-            for (Pod other :
+            for (LivePod other :
                     activePodsByClaim.getOrDefault(List.of(pod.document().namespace(), claim), List.of())) {
                 if (!other.name().equals(pod.name())) {
                     return other;
@@ -269,7 +271,7 @@ final class LiveObjects {
     }
 
     /** The Service's endpoints for the pod, from all its EndpointSlices. */
-    List<Endpoint> endpoints(Document service, Pod pod) {
+    List<SliceEndpoint> endpoints(Document service, LivePod pod) {
         return endpointsByServiceAndPod
                 .getOrDefault(List.of(service.namespace(), service.name(), pod.name()), List.of())
                 .stream()

@@ -1,16 +1,14 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.text.tree.MapNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The end of one container's log, to read with {@code kubectl logs}. */
-@Internal
 public final class Log {
     private static final int MAX_BYTES = 2_000_000;
 
@@ -23,11 +21,11 @@ public final class Log {
     private static final Pattern TIMESTAMP = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+(?:Z|[+-]\\d\\d:\\d\\d) ");
 
     private final Document set;
-    private final Pod pod;
+    private final LivePod pod;
     private final MapNode status;
     private final boolean isPrevious;
 
-    private Log(Document set, Pod pod, MapNode status, boolean isPrevious) {
+    private Log(Document set, LivePod pod, MapNode status, boolean isPrevious) {
         this.set = set;
         this.pod = pod;
         this.status = status;
@@ -35,10 +33,10 @@ public final class Log {
     }
 
     /** At most two for each container: the current one, and the previous one until the pod has recovered. */
-    static List<Log> of(Members members) {
+    static List<Log> of(DiagnosedSet members) {
         List<Log> logs = new ArrayList<>();
         Document set = members.set().document();
-        for (Pod pod : members.pods()) {
+        for (LivePod pod : members.pods()) {
             if (pod.isBeingDeleted() || members.live().hasLostNode(pod)) {
                 continue;
             }
@@ -97,7 +95,7 @@ public final class Log {
     /** The second of the oldest line that counts as evidence. */
     private long start() {
         if (hasExited()) {
-            return Pod.second(Nodes.text(status, isPrevious ? "lastState" : "state", "terminated", "finishedAt"))
+            return LivePod.second(Nodes.text(status, isPrevious ? "lastState" : "state", "terminated", "finishedAt"))
                     - LEAD;
         }
         return pod.readinessChanged() - (pod.isReady() ? 0 : LEAD);
@@ -117,7 +115,7 @@ public final class Log {
             for (String line : text.lines().toList()) {
                 Matcher timestamp = TIMESTAMP.matcher(line);
                 int start = timestamp.lookingAt() ? timestamp.end() : 0;
-                counts = start == 0 ? counts : Pod.second(line.substring(0, start - 1)) >= second;
+                counts = start == 0 ? counts : LivePod.second(line.substring(0, start - 1)) >= second;
                 if (counts) {
                     lines.append(line, start, line.length()).append('\n');
                 }

@@ -1,11 +1,11 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.check.Counts;
-import dev.statefulstack.internal.model.health.FatalMessage;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.ops.doctor.Problem.Kind;
-import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.internal.findings.Counts;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.ops.doctor.DiagnosedProblem.Kind;
+import dev.statefulstack.internal.ops.health.FatalMessage;
+import dev.statefulstack.internal.text.tree.MapNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -38,31 +38,31 @@ final class PodProblems {
     private static final int HOUR = 3600;
 
     private final LiveObjects live;
-    private final Pod pod;
-    private final @Nullable Members members;
+    private final LivePod pod;
+    private final @Nullable DiagnosedSet members;
     private final @Nullable Evidence evidence;
 
     /** For a pod outside any StatefulSet; its logs are not read. */
-    PodProblems(LiveObjects live, Pod pod) {
+    PodProblems(LiveObjects live, LivePod pod) {
         this.live = live;
         this.pod = pod;
         members = null;
         evidence = null;
     }
 
-    PodProblems(Members members, Evidence evidence, Pod pod) {
+    PodProblems(DiagnosedSet members, Evidence evidence, LivePod pod) {
         live = members.live();
         this.pod = pod;
         this.members = members;
         this.evidence = evidence;
     }
 
-    static List<Problem> of(Members members, Evidence evidence) {
-        List<Problem> reasons = new ArrayList<>();
-        for (Pod pod : members.pods()) {
+    static List<DiagnosedProblem> of(DiagnosedSet members, Evidence evidence) {
+        List<DiagnosedProblem> reasons = new ArrayList<>();
+        for (LivePod pod : members.pods()) {
             PodProblems its = new PodProblems(members, evidence, pod);
-            Problem first = its.first();
-            Problem evicted = its.evicted();
+            DiagnosedProblem first = its.first();
+            DiagnosedProblem evicted = its.evicted();
             if (first != null) {
                 reasons.add(RolloutProblems.withBlockedPods(members, pod, first));
             }
@@ -75,7 +75,7 @@ final class PodProblems {
 
     /** The first reason; null for a pod that is ready and stays so. */
     @Nullable
-    Problem first() {
+    DiagnosedProblem first() {
         if (pod.isReady()) {
             return live.isReadable("Event") ? containers() : null;
         }
@@ -97,7 +97,7 @@ final class PodProblems {
         if (pod.isBeingDeleted()) {
             return problem(Kind.NOT_READY, "it is terminating", "", "get", "pod", pod.name(), "-o", "wide");
         }
-        Problem claim = claim();
+        DiagnosedProblem claim = claim();
         if (claim != null) {
             return claim;
         }
@@ -108,7 +108,7 @@ final class PodProblems {
         String mounts = pod.isSandboxReady() ? "" : mountFailure();
         if (mounts.contains("Multi-Attach")) {
             String what = "its containers cannot be created: " + mounts;
-            Problem holder = volumeHolder(what);
+            DiagnosedProblem holder = volumeHolder(what);
             return holder == null
                     ? problem(Kind.CAUSE, what, StartFailures.why(mounts), "get", "volumeattachments")
                     : holder;
@@ -123,7 +123,7 @@ final class PodProblems {
         if (!mounts.isEmpty()) {
             return describe("its containers cannot be created: " + mounts);
         }
-        Problem container = containers();
+        DiagnosedProblem container = containers();
         return container == null ? notReady() : container;
     }
 
@@ -136,9 +136,9 @@ final class PodProblems {
     }
 
     /** @param message the scheduler's summary of why each node was rejected */
-    private Problem scheduling(String message) {
+    private DiagnosedProblem scheduling(String message) {
         String what = "it cannot be scheduled: " + message;
-        Problem holder = message.contains("ReadWriteOncePod") ? volumeHolder(what) : null;
+        DiagnosedProblem holder = message.contains("ReadWriteOncePod") ? volumeHolder(what) : null;
         if (holder != null) {
             return holder;
         }
@@ -159,7 +159,7 @@ final class PodProblems {
     /** Returns a sentence for a member whose peers are ready; otherwise an empty string. */
     private String ifLost(String separator) {
         if (members == null
-                || members.pods().stream().filter(Pod::isReady).count()
+                || members.pods().stream().filter(LivePod::isReady).count()
                         < Math.max(1, members.set().replicas() - 1)) {
             return "";
         }
@@ -184,8 +184,8 @@ final class PodProblems {
     }
 
     /** Another pod that holds one of this pod's volumes, and how to stop it; null if none is visible. */
-    private @Nullable Problem volumeHolder(String what) {
-        Pod other = live.sharingClaim(pod);
+    private @Nullable DiagnosedProblem volumeHolder(String what) {
+        LivePod other = live.sharingClaim(pod);
         if (other == null) {
             return null;
         }
@@ -198,7 +198,7 @@ final class PodProblems {
     }
 
     /** The StatefulSet has recreated the pod, so only the event shows the eviction. */
-    private @Nullable Problem evicted() {
+    private @Nullable DiagnosedProblem evicted() {
         String said = live.eventMessageByName(pod.document(), EVICTIONS);
         return said.isEmpty()
                 ? null
@@ -213,7 +213,7 @@ final class PodProblems {
     }
 
     /** A missing or lost PVC, or a pending one with a problem event. Without an event, that may just wait for its first consumer. */
-    private @Nullable Problem claim() {
+    private @Nullable DiagnosedProblem claim() {
         for (String name : pod.claims()) {
             // The template's name, so that the lines of all pods merge.
             String claimed = "its PVC " + name.replace("-" + pod.name(), "");
@@ -242,9 +242,9 @@ final class PodProblems {
         return null;
     }
 
-    private @Nullable Problem containers() {
+    private @Nullable DiagnosedProblem containers() {
         for (MapNode container : pod.containers()) {
-            Problem reason = container(container);
+            DiagnosedProblem reason = container(container);
             if (reason != null) {
                 return reason;
             }
@@ -253,7 +253,7 @@ final class PodProblems {
     }
 
     /** What blocks the start now takes precedence over an earlier exit. */
-    private @Nullable Problem container(MapNode container) {
+    private @Nullable DiagnosedProblem container(MapNode container) {
         String name = Nodes.text(container, "name");
         String waits = Nodes.text(container, "state", "waiting", "reason");
         return switch (waits) {
@@ -265,15 +265,16 @@ final class PodProblems {
         };
     }
 
-    private @Nullable Problem exited(MapNode container, String name, String waits) {
+    private @Nullable DiagnosedProblem exited(MapNode container, String name, String waits) {
         String state = Nodes.find(container, "state", "terminated") == null ? "lastState" : "state";
         String ended = Nodes.text(container, state, "terminated", "reason");
-        Problem killed = pod.isReady() ? null : probes().killed(container);
+        DiagnosedProblem killed = pod.isReady() ? null : probes().killed(container);
         if (killed != null) {
             return killed;
         }
-        String message =
-                evidence == null ? Nodes.text(Pod.lastExit(container), "message") : evidence.beforeExit(pod, container);
+        String message = evidence == null
+                ? Nodes.text(LivePod.lastExit(container), "message")
+                : evidence.beforeExit(pod, container);
         ExitMessages.Known known = ExitMessages.known(message, applicable(live.fatalMessages()));
         // A running one may have exited once, and some servers exit with 0 after a fatal error.
         boolean isOnce = Nodes.find(container, "state", "running") != null
@@ -320,7 +321,7 @@ final class PodProblems {
     }
 
     /** A fatal message of a server that is restarted inside its container, or hangs after it. */
-    private @Nullable Problem logged(String container) {
+    private @Nullable DiagnosedProblem logged(String container) {
         if (members == null || evidence == null || pod.isReady()) {
             return null;
         }
@@ -338,7 +339,7 @@ final class PodProblems {
     }
 
     private List<FatalMessage> applicable(List<FatalMessage> all) {
-        Members of = members;
+        DiagnosedSet of = members;
         return of == null
                 ? List.of()
                 : all.stream()
@@ -353,7 +354,7 @@ final class PodProblems {
     /** Whether its PVCs were created at least an hour after those of all other members. */
     private boolean hasNewVolume() {
         long own = live.oldestClaimCreated(pod);
-        List<Pod> siblings = live.siblings(pod);
+        List<LivePod> siblings = live.siblings(pod);
         return own > 0
                 && siblings.size() > 1
                 && siblings.stream()
@@ -368,7 +369,7 @@ final class PodProblems {
 
     /** The command to run on a ready peer, if the fix starts with one; otherwise the log command. */
     private String[] next(FatalMessage ending, String container, String... log) {
-        Pod other = ending.diagnosticCommand().isEmpty() ? null : live.readySibling(pod);
+        LivePod other = ending.diagnosticCommand().isEmpty() ? null : live.readySibling(pod);
         if (other == null) {
             return log;
         }
@@ -377,7 +378,7 @@ final class PodProblems {
         return next.toArray(String[]::new);
     }
 
-    private Problem notReady() {
+    private DiagnosedProblem notReady() {
         for (MapNode container : Nodes.maps(pod.document().root(), "status", "initContainerStatuses")) {
             boolean isSidecar = Nodes.text(container, "started").equals("true");
             if (Nodes.find(container, "state", "running") != null && !isSidecar) {
@@ -419,11 +420,11 @@ final class PodProblems {
         return new ProbeProblems(live, pod);
     }
 
-    private Problem describe(String what) {
+    private DiagnosedProblem describe(String what) {
         return problem(Kind.CAUSE, what, StartFailures.why(what), "describe", "pod", pod.name());
     }
 
-    private Problem problem(Kind kind, String what, String why, String... next) {
-        return Members.problem(kind, pod, what, why, next);
+    private DiagnosedProblem problem(Kind kind, String what, String why, String... next) {
+        return DiagnosedSet.problem(kind, pod, what, why, next);
     }
 }

@@ -1,38 +1,38 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.check.Counts;
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Actions;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.model.stack.CatchUp;
-import dev.statefulstack.internal.ops.doctor.Problem.Kind;
-import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.internal.findings.Counts;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.model.CatchUp;
+import dev.statefulstack.internal.ops.doctor.DiagnosedProblem.Kind;
+import dev.statefulstack.internal.plan.action.Action;
+import dev.statefulstack.internal.plan.action.Actions;
+import dev.statefulstack.internal.text.tree.MapNode;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Failed probes of a pod. */
-record ProbeProblems(LiveObjects live, Pod pod) {
+record ProbeProblems(LiveObjects live, LivePod pod) {
     private static final Pattern KILLED = Pattern.compile("^Container (\\S+) failed (liveness|startup) probe");
     private static final Pattern TIMEOUT = Pattern.compile("(?i)timed out|timeout|deadline exceeded");
 
     /** Null unless a probe caused the container's last exit, and the pod has not recovered since. */
     @Nullable
-    Problem killed(MapNode status) {
+    DiagnosedProblem killed(MapNode status) {
         String name = Nodes.text(status, "name");
         Matcher probe = KILLED.matcher(live.eventMessage(pod.document(), "Killing"));
         if (!probe.find() || !probe.group(1).equals(name) || !live.isLastExitCurrent(pod, status)) {
             return null;
         }
-        long started = Pod.second(Nodes.text(Pod.lastExit(status), "startedAt"));
+        long started = LivePod.second(Nodes.text(LivePod.lastExit(status), "startedAt"));
         long killed = live.lastEventSecond(pod.document(), "Killing");
         if (killed > 0 && killed < started) {
             return null;
         }
-        long ran = started == 0 ? 0 : Pod.second(Nodes.text(Pod.lastExit(status), "finishedAt")) - started;
-        return Members.problem(
+        long ran = started == 0 ? 0 : LivePod.second(Nodes.text(LivePod.lastExit(status), "finishedAt")) - started;
+        return DiagnosedSet.problem(
                 Kind.KNOWN_ERROR,
                 pod,
                 "the kubelet keeps restarting the container " + name + ", because its " + probe.group(2)

@@ -1,11 +1,11 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.internal.model.manifest.Claims;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.ops.doctor.Problem.Kind;
+import dev.statefulstack.internal.manifest.Claims;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.ops.doctor.DiagnosedProblem.Kind;
+import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.values.Quantities;
-import dev.statefulstack.tree.MapNode;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,9 +21,9 @@ final class PvcProblems {
 
     private PvcProblems() {}
 
-    static List<Problem> of(Members members) {
-        List<Problem> reasons = new ArrayList<>();
-        for (Pod pod : members.pods()) {
+    static List<DiagnosedProblem> of(DiagnosedSet members) {
+        List<DiagnosedProblem> reasons = new ArrayList<>();
+        for (LivePod pod : members.pods()) {
             for (String name : pod.claims()) {
                 Document claim = members.live()
                         .find("PersistentVolumeClaim", members.set().namespace(), name);
@@ -36,7 +36,8 @@ final class PvcProblems {
     }
 
     /** @param template the name of the volumeClaimTemplate */
-    private static void checkSize(Members members, Document claim, String template, Pod pod, List<Problem> reasons) {
+    private static void checkSize(
+            DiagnosedSet members, Document claim, String template, LivePod pod, List<DiagnosedProblem> reasons) {
         String has = Nodes.text(claim.root(), "status", "capacity", "storage");
         String asked = Claims.size(claim.root());
         String wanted = "";
@@ -49,7 +50,7 @@ final class PvcProblems {
             reasons.add(pendingExpansion(
                     members, claim, pod, "its PVC " + template + " has " + has + ", not the requested " + asked));
         } else if (isLess(asked, wanted)) {
-            reasons.add(Members.problem(
+            reasons.add(DiagnosedSet.problem(
                     Kind.UNRELATED,
                     pod,
                     "its PVC " + template + " requests " + asked + ", but the volumeClaimTemplate requests " + wanted,
@@ -62,13 +63,13 @@ final class PvcProblems {
         }
     }
 
-    private static Problem pendingExpansion(Members members, Document claim, Pod pod, String what) {
+    private static DiagnosedProblem pendingExpansion(DiagnosedSet members, Document claim, LivePod pod, String what) {
         LiveObjects live = members.live();
         List<MapNode> conditions = Nodes.maps(claim.root(), "status", "conditions");
         String storageClass = Nodes.text(claim.root(), "spec", "storageClassName");
         boolean hasFailed = !live.eventMessage(claim, FAILURES).isEmpty();
         if (!hasFailed && conditions.stream().anyMatch(PvcProblems::waitsForPod)) {
-            return Members.problem(
+            return DiagnosedSet.problem(
                     Kind.UNRELATED,
                     pod,
                     what + ": the volume is expanded, but its file system is not",
@@ -84,7 +85,7 @@ final class PvcProblems {
                 && !storageClass.isEmpty()
                 && !live.eventMessage(claim, EXTERNAL).isEmpty()
                 && live.eventMessage(claim, RESIZER_EVENTS).isEmpty()) {
-            return Members.problem(
+            return DiagnosedSet.problem(
                     Kind.UNRELATED,
                     pod,
                     what + ": no controller expands volumes of the StorageClass " + storageClass,
@@ -99,7 +100,7 @@ final class PvcProblems {
         for (MapNode condition : conditions) {
             said = said.isEmpty() ? Nodes.text(condition, "message") : said;
         }
-        return Members.problem(
+        return DiagnosedSet.problem(
                 Kind.UNRELATED, pod, what + (said.isEmpty() ? "" : ": " + said), "", "describe", "pvc", claim.name());
     }
 

@@ -1,18 +1,16 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.action.KubectlText;
-import dev.statefulstack.internal.model.health.Fact;
-import dev.statefulstack.internal.model.health.HealthCheck;
-import dev.statefulstack.internal.model.health.Usage;
-import dev.statefulstack.internal.model.health.UsageCheck;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.ops.health.Fact;
+import dev.statefulstack.internal.ops.health.HealthCheck;
+import dev.statefulstack.internal.ops.health.Usage;
+import dev.statefulstack.internal.ops.health.UsageCheck;
+import dev.statefulstack.internal.plan.action.KubectlText;
 import java.util.ArrayList;
 import java.util.List;
 
 /** A read-only diagnostic command to run in a pod. */
-@Internal
 public final class Question {
     enum Topic {
         NAMES,
@@ -129,8 +127,8 @@ public final class Question {
         }
 
         /** The command, and the unexpected output. */
-        Problem missing() {
-            return new Problem(Problem.Kind.UNRELATED, question.pod, text, "", question.inOneLine());
+        DiagnosedProblem missing() {
+            return new DiagnosedProblem(DiagnosedProblem.Kind.UNRELATED, question.pod, text, "", question.inOneLine());
         }
     }
 }

@@ -1,13 +1,13 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.internal.model.health.Diagnostics;
-import dev.statefulstack.internal.model.health.HealthCheck;
-import dev.statefulstack.internal.model.health.UsageCheck;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.doctor.Question.Topic;
-import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.internal.ops.health.Diagnostics;
+import dev.statefulstack.internal.ops.health.HealthCheck;
+import dev.statefulstack.internal.ops.health.UsageCheck;
+import dev.statefulstack.internal.text.tree.MapNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -16,9 +16,9 @@ import java.util.Set;
 
 /** The diagnostic commands for a StatefulSet's running pods: hostname, DNS names of peers, disk space and system health. */
 final class Questions {
-    private final Members members;
+    private final DiagnosedSet members;
 
-    Questions(Members members) {
+    Questions(DiagnosedSet members) {
         this.members = members;
     }
 
@@ -26,7 +26,7 @@ final class Questions {
         List<Question> questions = new ArrayList<>();
         Workload set = members.set();
         HealthCheck others = set.serviceName().isEmpty() || set.containers().isEmpty() ? null : others();
-        for (Pod pod : members.pods()) {
+        for (LivePod pod : members.pods()) {
             if (!pod.isRunning() || members.live().hasLostNode(pod)) {
                 continue;
             }
@@ -40,7 +40,7 @@ final class Questions {
             Set<String> measured = new HashSet<>();
             for (MapNode container : serverFirst(set)) {
                 String name = Nodes.text(container, "name");
-                List<Mount> mounts = pod.claimMounts(name).stream()
+                List<MountedVolume> mounts = pod.claimMounts(name).stream()
                         .filter(mount -> measured.add(mount.claim()))
                         .toList();
                 if (!mounts.isEmpty()) {
@@ -48,7 +48,8 @@ final class Questions {
                             set,
                             pod.name(),
                             DiskSpace.question(
-                                    name, mounts.stream().map(Mount::path).toList()),
+                                    name,
+                                    mounts.stream().map(MountedVolume::path).toList()),
                             Topic.DISK_SPACE));
                 }
             }
@@ -77,7 +78,7 @@ final class Questions {
         return Nodes.text(members.set().mainContainer(), "name");
     }
 
-    private HealthCheck host(Pod pod) {
+    private HealthCheck host(LivePod pod) {
         String name = name(pod);
         return new HealthCheck(
                 container(),
@@ -93,10 +94,10 @@ final class Questions {
         List<String> names = new ArrayList<>();
         Document service = members.live()
                 .find("Service", members.set().namespace(), members.set().serviceName());
-        for (Pod pod : members.pods()) {
+        for (LivePod pod : members.pods()) {
             boolean hasName = service == null
                     ? pod.isReady()
-                    : members.live().endpoints(service, pod).stream().anyMatch(Endpoint::isReady);
+                    : members.live().endpoints(service, pod).stream().anyMatch(SliceEndpoint::isReady);
             if (hasName) {
                 names.add(name(pod));
             }
@@ -110,7 +111,7 @@ final class Questions {
         });
     }
 
-    private String name(Pod pod) {
+    private String name(LivePod pod) {
         return pod.name() + "." + members.set().serviceName();
     }
 }

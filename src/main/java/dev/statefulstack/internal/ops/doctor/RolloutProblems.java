@@ -1,11 +1,11 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.change.RolloutHold;
-import dev.statefulstack.check.Counts;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.stack.Labels;
-import dev.statefulstack.internal.ops.doctor.Problem.Kind;
+import dev.statefulstack.internal.findings.Counts;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.model.Labels;
+import dev.statefulstack.internal.ops.doctor.DiagnosedProblem.Kind;
+import dev.statefulstack.internal.plan.RolloutHold;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -30,12 +30,12 @@ final class RolloutProblems {
 
     private RolloutProblems() {}
 
-    static List<Problem> of(Members members, Evidence evidence) {
-        List<Problem> reasons = new ArrayList<>();
+    static List<DiagnosedProblem> of(DiagnosedSet members, Evidence evidence) {
+        List<DiagnosedProblem> reasons = new ArrayList<>();
         missing(members, reasons);
         if (members.live().isReadable("Pod")) {
             String wanted = members.field("status", "updateRevision");
-            List<Pod> old = members.pods().stream()
+            List<LivePod> old = members.pods().stream()
                     .filter(pod -> !wanted.isEmpty() && !pod.revision().equals(wanted))
                     .toList();
             if (!old.isEmpty()) {
@@ -46,7 +46,7 @@ final class RolloutProblems {
     }
 
     /** The StatefulSet's events say why a pod cannot be created. */
-    private static void missing(Members members, List<Problem> reasons) {
+    private static void missing(DiagnosedSet members, List<DiagnosedProblem> reasons) {
         boolean seesPods = members.live().isReadable("Pod");
         long missing = (long) members.set().replicas()
                 - (seesPods
@@ -69,7 +69,7 @@ final class RolloutProblems {
     }
 
     /** Explains a PVC that is terminating because {@code replace} holds its member back. */
-    private static Optional<String> held(Members members, String said) {
+    private static Optional<String> held(DiagnosedSet members, String said) {
         Matcher deleted = DELETED_CLAIM.matcher(said);
         Document claim = deleted.find()
                 ? members.live().find("PersistentVolumeClaim", members.set().namespace(), deleted.group(1))
@@ -85,7 +85,7 @@ final class RolloutProblems {
     }
 
     /** Why the controller could not create a pod; empty if that pod exists by now, or the PVC that it waited for is gone. */
-    private static String createFailure(Members members) {
+    private static String createFailure(DiagnosedSet members) {
         LiveObjects live = members.live();
         String namespace = members.set().namespace();
         String said = live.eventMessage(members.set().document(), "FailedCreate|FailedUpdate");
@@ -109,7 +109,7 @@ final class RolloutProblems {
      * Adds to the reason that this pod blocks the creation of later pods. A pod that has just started may still become
      * ready without them.
      */
-    static Problem withBlockedPods(Members members, Pod pod, Problem reason) {
+    static DiagnosedProblem withBlockedPods(DiagnosedSet members, LivePod pod, DiagnosedProblem reason) {
         int missing = members.set().replicas() - members.pods().size();
         long since = pod.notReadySince();
         long failed = members.live().lastEventSecond(pod.document(), "Unhealthy") / 60;
@@ -122,7 +122,7 @@ final class RolloutProblems {
                 || failed < since + USUAL_START) {
             return reason;
         }
-        return Members.problem(
+        return DiagnosedSet.problem(
                 Kind.NOT_READY,
                 pod,
                 reason.what(),
@@ -137,8 +137,9 @@ final class RolloutProblems {
                 "--cascade=orphan");
     }
 
-    private static void outdated(Members members, Evidence evidence, List<Pod> old, List<Problem> reasons) {
-        List<Pod> waiting =
+    private static void outdated(
+            DiagnosedSet members, Evidence evidence, List<LivePod> old, List<DiagnosedProblem> reasons) {
+        List<LivePod> waiting =
                 members.pods().stream().filter(pod -> !pod.isReady()).toList();
         String outdated = old.size() + " of " + Counts.of(members.set().replicas(), "pod")
                 + (old.size() == 1 ? " runs" : " run") + " an old revision";
@@ -174,11 +175,11 @@ final class RolloutProblems {
                         "yaml"));
             }
         } else if (new HashSet<>(old).containsAll(waiting)
-                && waiting.stream().noneMatch(Pod::isBeingDeleted)
+                && waiting.stream().noneMatch(LivePod::isBeingDeleted)
                 && !isParallel(members)) {
             // With Parallel, the controller replaces them.
-            for (Pod pod : waiting) {
-                reasons.add(Members.problem(
+            for (LivePod pod : waiting) {
+                reasons.add(DiagnosedSet.problem(
                         Kind.CAUSE,
                         pod,
                         "it runs an old revision, and is updated only after it becomes ready",
@@ -203,7 +204,7 @@ final class RolloutProblems {
         }
     }
 
-    private static boolean isParallel(Members members) {
+    private static boolean isParallel(DiagnosedSet members) {
         return members.field("spec", "podManagementPolicy").equals("Parallel");
     }
 }

@@ -1,11 +1,11 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Groups;
-import dev.statefulstack.internal.model.manifest.LabelIndex;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.ServiceDocument;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Groups;
+import dev.statefulstack.internal.manifest.LabelIndex;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.ServiceDocument;
+import dev.statefulstack.internal.manifest.Workload;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +18,7 @@ final class Selections {
 
     private final LiveObjects live;
     private final LabelIndex<Workload> sets = new LabelIndex<>();
-    private final LabelIndex<Pod> pods = new LabelIndex<>();
+    private final LabelIndex<LivePod> pods = new LabelIndex<>();
     private final Map<Document, List<Backends>> services = new HashMap<>();
     private final Map<Document, List<Document>> budgets = new HashMap<>();
 
@@ -27,7 +27,7 @@ final class Selections {
      *
      * @param ready how many of these are ready
      */
-    record Backends(ServiceDocument service, List<Pod> pods, long ready) {}
+    record Backends(ServiceDocument service, List<LivePod> pods, long ready) {}
 
     Selections(LiveObjects live, List<Workload> statefulSets) {
         this.live = live;
@@ -43,7 +43,7 @@ final class Selections {
     private void add(ServiceDocument service) {
         Document document = service.document();
         Map<String, String> selector = service.selector();
-        List<Pod> selected = pods.selectedBy(document.namespace(), selector, Integer.MAX_VALUE).stream()
+        List<LivePod> selected = pods.selectedBy(document.namespace(), selector, Integer.MAX_VALUE).stream()
                 .filter(pod -> pod.hasLabels(selector))
                 .toList();
         List<Document> owners = documents(selectedBy(document, selector));

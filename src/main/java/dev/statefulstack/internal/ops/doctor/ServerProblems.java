@@ -1,11 +1,11 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.internal.model.action.KubectlText;
-import dev.statefulstack.internal.model.health.Fact;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Groups;
-import dev.statefulstack.internal.ops.doctor.Problem.Kind;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Groups;
+import dev.statefulstack.internal.ops.doctor.DiagnosedProblem.Kind;
 import dev.statefulstack.internal.ops.doctor.Question.Answer;
+import dev.statefulstack.internal.ops.health.Fact;
+import dev.statefulstack.internal.plan.action.KubectlText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,8 +16,8 @@ import java.util.StringJoiner;
 final class ServerProblems {
     private ServerProblems() {}
 
-    static List<Problem> of(Members members, Evidence evidence) {
-        List<Problem> reasons = new ArrayList<>(splitBrain(members, evidence));
+    static List<DiagnosedProblem> of(DiagnosedSet members, Evidence evidence) {
+        List<DiagnosedProblem> reasons = new ArrayList<>(splitBrain(members, evidence));
         for (Observation seen : evidence.observations()) {
             Fact fact = seen.fact();
             if (fact.kind() != Fact.Kind.PROBLEM
@@ -27,11 +27,11 @@ final class ServerProblems {
                 continue;
             }
             Document pod = members.live().find("Pod", members.set().namespace(), seen.pod());
-            reasons.add(new Problem(
+            reasons.add(new DiagnosedProblem(
                     fact.kind() == Fact.Kind.CAUSE ? Kind.KNOWN_ERROR : Kind.NOT_READY,
                     seen.pod(),
                     seen.text(),
-                    evidence.copies().print(fact.advice(), pod == null ? null : new Pod(pod)),
+                    evidence.copies().print(fact.advice(), pod == null ? null : new LivePod(pod)),
                     fact.next().isEmpty()
                             ? seen.command()
                             : KubectlText.exec(
@@ -42,7 +42,7 @@ final class ServerProblems {
         }
         for (Answer answer : evidence.answers()) {
             if (answer.hasTimedOut() && answer.question().topic() != Question.Topic.NAMES) {
-                reasons.add(new Problem(
+                reasons.add(new DiagnosedProblem(
                         Kind.NOT_READY,
                         answer.question().pod(),
                         "the diagnostic command timed out, so the server or its disk may be hung",
@@ -54,7 +54,7 @@ final class ServerProblems {
     }
 
     /** Members that run in different clusters, each of which may look healthy. */
-    private static List<Problem> splitBrain(Members members, Evidence evidence) {
+    private static List<DiagnosedProblem> splitBrain(DiagnosedSet members, Evidence evidence) {
         Map<String, List<String>> podsByCluster = new LinkedHashMap<>();
         for (Observation seen : evidence.observations()) {
             if (seen.fact().kind() == Fact.Kind.MEMBER_OF) {

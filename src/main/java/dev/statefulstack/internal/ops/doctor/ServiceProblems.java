@@ -1,9 +1,9 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.ServiceDocument;
-import dev.statefulstack.internal.ops.doctor.Problem.Kind;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.ServiceDocument;
+import dev.statefulstack.internal.ops.doctor.DiagnosedProblem.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,20 +20,20 @@ final class ServiceProblems {
     /** Seconds that the controller may take to add a ready pod to the endpoints. */
     private static final int SYNC_DELAY = 30;
 
-    private final Members members;
+    private final DiagnosedSet members;
     private final LiveObjects live;
     private final ServiceDocument service;
     private final Selections.Backends backends;
 
-    private ServiceProblems(Members members, Selections.Backends backends) {
+    private ServiceProblems(DiagnosedSet members, Selections.Backends backends) {
         this.members = members;
         this.backends = backends;
         live = members.live();
         service = backends.service();
     }
 
-    static List<Problem> of(Members members) {
-        List<Problem> reasons = new ArrayList<>();
+    static List<DiagnosedProblem> of(DiagnosedSet members) {
+        List<DiagnosedProblem> reasons = new ArrayList<>();
         for (Selections.Backends backends : members.services()) {
             ServiceDocument service = backends.service();
             if (!service.isHeadless()
@@ -52,7 +52,7 @@ final class ServiceProblems {
     }
 
     /** The client Services that the StatefulSet's stack generates, and that do not exist. */
-    private static void missing(Members members, List<Problem> reasons) {
+    private static void missing(DiagnosedSet members, List<DiagnosedProblem> reasons) {
         if (!members.live().isReadable("Service")) {
             return;
         }
@@ -69,20 +69,20 @@ final class ServiceProblems {
     }
 
     /** The Service may also select pods of other StatefulSets, so its endpoints decide if they are readable. */
-    private void addTo(List<Problem> reasons) {
+    private void addTo(List<DiagnosedProblem> reasons) {
         if (live.isReadable("EndpointSlice") && live.hasReadyEndpoint(service.document())) {
             missingEndpoints(reasons);
             return;
         }
-        Problem reason = service.selector().isEmpty() ? withoutSelector() : withoutEndpoints();
+        DiagnosedProblem reason = service.selector().isEmpty() ? withoutSelector() : withoutEndpoints();
         if (reason != null) {
             reasons.add(reason);
         }
     }
 
-    private void missingEndpoints(List<Problem> reasons) {
+    private void missingEndpoints(List<DiagnosedProblem> reasons) {
         // A Service may select one pod of a large StatefulSet, or the pods of many.
-        for (Pod pod : backends.pods().size() < members.pods().size() ? backends.pods() : members.pods()) {
+        for (LivePod pod : backends.pods().size() < members.pods().size() ? backends.pods() : members.pods()) {
             long since = pod.readinessChanged();
             if (pod.isReady()
                     && !pod.isBeingDeleted()
@@ -90,15 +90,15 @@ final class ServiceProblems {
                     && since > 0
                     && live.now() - since > SYNC_DELAY
                     && pod.hasLabels(service.selector())
-                    && live.endpoints(service.document(), pod).stream().noneMatch(Endpoint::isReady)) {
+                    && live.endpoints(service.document(), pod).stream().noneMatch(SliceEndpoint::isReady)) {
                 String what =
                         "it is ready, but is not an endpoint of the Service " + service.name() + ", which selects it";
-                reasons.add(Members.problem(Kind.UNRELATED, pod, what, "it gets no requests", endpointSlices()));
+                reasons.add(DiagnosedSet.problem(Kind.UNRELATED, pod, what, "it gets no requests", endpointSlices()));
             }
         }
     }
 
-    private @Nullable Problem withoutSelector() {
+    private @Nullable DiagnosedProblem withoutSelector() {
         if (!live.isReadable("EndpointSlice")) {
             return null;
         }
@@ -109,7 +109,7 @@ final class ServiceProblems {
                 logs());
     }
 
-    private @Nullable Problem withoutEndpoints() {
+    private @Nullable DiagnosedProblem withoutEndpoints() {
         boolean isOfTemplate = members.set()
                 .podLabels()
                 .entrySet()
@@ -140,7 +140,7 @@ final class ServiceProblems {
                         ? null
                         : unreachable(Kind.CONSEQUENCE, "there is no replica: " + none, "", logs());
             }
-            if (label.getKey().equals(Pod.NAME_LABEL) && !members.isFullyReady()) {
+            if (label.getKey().equals(LivePod.NAME_LABEL) && !members.isFullyReady()) {
                 return noneReady();
             }
         }
@@ -156,11 +156,11 @@ final class ServiceProblems {
                 "yaml");
     }
 
-    private Problem noneReady() {
+    private DiagnosedProblem noneReady() {
         return unreachable(Kind.CONSEQUENCE, "no pod behind it is ready", "", "get", "pods", "-o", "wide");
     }
 
-    private Problem unreachable(Kind kind, String because, String why, String... next) {
+    private DiagnosedProblem unreachable(Kind kind, String because, String why, String... next) {
         return members.problem(
                 kind, "clients of the Service " + service.name() + " cannot connect: " + because, why, next);
     }
@@ -174,7 +174,7 @@ final class ServiceProblems {
     }
 
     /** While any pod that a PodDisruptionBudget covers is being replaced, it is normal that no disruption is allowed. */
-    private static void budget(Members members, Document budget, List<Problem> reasons) {
+    private static void budget(DiagnosedSet members, Document budget, List<DiagnosedProblem> reasons) {
         boolean isFull = Nodes.integer(budget.root(), 0, "status", "currentHealthy")
                 >= Nodes.integer(budget.root(), 0, "status", "expectedPods");
         if (members.isFullyReady() && !isFull) {

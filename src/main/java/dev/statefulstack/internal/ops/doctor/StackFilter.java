@@ -1,12 +1,10 @@
 package dev.statefulstack.internal.ops.doctor;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
 import java.util.List;
 
 /** Limits a diagnosis to some stacks of a namespace. */
-@Internal
 public final class StackFilter {
     private StackFilter() {}
 

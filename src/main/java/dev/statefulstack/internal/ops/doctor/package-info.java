@@ -1,4 +1,7 @@
-/** Why the pods of a running StatefulSet are not ready. Reads what kubectl printed, and changes nothing. */
+/**
+ * The command {@code doctor}: why pods are not ready. Each class that ends in {@code Problems} diagnoses one topic. It changes
+ * nothing. Start with {@link Doctor}.
+ */
 @NullMarked
 package dev.statefulstack.internal.ops.doctor;
 

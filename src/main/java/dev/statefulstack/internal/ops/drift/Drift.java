@@ -1,14 +1,13 @@
 package dev.statefulstack.internal.ops.drift;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Groups;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Groups;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.Read;
 import dev.statefulstack.internal.ops.cluster.ReconcileRun;
@@ -29,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param forbidden why kubectl refused each read for which the user has no permission
  */
-@Internal
 public record Drift(List<StackDrift> stacks, List<String> forbidden) {
     public static final Drift NONE = new Drift(List.of(), List.of());
 

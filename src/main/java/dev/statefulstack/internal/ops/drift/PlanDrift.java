@@ -1,12 +1,11 @@
 package dev.statefulstack.internal.ops.drift;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Change;
-import dev.statefulstack.change.Reports;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.analysis.report.JsonReport;
-import dev.statefulstack.internal.model.action.KubectlText;
 import dev.statefulstack.internal.ops.cluster.Cluster;
+import dev.statefulstack.internal.plan.action.KubectlText;
+import dev.statefulstack.internal.plan.report.JsonReport;
+import dev.statefulstack.internal.plan.summary.Reports;
 import dev.statefulstack.internal.text.yaml.Json;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +13,6 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the drift of the environments of {@code plan --live}, and adds it to each output format. */
-@Internal
 public final class PlanDrift {
     /** The plan may take 60,000 of the 65,536 characters of a pull request comment. */
     private static final int COMMENT_LENGTH = 5000;

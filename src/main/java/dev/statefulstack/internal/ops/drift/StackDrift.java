@@ -1,20 +1,19 @@
 package dev.statefulstack.internal.ops.drift;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.action.KubectlText;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.model.stack.DesiredState;
-import dev.statefulstack.internal.model.stack.Labels;
-import dev.statefulstack.internal.model.stack.Task;
+import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.model.DesiredState;
+import dev.statefulstack.internal.model.Labels;
+import dev.statefulstack.internal.model.Task;
+import dev.statefulstack.internal.ops.cluster.DriftItem;
 import dev.statefulstack.internal.ops.cluster.Kube;
-import dev.statefulstack.internal.ops.cluster.Mismatch;
 import dev.statefulstack.internal.ops.cluster.ReconcileRun;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
+import dev.statefulstack.internal.plan.action.KubectlText;
 import dev.statefulstack.internal.text.yaml.Json;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,12 +30,11 @@ import org.jspecify.annotations.Nullable;
  * @param time when they were last compared; empty if that is unknown
  * @param ofServers what that comparison has reported
  */
-@Internal
 public record StackDrift(
-        LiveStack stack, @Nullable Document resync, String time, List<Mismatch> ofServers, List<Mismatch> ofVolumes) {
+        LiveStack stack, @Nullable Document resync, String time, List<DriftItem> ofServers, List<DriftItem> ofVolumes) {
 
     static StackDrift of(LiveStack stack, List<Document> objects, @Nullable Kube kube) {
-        List<Mismatch> volumes = VolumeDrift.of(stack, objects);
+        List<DriftItem> volumes = VolumeDrift.of(stack, objects);
         Document resync = objects.stream()
                 .filter(each ->
                         isResync(each) && LiveStacks.id(new Workload(each)).equals(stack.id()))
@@ -82,9 +80,9 @@ public record StackDrift(
                 && podNames(resync).contains(labels.getOrDefault(Labels.NAME, ""));
     }
 
-    private static List<Mismatch> report(
+    private static List<DriftItem> report(
             LiveStack stack, List<ReconcileRun> runs, Optional<ReconcileRun> newest, @Nullable Kube kube) {
-        List<Mismatch> found = new ArrayList<>();
+        List<DriftItem> found = new ArrayList<>();
 
         newest.ifPresent(run -> found.addAll(run.report(stack.name(), kube)));
         // The Job of an earlier version may keep failing, so only the newest pod counts.
@@ -92,12 +90,12 @@ public record StackDrift(
                 .max(Comparator.comparing(ReconcileRun::created))
                 .filter(run -> !run.failure().isEmpty()
                         && run.began().compareTo(newest.map(ReconcileRun::began).orElse("")) > 0)
-                .ifPresent(run -> found.add(new Mismatch(
+                .ifPresent(run -> found.add(new DriftItem(
                         true,
                         "the Job that applies the declarations keeps failing: " + run.failure(),
                         "correct the cause in " + run.logCommand())));
         if (newest.isEmpty() && found.isEmpty()) {
-            found.add(new Mismatch(
+            found.add(new DriftItem(
                     false,
                     "it is unknown whether the servers are as declared",
                     "let the reconcile Job finish, or compare again if its pod is gone"));
@@ -106,7 +104,7 @@ public record StackDrift(
     }
 
     /** Returns a copy with what the servers say now, unless the report has an error, which has the cause. */
-    public StackDrift with(List<Mismatch> present) {
+    public StackDrift with(List<DriftItem> present) {
         return hasErrors()
                 ? this
                 : new StackDrift(
@@ -118,14 +116,14 @@ public record StackDrift(
     }
 
     /** Returns the errors, and then the warnings. */
-    public List<Mismatch> all() {
+    public List<DriftItem> all() {
         return Stream.concat(ofServers.stream(), ofVolumes.stream())
                 .sorted(Comparator.comparing(each -> !each.isError()))
                 .toList();
     }
 
     public boolean hasErrors() {
-        return ofServers.stream().anyMatch(Mismatch::isError);
+        return ofServers.stream().anyMatch(DriftItem::isError);
     }
 
     /** Whether another run of the Job could finish now, and could find that a difference is gone. */

@@ -1,14 +1,14 @@
 package dev.statefulstack.internal.ops.drift;
 
-import dev.statefulstack.internal.model.action.KubectlText;
-import dev.statefulstack.internal.model.manifest.Claims;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.model.stack.Labels;
-import dev.statefulstack.internal.ops.cluster.Mismatch;
+import dev.statefulstack.internal.manifest.Claims;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.model.Labels;
+import dev.statefulstack.internal.ops.cluster.DriftItem;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.plan.action.KubectlText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 final class VolumeDrift {
     private VolumeDrift() {}
 
-    static List<Mismatch> of(LiveStack stack, List<Document> objects) {
+    static List<DriftItem> of(LiveStack stack, List<Document> objects) {
         List<Document> near = objects.stream()
                 .filter(each -> each.namespace().equals(stack.namespace()))
                 .toList();
@@ -28,7 +28,7 @@ final class VolumeDrift {
                 .filter(each -> each.kind().equals("PersistentVolumeClaim")
                         && Nodes.find(each.root(), "metadata", "deletionTimestamp") == null)
                 .forEach(claim -> claims.put(claim.name(), claim));
-        List<Mismatch> found = new ArrayList<>();
+        List<DriftItem> found = new ArrayList<>();
         stack.members().forEach(member -> checkClasses(stack, member, claims, found));
         // A Helm release that the stack takes over may have more StatefulSets with the same labels.
         for (Workload set : Workload.statefulSetsIn(near)) {
@@ -45,7 +45,7 @@ final class VolumeDrift {
 
     /** A template without a class accepts whichever was the default at the time. */
     private static void checkClasses(
-            LiveStack stack, LiveStack.Member member, Map<String, Document> claims, List<Mismatch> found) {
+            LiveStack stack, LiveStack.Member member, Map<String, Document> claims, List<DriftItem> found) {
         List<String> names = member.set().claimsOf(member.name());
         for (int i = 0; i < names.size(); i++) {
             Document claim = claims.get(names.get(i));
@@ -54,7 +54,7 @@ final class VolumeDrift {
                 continue;
             }
             String present = Claims.storageClass(claim.root());
-            found.add(new Mismatch(
+            found.add(new DriftItem(
                     false,
                     "the PVC " + claim.name() + " has "
                             + (present.isEmpty() ? "no StorageClass" : "the StorageClass " + present) + ", but "
@@ -79,8 +79,8 @@ final class VolumeDrift {
                         .noneMatch(owner -> Nodes.text(owner, "kind").equals("Pod"));
     }
 
-    private static Mismatch leftOver(LiveStack stack, Document claim) {
-        return new Mismatch(
+    private static DriftItem leftOver(LiveStack stack, Document claim) {
+        return new DriftItem(
                 false,
                 "the PVC " + claim.name()
                         + " belongs to no member; a new member of that name would start with its old data",

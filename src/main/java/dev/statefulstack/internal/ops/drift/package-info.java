@@ -1,4 +1,4 @@
-/** Finds where the servers and PVCs of running stacks differ from their declarations. */
+/** Finds where the servers and PVCs of running stacks differ from their declarations. Start with {@link Drift}. */
 @NullMarked
 package dev.statefulstack.internal.ops.drift;
 

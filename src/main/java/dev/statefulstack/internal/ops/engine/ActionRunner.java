@@ -1,15 +1,9 @@
 package dev.statefulstack.internal.ops.engine;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.check.Counts;
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Operation;
-import dev.statefulstack.internal.model.action.Wait;
-import dev.statefulstack.internal.model.action.Write;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.findings.Counts;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.ops.cluster.ApplyCall;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Kube;
@@ -20,6 +14,11 @@ import dev.statefulstack.internal.ops.cluster.Timer;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.plan.AppliedManifest;
+import dev.statefulstack.internal.plan.action.Action;
+import dev.statefulstack.internal.plan.action.ActionKind;
+import dev.statefulstack.internal.plan.action.Wait;
+import dev.statefulstack.internal.plan.action.Write;
 import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.internal.text.values.Quantities;
 import java.math.BigDecimal;
@@ -34,7 +33,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs one action until the cluster shows its effect, or throws {@link StoppedException}. */
-@Internal
 public final class ActionRunner {
     /** kubectl waits this long at a time, so that the progress is shown in between. */
     private static final String SLICE = "--timeout=5s";
@@ -48,7 +46,7 @@ public final class ActionRunner {
     private final Timer timer;
     private final ProgressLog log;
     private final Duration timeout;
-    private final Outcomes outcomes;
+    private final OutputPatterns outcomes;
     private final ExecRunner execs;
     private List<Document> watched = List.of();
     private List<Document> unrecorded = List.of();
@@ -62,7 +60,7 @@ public final class ActionRunner {
         timer = cluster.timer();
         this.log = log;
         this.timeout = timeout;
-        outcomes = new Outcomes(redaction);
+        outcomes = new OutputPatterns(redaction);
         execs = new ExecRunner(kube, waiter, timeout, outcomes);
     }
 
@@ -79,17 +77,17 @@ public final class ActionRunner {
 
     /** Runs a kubectl call that only reads, without a line in the progress. */
     public void check(Action action) {
-        outcomes.outcome(action, kubectl(action, ((Operation.CheckSecrets) action.kind()).arguments()));
+        outcomes.outcome(action, kubectl(action, ((ActionKind.CheckSecrets) action.kind()).arguments()));
     }
 
     /** Runs the action. The line is how {@code plan} prints it. */
     public void run(Action action, String line) {
         waiter.workOn(Stream.ofNullable(action.target()).toList());
         switch (action.kind()) {
-            case Operation.Apply apply -> apply(apply.documents());
-            case Operation.AwaitCapacity capacity -> until(action, () -> capacity(action, capacity));
-            case Operation.RunJob(Document job) -> jobs().run(job);
-            case Operation.KeepReplicas keep ->
+            case ActionKind.ApplyManifests apply -> apply(apply.documents());
+            case ActionKind.AwaitCapacity capacity -> until(action, () -> capacity(action, capacity));
+            case ActionKind.RunJob(Document job) -> jobs().run(job);
+            case ActionKind.KeepReplicas keep ->
                 new ReplicaCount(cluster, Objects.requireNonNull(action.target())).keep(keep);
             default -> {
                 // Without a line it is a notice: the step's title was all.
@@ -104,16 +102,16 @@ public final class ActionRunner {
         log.line(line);
         switch (action.kind()) {
             case Write write -> write(action, write);
-            case Operation.CheckSecrets _ -> check(action);
-            case Operation.Exec exec -> execs.run(action, exec);
-            case Operation.ExecWithId exec -> execs.runWithId(action, exec);
-            case Operation.ExecWithSecret exec -> execs.runWithSecret(action, exec);
-            case Operation.AwaitValue value -> execs.await(action, value);
-            case Operation.DeleteRuns runs -> write(action, runs.with(activeJobs(action, runs.cronJob())));
-            case Operation.AwaitRuns runs -> until(action, () -> idle(activeJobs(action, runs.cronJob())));
-            case Operation.AwaitTerminated pods -> until(action, () -> terminated(action, pods));
+            case ActionKind.CheckSecrets _ -> check(action);
+            case ActionKind.Exec exec -> execs.run(action, exec);
+            case ActionKind.ExecWithId exec -> execs.runWithId(action, exec);
+            case ActionKind.ExecWithSecret exec -> execs.runWithSecret(action, exec);
+            case ActionKind.AwaitValue value -> execs.await(action, value);
+            case ActionKind.DeleteRuns runs -> write(action, runs.with(activeJobs(action, runs.cronJob())));
+            case ActionKind.AwaitRuns runs -> until(action, () -> idle(activeJobs(action, runs.cronJob())));
+            case ActionKind.AwaitTerminated pods -> until(action, () -> terminated(action, pods));
             case Wait wait -> until(action, () -> await(action, wait));
-            case Operation.Sleep sleep -> timer.sleep(Duration.ofSeconds(sleep.seconds()));
+            case ActionKind.Sleep sleep -> timer.sleep(Duration.ofSeconds(sleep.seconds()));
             default -> throw new IllegalArgumentException("only a person runs " + line);
         }
     }
@@ -168,8 +166,8 @@ public final class ActionRunner {
             case PRESENT -> Poll.DONE;
             case UNDER_WAY -> Poll.pending("still terminating");
             case MISSING -> {
-                if (Outcomes.matches(action.donePattern(), result.output())) {
-                    yield Outcomes.ALREADY_DONE;
+                if (OutputPatterns.matches(action.donePattern(), result.output())) {
+                    yield OutputPatterns.ALREADY_DONE;
                 }
                 throw result.isSuccess()
                         ? outcomes.failure(action, Kube.withoutEffect(result))
@@ -190,7 +188,7 @@ public final class ActionRunner {
         return write.arguments();
     }
 
-    private List<Document> read(Action action, Operation.Call call) {
+    private List<Document> read(Action action, ActionKind.KubectlCall call) {
         return kube.get(action.namespace(), call.objects().query().toArray(String[]::new));
     }
 
@@ -238,14 +236,14 @@ public final class ActionRunner {
         return jobs.isEmpty() ? Poll.DONE : Poll.pending("job/" + jobs.getFirst() + ": running");
     }
 
-    private Poll terminated(Action action, Operation.AwaitTerminated pods) {
+    private Poll terminated(Action action, ActionKind.AwaitTerminated pods) {
         long left = kube.get(action.namespace(), "pods", pods.selector()).stream()
-                .filter(Members::isTerminating)
+                .filter(SetPods::isTerminating)
                 .count();
         return left == 0 ? Poll.DONE : Poll.pending(Counts.of(left, "pod") + " still terminating");
     }
 
-    public Poll capacity(Action action, Operation.AwaitCapacity capacity) {
+    public Poll capacity(Action action, ActionKind.AwaitCapacity capacity) {
         Kube.Result result = kube.run(Kube.QUICK, "", Kube.in(action.namespace(), capacity.arguments()));
         long grown = result.out()
                 .lines()

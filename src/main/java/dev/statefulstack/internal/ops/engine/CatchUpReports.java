@@ -1,10 +1,10 @@
 package dev.statefulstack.internal.ops.engine;
 
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.stack.CatchUp;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.model.CatchUp;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.live.LiveStack;
-import dev.statefulstack.tree.Node;
+import dev.statefulstack.internal.text.tree.Node;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,17 +1,16 @@
 package dev.statefulstack.internal.ops.engine;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.check.Counts;
-import dev.statefulstack.internal.model.action.Operation;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.findings.Counts;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.Read;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.plan.action.ActionKind;
+import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.values.Lists;
-import dev.statefulstack.tree.MapNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +24,6 @@ import java.util.stream.Stream;
  * Measures the volumes of members that copy their data, for a wait. Only a size above all earlier ones counts, so a
  * member that starts its copy over and over makes no progress. It adds their {@link CatchUpReports}.
  */
-@Internal
 public final class CopiedBytes implements Supplier<String> {
     /** A server that is stuck still writes a little. */
     private static final long LEAST_GROWTH = 1L << 20;
@@ -87,8 +85,8 @@ public final class CopiedBytes implements Supplier<String> {
                     .map(mount -> Nodes.text(mount, "mountPath"))
                     .toList();
             if (!paths.isEmpty() && Nodes.find(Nodes.named(statuses, name), "state", "running") != null) {
-                Operation.Exec du =
-                        new Operation.Exec(pod.name(), name, Lists.concat(List.of("du", "-sk"), paths), List.of());
+                ActionKind.Exec du =
+                        new ActionKind.Exec(pod.name(), name, Lists.concat(List.of("du", "-sk"), paths), List.of());
                 // du prints the totals, but fails, if a file disappears.
                 return TOTAL.matcher(kube.run(Kube.QUICK, "", Kube.in(set.namespace(), du.arguments()))
                                 .out())

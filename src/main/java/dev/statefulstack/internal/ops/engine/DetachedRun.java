@@ -1,13 +1,13 @@
 package dev.statefulstack.internal.ops.engine;
 
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Gauge;
-import dev.statefulstack.internal.model.action.Operation;
-import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
+import dev.statefulstack.internal.ops.health.HealthCheck;
+import dev.statefulstack.internal.plan.action.Action;
+import dev.statefulstack.internal.plan.action.ActionKind;
+import dev.statefulstack.internal.plan.action.Gauge;
 import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.internal.text.values.Sha256;
 import dev.statefulstack.internal.text.values.Template;
@@ -32,13 +32,13 @@ final class DetachedRun {
 
     private final Kube kube;
     private final Action action;
-    private final Operation.Exec exec;
-    private final Outcomes outcomes;
+    private final ActionKind.Exec exec;
+    private final OutputPatterns outcomes;
     private final Duration timeout;
     private boolean hasStarted;
     private Kube.@Nullable Result result;
 
-    DetachedRun(Kube kube, Action action, Operation.Exec exec, Outcomes outcomes, Duration timeout) {
+    DetachedRun(Kube kube, Action action, ActionKind.Exec exec, OutputPatterns outcomes, Duration timeout) {
         this.kube = kube;
         this.action = action;
         this.exec = exec;
@@ -88,7 +88,7 @@ final class DetachedRun {
                 int code = Integer.parseInt(state.group(2));
                 result = new Kube.Result(
                         code,
-                        Outcomes.lastLines(output),
+                        OutputPatterns.lastLines(output),
                         code != 0 && output.isEmpty() ? "it exited with code " + code : "");
                 yield Poll.DONE;
             }
@@ -109,6 +109,6 @@ final class DetachedRun {
                 "",
                 Kube.in(
                         action.namespace(),
-                        new Operation.Exec(exec.pod(), exec.container(), program, List.of()).arguments()));
+                        new ActionKind.Exec(exec.pod(), exec.container(), program, List.of()).arguments()));
     }
 }

@@ -1,12 +1,11 @@
 package dev.statefulstack.internal.ops.engine;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.action.Actions;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.drift.Drift;
 import dev.statefulstack.internal.ops.drift.StackDrift;
+import dev.statefulstack.internal.plan.action.Actions;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Objects;
@@ -17,7 +16,6 @@ import java.util.Objects;
  *
  * @param documents include the StatefulSets of the stacks
  */
-@Internal
 public record DriftCheck(Cluster cluster, List<Document> documents, PrintStream out) {
 
     /**
@@ -25,19 +23,19 @@ public record DriftCheck(Cluster cluster, List<Document> documents, PrintStream 
      *
      * @throws StoppedException if a server has less than is declared
      */
-    public void run(Session session) {
+    public void run(ClusterSession session) {
         StoppedException.within("the manifests are applied, but ", "", () -> conclude(refreshed(session)));
     }
 
     /** Prints the present differences after a command that fixes some, and is not responsible for the others. */
-    public void show(Session session) {
+    public void show(ClusterSession session) {
         StoppedException.within(
                 "the change is complete, but ",
                 "",
                 () -> out.print(refreshed(session).text()));
     }
 
-    private Drift refreshed(Session session) {
+    private Drift refreshed(ClusterSession session) {
         Drift drift = read(session.servers);
         List<StackDrift> outdated = drift.outdated();
         for (StackDrift each : outdated) {
@@ -65,7 +63,8 @@ public record DriftCheck(Cluster cluster, List<Document> documents, PrintStream 
                 reported.stacks().stream()
                         .map(each -> each.resync() == null
                                 ? each
-                                : each.with(servers.failedWork(each.stack().sets().getFirst())))
+                                : each.with(
+                                        servers.failedWork(each.stack().sets().getFirst())))
                         .toList(),
                 reported.forbidden());
     }

@@ -1,14 +1,14 @@
 package dev.statefulstack.internal.ops.engine;
 
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Gauge;
-import dev.statefulstack.internal.model.action.Operation;
-import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
+import dev.statefulstack.internal.plan.action.Action;
+import dev.statefulstack.internal.plan.action.ActionKind;
+import dev.statefulstack.internal.plan.action.Gauge;
 import dev.statefulstack.internal.text.values.Lists;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -17,19 +17,19 @@ import java.util.List;
 import java.util.Optional;
 
 /** Runs the actions that execute a program in a pod. */
-record ExecRunner(Kube kube, Waiter waiter, Duration timeout, Outcomes outcomes) {
+record ExecRunner(Kube kube, Waiter waiter, Duration timeout, OutputPatterns outcomes) {
     /**
      * kubectl exec also exits with 0 if a proxy closes its connection, and a server's state is in no object. So the action's
      * confirmation decides. Without one, a command that has printed nothing runs once more.
      */
-    void run(Action action, Operation.Exec exec) {
+    void run(Action action, ActionKind.Exec exec) {
         Action.Confirmation confirmation = action.confirmation();
         waiter.until(timeout, List.of(action.namespace()), () -> {
             if (confirmation != null
-                    && Outcomes.matches(
+                    && OutputPatterns.matches(
                             confirmation.regex(),
                             exec(action, confirmation.query(), List.of()).out())) {
-                return Outcomes.ALREADY_DONE;
+                return OutputPatterns.ALREADY_DONE;
             }
             Gauge gauge = action.gauge();
             Kube.Result result = gauge == null
@@ -52,18 +52,18 @@ record ExecRunner(Kube kube, Waiter waiter, Duration timeout, Outcomes outcomes)
             }
             Kube.Result answer = exec(action, confirmation.query(), List.of());
             // An etcd that grows from one member has no quorum for the query until the second one starts.
-            return (answer.isSuccess() ? Outcomes.matches(confirmation.regex(), answer.out()) : !isSilent)
+            return (answer.isSuccess() ? OutputPatterns.matches(confirmation.regex(), answer.out()) : !isSilent)
                     ? poll
                     : Poll.pending("the server does not show the change yet");
         });
     }
 
-    private Kube.Result exec(Action action, Operation.Exec exec, List<String> more) {
+    private Kube.Result exec(Action action, ActionKind.Exec exec, List<String> more) {
         String input = exec.input().isEmpty() ? "" : String.join("\n", exec.input()) + "\n";
         return kube.run(timeout, input, Kube.in(action.namespace(), Lists.concat(exec.arguments(), more)));
     }
 
-    void runWithId(Action action, Operation.ExecWithId exec) {
+    void runWithId(Action action, ActionKind.ExecWithId exec) {
         List<String> namespaces = List.of(action.namespace());
         waiter.until(timeout, namespaces, () -> {
             Kube.Result list = exec(action, exec.list(), List.of());
@@ -72,7 +72,7 @@ record ExecRunner(Kube kube, Waiter waiter, Duration timeout, Outcomes outcomes)
             }
             return id(exec, list)
                     .map(id -> outcomes.outcome(action, exec(action, exec.command(), List.of(id))))
-                    .orElse(Outcomes.ALREADY_DONE);
+                    .orElse(OutputPatterns.ALREADY_DONE);
         });
         if (!exec.removesRow()) {
             return;
@@ -91,7 +91,7 @@ record ExecRunner(Kube kube, Waiter waiter, Duration timeout, Outcomes outcomes)
         return result.isSuccess() && !result.out().isBlank();
     }
 
-    private static Optional<String> id(Operation.ExecWithId exec, Kube.Result list) {
+    private static Optional<String> id(ActionKind.ExecWithId exec, Kube.Result list) {
         return list.out()
                 .lines()
                 .filter(row -> row.contains(exec.row()))
@@ -99,14 +99,14 @@ record ExecRunner(Kube kube, Waiter waiter, Duration timeout, Outcomes outcomes)
                 .findFirst();
     }
 
-    void runWithSecret(Action action, Operation.ExecWithSecret exec) {
+    void runWithSecret(Action action, ActionKind.ExecWithSecret exec) {
         String value = value(action, exec.value());
-        Outcomes hiding = new Outcomes(text -> outcomes.redaction().apply(text.replace(value, "***")));
+        OutputPatterns hiding = new OutputPatterns(text -> outcomes.redaction().apply(text.replace(value, "***")));
         new ExecRunner(kube, waiter, timeout, hiding)
                 .run(action, exec.exec().withInput(exec.format().replace("%s", value)));
     }
 
-    void await(Action action, Operation.AwaitValue await) {
+    void await(Action action, ActionKind.AwaitValue await) {
         String wanted = value(action, await.value()).strip();
         waiter.until(timeout, List.of(action.namespace()), () -> {
             Kube.Result result = kube.run(
@@ -121,7 +121,7 @@ record ExecRunner(Kube kube, Waiter waiter, Duration timeout, Outcomes outcomes)
         });
     }
 
-    private String value(Action action, Operation.SecretKey key) {
+    private String value(Action action, ActionKind.SecretKey key) {
         return kube.get(action.namespace(), "secret/" + key.secret()).stream()
                 .map(secret -> Nodes.text(secret.root(), "data", key.key()))
                 .filter(base64 -> !base64.isEmpty())

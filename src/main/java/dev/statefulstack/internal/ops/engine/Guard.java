@@ -1,8 +1,7 @@
 package dev.statefulstack.internal.ops.engine;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.AppliedManifest;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.plan.AppliedManifest;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param isIrreversible whether the step deletes data or ends rollback, after the manifests were applied
  * @param isPatient whether the procedure itself has just disrupted the system, so that it may take long to recover
  */
-@Internal
 public record Guard(
         List<Document> sets,
         List<Document> former,

@@ -1,11 +1,9 @@
 package dev.statefulstack.internal.ops.engine;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.check.Counts;
-import dev.statefulstack.internal.model.health.Diagnostics;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Server;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.findings.Counts;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Server;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.ProgressLog;
@@ -13,6 +11,7 @@ import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Timer;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.health.Diagnostics;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import java.time.Duration;
 import java.util.HashSet;
@@ -23,7 +22,6 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps a step from taking down a member of a system that has lost one already, unless the step is the repair. */
-@Internal
 public final class HealthGate {
     /** Long enough for a pod that is just restarting. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -37,11 +35,12 @@ public final class HealthGate {
     private final Timer timer;
     private final Waiter waiter;
     private final ProgressLog log;
-    private final Options options;
+    private final ProcedureFlags options;
     private final ServerHealth servers;
     private final Set<String> starved = new HashSet<>();
 
-    public HealthGate(Cluster cluster, Waiter waiter, ProgressLog log, Options options, List<Diagnostics> systems) {
+    public HealthGate(
+            Cluster cluster, Waiter waiter, ProgressLog log, ProcedureFlags options, List<Diagnostics> systems) {
         kube = cluster.kube();
         timer = cluster.timer();
         this.waiter = waiter;
@@ -56,14 +55,14 @@ public final class HealthGate {
         if (guard.isIrreversible()) {
             waiter.untilAll(options.timeout(), guard.sets(), WorkloadStatus::isComplete);
         }
-        List<Members> all = Members.read(kube, guard);
+        List<SetPods> all = SetPods.read(kube, guard);
         if (!awaitPods(guard, all) || guard.scope() == Guard.Scope.STAYING_PODS || options.skipsHealthChecks()) {
             return;
         }
         if (!isSingle(all)) {
             // While a member that leaves is down, the whole cluster cannot be healthy.
             boolean lacksLeaver =
-                    guard.scope() == Guard.Scope.STAYING && all.stream().anyMatch(Members::lacksLeaver);
+                    guard.scope() == Guard.Scope.STAYING && all.stream().anyMatch(SetPods::lacksLeaver);
             awaitServers(lacksLeaver ? guard.narrowed(Guard.Scope.MEMBERS) : guard, all);
         }
     }
@@ -76,7 +75,7 @@ public final class HealthGate {
     }
 
     private boolean isUnavailable(Guard guard, String pod) {
-        return Members.read(kube, guard).stream()
+        return SetPods.read(kube, guard).stream()
                 .anyMatch(members -> members.unavailable().contains(pod));
     }
 
@@ -89,20 +88,20 @@ public final class HealthGate {
                 guard.sets().stream().map(Document::namespace).distinct().toList();
         LagProgress lag = new LagProgress();
         waiter.until(options.timeout(), namespaces, () -> {
-            List<Members> all = Members.read(kube, guard);
+            List<SetPods> all = SetPods.read(kube, guard);
             if (!unhealthy(all).isEmpty()) {
                 return Waiter.Poll.pending(text(unhealthy(all)));
             }
             if (options.skipsHealthChecks() || isSingle(all)) {
                 return Waiter.Poll.DONE;
             }
-            ServerHealth.Report report = servers.ask(all, guard.scope());
+            ServerHealth.HealthReport report = servers.ask(all, guard.scope());
             return new Waiter.Poll(report.isHealthy(), lag.status(report));
         });
     }
 
     /** A single server has no quorum or replica to lose. */
-    private static boolean isSingle(List<Members> all) {
+    private static boolean isSingle(List<SetPods> all) {
         return all.stream().mapToInt(members -> members.set().replicas()).sum() <= 1;
     }
 
@@ -113,8 +112,8 @@ public final class HealthGate {
     }
 
     /** Returns false if the pods are not all ready, and the step may run nevertheless. */
-    private boolean awaitPods(Guard guard, List<Members> all) {
-        List<Members> unhealthy = unhealthy(all);
+    private boolean awaitPods(Guard guard, List<SetPods> all) {
+        List<SetPods> unhealthy = unhealthy(all);
         if (unhealthy.isEmpty()) {
             return true;
         }
@@ -124,7 +123,7 @@ public final class HealthGate {
         }
         try {
             waiter.until(patience(guard), namespaces(all), () -> {
-                List<Members> still = unhealthy(Members.read(kube, guard));
+                List<SetPods> still = unhealthy(SetPods.read(kube, guard));
                 return new Waiter.Poll(still.isEmpty(), text(still));
             });
             return true;
@@ -139,17 +138,17 @@ public final class HealthGate {
     }
 
     /** Returns why a step may run although these pods are unavailable; empty if it may not. */
-    private String excuse(Guard guard, List<Members> all, List<Members> unhealthy) {
+    private String excuse(Guard guard, List<SetPods> all, List<SetPods> unhealthy) {
         if (options.isRepair()) {
             return "of --repair";
         }
-        List<Members> disrupted = all.stream()
+        List<SetPods> disrupted = all.stream()
                 .filter(members -> guard.rolling().isEmpty() || next(guard, members) != null)
                 .toList();
         if (disrupted.stream().allMatch(members -> members.ready() == 0)) {
             return "it disrupts no ready pod";
         }
-        Members first = unhealthy.getFirst();
+        SetPods first = unhealthy.getFirst();
         // A rollout begins at the highest ordinal, and reaches the ready pods only if the new template works.
         if (!guard.rolling().isEmpty()
                 && unhealthy.size() == 1
@@ -158,15 +157,15 @@ public final class HealthGate {
                         .equals(first.names().subList(0, first.unavailable().size()))) {
             return "it replaces the unready pods first";
         }
-        return forEach(guard, unhealthy, Repair::evidence);
+        return forEach(guard, unhealthy, RepairEvidence::evidence);
     }
 
     /** Returns the evidence for one StatefulSet if there is some for each; otherwise an empty string. */
-    private static String forEach(Guard guard, List<Members> sets, Function<Repair, String> search) {
+    private static String forEach(Guard guard, List<SetPods> sets, Function<RepairEvidence, String> search) {
         String evidence = "";
-        for (Members members : sets) {
+        for (SetPods members : sets) {
             Workload next = next(guard, members);
-            evidence = next == null ? "" : search.apply(new Repair(members, next));
+            evidence = next == null ? "" : search.apply(new RepairEvidence(members, next));
             if (evidence.isEmpty()) {
                 break;
             }
@@ -174,15 +173,15 @@ public final class HealthGate {
         return evidence;
     }
 
-    private String fullVolume(Repair repair, List<Members> all) {
+    private String fullVolume(RepairEvidence repair, List<SetPods> all) {
         return repair.evidenceOfFullVolume(() -> !options.skipsHealthChecks()
                 && servers.ask(all, Guard.Scope.ALL).hasFullVolume());
     }
 
     /** A ready pod may still be outside the quorum, or not replicate. */
-    private void awaitServers(Guard guard, List<Members> all) {
+    private void awaitServers(Guard guard, List<SetPods> all) {
         Duration start = timer.now();
-        ServerHealth.Report report = servers.ask(all, guard.scope());
+        ServerHealth.HealthReport report = servers.ask(all, guard.scope());
         if (report.unchecked() > 0) {
             log.line("warning: " + Counts.of(report.unchecked(), "health check")
                     + " cannot run, so ready pods count instead");
@@ -213,7 +212,7 @@ public final class HealthGate {
     }
 
     /** A restarted replica needs a resync. A procedure that has begun continues, because stopping it frees no memory. */
-    private void checkRoom(Guard guard, List<Members> all, ServerHealth.Report report) {
+    private void checkRoom(Guard guard, List<SetPods> all, ServerHealth.HealthReport report) {
         if (guard.isPatient() || guard.isIrreversible()) {
             return;
         }
@@ -233,7 +232,7 @@ public final class HealthGate {
         });
     }
 
-    private String excuse(Guard guard, List<Members> all, ServerHealth.Report report) {
+    private String excuse(Guard guard, List<SetPods> all, ServerHealth.HealthReport report) {
         if (options.isRepair()) {
             return "of --repair";
         }
@@ -249,8 +248,8 @@ public final class HealthGate {
                 .orElse("");
     }
 
-    private void noteShortage(Guard guard, List<Members> all) {
-        for (Members members : all) {
+    private void noteShortage(Guard guard, List<SetPods> all) {
+        for (SetPods members : all) {
             if (!forEach(guard, List.of(members), repair -> repair.evidenceOfMemory() + fullVolume(repair, all))
                     .isEmpty()) {
                 starved.add(members.set().document().stackId());
@@ -271,7 +270,7 @@ public final class HealthGate {
         return !excuse.isEmpty();
     }
 
-    private static StoppedException blocked(List<Members> all, String symptom, String fix) {
+    private static StoppedException blocked(List<SetPods> all, String symptom, String fix) {
         return StoppedException.failedIn(
                 namespaces(all),
                 "it would disrupt a system that is unhealthy: " + symptom
@@ -280,7 +279,7 @@ public final class HealthGate {
     }
 
     /** Returns the failure for servers that do not answer. */
-    public static StoppedException unanswered(List<Members> all, ServerHealth.Report report) {
+    public static StoppedException unanswered(List<SetPods> all, ServerHealth.HealthReport report) {
         return StoppedException.failedIn(
                 report.isForbidden() ? List.of() : namespaces(all),
                 "it would disrupt a system whose health is unknown: " + report.problem()
@@ -293,7 +292,7 @@ public final class HealthGate {
     }
 
     /** Returns the StatefulSet's new manifest if the step only restarts its pods, and otherwise null. */
-    private static @Nullable Workload next(Guard guard, Members members) {
+    private static @Nullable Workload next(Guard guard, SetPods members) {
         return guard.rolling().stream()
                 .filter(set -> set.name().equals(members.set().name()))
                 .map(Workload::new)
@@ -301,15 +300,15 @@ public final class HealthGate {
                 .orElse(null);
     }
 
-    private static List<Members> unhealthy(List<Members> all) {
+    private static List<SetPods> unhealthy(List<SetPods> all) {
         return all.stream().filter(members -> !members.isHealthy()).toList();
     }
 
-    private static String text(List<Members> sets) {
+    private static String text(List<SetPods> sets) {
         return sets.stream().map(String::valueOf).collect(Collectors.joining("; "));
     }
 
-    private static List<String> namespaces(List<Members> all) {
+    private static List<String> namespaces(List<SetPods> all) {
         return all.stream().map(members -> members.set().namespace()).distinct().toList();
     }
 }

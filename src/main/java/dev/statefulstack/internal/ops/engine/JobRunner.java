@@ -1,9 +1,8 @@
 package dev.statefulstack.internal.ops.engine;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.ClusterJob;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.ProgressLog;
@@ -14,8 +13,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Runs a Job that belongs to a procedure, and shows the end of its log. It adopts one that an interrupted run has left running. */
-@Internal
-public record JobRunner(Kube kube, Waiter waiter, ProgressLog log, Duration timeout, Outcomes outcomes) {
+public record JobRunner(Kube kube, Waiter waiter, ProgressLog log, Duration timeout, OutputPatterns outcomes) {
     void run(Document manifest) {
         ClusterJob job = waiter.job(manifest.namespace(), manifest.name());
         log.line("running " + job);
@@ -59,7 +57,7 @@ public record JobRunner(Kube kube, Waiter waiter, ProgressLog log, Duration time
         WorkloadStatus status = new WorkloadStatus(live);
         return !status.isComplete()
                 && !status.hasFailed()
-                && !Members.isTerminating(live)
+                && !SetPods.isTerminating(live)
                 && new Workload(live).images().equals(new Workload(wanted).images());
     }
 }

@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.ops.engine;
 
-import dev.statefulstack.annotation.Internal;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -9,7 +8,6 @@ import java.util.regex.Pattern;
  * Turns the health reports of one wait into statuses, of which only a new one counts as progress. A lag differs in each report, so the status
  * follows it only to a new minimum.
  */
-@Internal
 public final class LagProgress {
     /** A number that is not the ordinal of a pod. */
     private static final Pattern AMOUNT = Pattern.compile("(?<![-\\w])\\d[\\d.,]*( ?[kKMGT]?i?B)?");
@@ -18,7 +16,7 @@ public final class LagProgress {
     private long least = Long.MAX_VALUE;
     private boolean hasShrunk;
 
-    public String status(ServerHealth.Report report) {
+    public String status(ServerHealth.HealthReport report) {
         // An error may have a time or an address in it.
         String kind = report.isAnswered() ? AMOUNT.matcher(report.problem()).replaceAll("") : "no answer";
         hasShrunk = report.lag() > 0 && report.lag() < least;

@@ -1,20 +1,19 @@
 package dev.statefulstack.internal.ops.engine;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.action.ShellLine;
-import dev.statefulstack.internal.model.manifest.Claims;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.manifest.Claims;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.plan.action.ShellLine;
+import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.internal.text.yaml.Json;
-import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -25,8 +24,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The PVCs of one member, and their PersistentVolumes. */
-@Internal
-public record MemberVolumes(Session session, Workload set, String pod) {
+public record MemberVolumes(ClusterSession session, Workload set, String pod) {
     /** On a PersistentVolume that we retain: its own reclaim policy. */
     private static final String POLICY = Labels.PREFIX + "reclaim-policy";
 

@@ -1,9 +1,8 @@
 package dev.statefulstack.internal.ops.engine;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Groups;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Groups;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.ops.live.StackName;
 import java.util.HashMap;
@@ -19,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * Tells to which stack of some manifests an object belongs. Third-party manifests may lack the labels for that, so the first
  * third-party stack of a namespace also gets the objects that belong to no other.
  */
-@Internal
 public final class Owners {
     private final Set<String> namespaces = new HashSet<>();
 

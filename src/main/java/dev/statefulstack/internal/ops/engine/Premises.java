@@ -1,15 +1,14 @@
 package dev.statefulstack.internal.ops.engine;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.AppliedManifest;
-import dev.statefulstack.check.Counts;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.findings.Counts;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.plan.AppliedManifest;
+import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
-import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +24,6 @@ import java.util.function.Supplier;
  * What a plan has read from the cluster. A plan can wait at its prompt while a colleague changes the stack, so each command reads its
  * premises again under the lock, and runs no step unless they still hold.
  */
-@Internal
 public final class Premises {
     /** Each reads the cluster again, and returns the names of what differs. */
     private final List<Supplier<List<String>>> comparisons = new ArrayList<>();

@@ -1,17 +1,17 @@
 package dev.statefulstack.internal.ops.engine;
 
-import dev.statefulstack.change.AppliedManifest;
-import dev.statefulstack.internal.model.action.Operation;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.ops.cluster.Cluster;
-import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.internal.plan.AppliedManifest;
+import dev.statefulstack.internal.plan.action.ActionKind;
+import dev.statefulstack.internal.text.tree.MapNode;
 import java.util.List;
 
 /** Takes a Deployment's replica count out of what server-side and client-side apply remember, without changing it. */
 record ReplicaCount(Cluster cluster, Document manifest) {
     /** The last applied manifest changes last: until then, a new plan has this step again. */
-    void keep(Operation.KeepReplicas kind) {
+    void keep(ActionKind.KeepReplicas kind) {
         String purpose = "keep the replica count of " + manifest;
         if (!isShared()) {
             cluster.kube()
@@ -38,7 +38,7 @@ record ReplicaCount(Cluster cluster, Document manifest) {
         return managers.stream()
                         .allMatch(each -> Nodes.text(each, "subresource").equals("scale"))
                 || managers.stream()
-                        .anyMatch(each -> Nodes.text(each, "manager").equals(Operation.KeepReplicas.MANAGER));
+                        .anyMatch(each -> Nodes.text(each, "manager").equals(ActionKind.KeepReplicas.MANAGER));
     }
 
     private List<Document> withAppliedCount() {

@@ -1,18 +1,14 @@
 package dev.statefulstack.internal.ops.engine;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.RolloutHold;
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.ShellLine;
-import dev.statefulstack.internal.model.health.Administration;
-import dev.statefulstack.internal.model.health.Handover;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.health.Administration;
+import dev.statefulstack.internal.ops.health.Handover;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.ops.live.OperationRecord;
@@ -20,6 +16,9 @@ import dev.statefulstack.internal.ops.live.OperationRecords;
 import dev.statefulstack.internal.ops.live.PrimaryLosses;
 import dev.statefulstack.internal.ops.live.Roles;
 import dev.statefulstack.internal.ops.live.StackName;
+import dev.statefulstack.internal.plan.RolloutHold;
+import dev.statefulstack.internal.plan.action.Action;
+import dev.statefulstack.internal.plan.action.ShellLine;
 import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.Collections;
 import java.util.List;
@@ -27,7 +26,6 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** What the commands share that work on a live stack. They change no field of its manifests. */
-@Internal
 public record RunningStack(Kube kube, LiveStack found) {
     /** Reads the stack again. */
     public LiveStack now() {
@@ -102,7 +100,7 @@ public record RunningStack(Kube kube, LiveStack found) {
     }
 
     /** Throws if another operation than the command's own is unfinished. The pods that a restart has left hinder nobody. */
-    public static void checkRecord(OperationRecord record, OperationRecord.Section own, Options options) {
+    public static void checkRecord(OperationRecord record, OperationRecord.Section own, ProcedureFlags options) {
         if (!options.isRepair()
                 && record.operation()
                         .filter(each -> each != own && each != OperationRecord.Section.RESTART)
@@ -117,7 +115,7 @@ public record RunningStack(Kube kube, LiveStack found) {
     }
 
     /** Returns the pods that are not ready, and lack the present template of their StatefulSet. */
-    public static List<String> stuckPods(Session session, Workload manifest) {
+    public static List<String> stuckPods(ClusterSession session, Workload manifest) {
         session.waiter.untilAll(session.options.timeout(), List.of(manifest.document()), WorkloadStatus::isObserved);
         return LiveStacks.read(session.kube, manifest.namespace(), Collections.emptyMap()).stream()
                 .flatMap(stack -> stack.members().stream())
@@ -128,7 +126,7 @@ public record RunningStack(Kube kube, LiveStack found) {
     }
 
     /** Throws unless the stack runs, and nothing else is changing it. */
-    public void check(LiveStack stack, OperationRecord.Section own, Options options) {
+    public void check(LiveStack stack, OperationRecord.Section own, ProcedureFlags options) {
         checkRecord(record(), own, options);
         checkNotStopped(stack);
         for (LiveStack.Member member : stack.members()) {
@@ -161,7 +159,7 @@ public record RunningStack(Kube kube, LiveStack found) {
     }
 
     /** Honors {@code minReadySeconds} as a rolling update does: the other members may need that long to find a new pod. */
-    public void awaitAvailable(Session session) {
+    public void awaitAvailable(ClusterSession session) {
         session.waiter.until(session.options.timeout(), List.of(found.namespace()), () -> availability(now()));
     }
 

@@ -1,16 +1,15 @@
 package dev.statefulstack.internal.ops.engine;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.health.Diagnostics;
-import dev.statefulstack.internal.model.health.Fact;
-import dev.statefulstack.internal.model.health.HealthCheck;
-import dev.statefulstack.internal.model.health.Usage;
-import dev.statefulstack.internal.model.health.UsageCheck;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.ops.cluster.DriftItem;
 import dev.statefulstack.internal.ops.cluster.Kube;
-import dev.statefulstack.internal.ops.cluster.Mismatch;
 import dev.statefulstack.internal.ops.cluster.ParallelCalls;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.health.Diagnostics;
+import dev.statefulstack.internal.ops.health.Fact;
+import dev.statefulstack.internal.ops.health.HealthCheck;
+import dev.statefulstack.internal.ops.health.Usage;
+import dev.statefulstack.internal.ops.health.UsageCheck;
 import dev.statefulstack.internal.text.redact.Excerpt;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +19,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Runs the health checks of {@code doctor --ask-servers} in the members of one system. */
-@Internal
 public final class ServerHealth {
     private static final int MAX_LENGTH = 200;
 
@@ -35,7 +33,7 @@ public final class ServerHealth {
      * @param soleCopies the pods with the only copy of some data, if nothing else is wrong
      * @param crowded the pods that lack the memory to resync another member, which does not make them unhealthy
      */
-    public record Report(
+    public record HealthReport(
             String problem,
             boolean isAnswered,
             boolean isForbidden,
@@ -50,7 +48,7 @@ public final class ServerHealth {
         }
     }
 
-    private record Query(Workload set, String pod, HealthCheck check, List<UsageCheck> usage) {}
+    private record HealthQuery(Workload set, String pod, HealthCheck check, List<UsageCheck> usage) {}
 
     private final Kube kube;
     private final List<Diagnostics> systems;
@@ -61,8 +59,8 @@ public final class ServerHealth {
     }
 
     /** Runs all checks once. */
-    public Report ask(List<Members> sets, Guard.Scope scope) {
-        List<Query> queries = queries(sets);
+    public HealthReport ask(List<SetPods> sets, Guard.Scope scope) {
+        List<HealthQuery> queries = queries(sets);
         List<Kube.Result> results = ParallelCalls.map(queries, this::answer);
         Set<String> clusters = new TreeSet<>();
         List<String> degraded = new ArrayList<>();
@@ -75,7 +73,7 @@ public final class ServerHealth {
         boolean isForbidden = false;
         boolean hasFullVolume = false;
         for (int i = 0; i < queries.size(); i++) {
-            Query query = queries.get(i);
+            HealthQuery query = queries.get(i);
             Kube.Result result = results.get(i);
             String answer = result.out() + result.err();
             // The settings of a third-party server are unknown, so a check that cannot work there is like none.
@@ -123,7 +121,7 @@ public final class ServerHealth {
         degraded.addAll(soleCopies.values());
         String problem = (degraded.isEmpty() ? unanswered : degraded)
                 .stream().findFirst().orElse("");
-        return new Report(
+        return new HealthReport(
                 problem,
                 !degraded.isEmpty() || unanswered.isEmpty(),
                 isForbidden,
@@ -136,22 +134,22 @@ public final class ServerHealth {
     }
 
     /** Asks the members of a StatefulSet for declared work that has failed, until one answers. */
-    public List<Mismatch> failedWork(Workload set) {
+    public List<DriftItem> failedWork(Workload set) {
         for (Diagnostics system : systems) {
             HealthCheck check = system.failedWork().apply(set);
             if (check == null) {
                 continue;
             }
             for (String pod : set.pods()) {
-                Kube.Result result = answer(new Query(set, pod, check, List.of()));
+                Kube.Result result = answer(new HealthQuery(set, pod, check, List.of()));
                 if (result.isSuccess() && check.isAnsweredBy(result.out())) {
                     return check.facts().apply(result.out()).stream()
-                            .map(fact -> new Mismatch(
+                            .map(fact -> new DriftItem(
                                     true, fact.what(), "run apply, which restarts it and reports the cause"))
                             .toList();
                 }
             }
-            return List.of(new Mismatch(
+            return List.of(new DriftItem(
                     false,
                     "no member says whether its work has failed",
                     "find the cause with statefulstack doctor --ask-servers"));
@@ -159,35 +157,35 @@ public final class ServerHealth {
         return List.of();
     }
 
-    private List<Query> queries(List<Members> sets) {
-        List<Query> queries = new ArrayList<>();
-        for (Members members : sets) {
+    private List<HealthQuery> queries(List<SetPods> sets) {
+        List<HealthQuery> queries = new ArrayList<>();
+        for (SetPods members : sets) {
 
             for (Diagnostics system : systems) {
                 for (String pod : system.owns().test(members.set()) ? members.names() : List.<String>of()) {
                     Workload set = members.expectedBy(pod);
                     system.healthChecks()
                             .apply(set, pod)
-                            .forEach(check -> queries.add(
-                                    new Query(set, pod, check, system.usage().apply(set))));
+                            .forEach(check -> queries.add(new HealthQuery(
+                                    set, pod, check, system.usage().apply(set))));
                 }
             }
         }
         return queries;
     }
 
-    private Kube.Result answer(Query query) {
+    private Kube.Result answer(HealthQuery query) {
         List<String> arguments =
                 new ArrayList<>(List.of("exec", query.pod(), "-c", query.check().container(), "--"));
         arguments.addAll(query.check().program());
         return kube.run(Kube.QUICK, "", Kube.in(query.set().namespace(), arguments));
     }
 
-    private static String pod(Query query, Fact fact) {
+    private static String pod(HealthQuery query, Fact fact) {
         return fact.pod().isEmpty() ? query.pod() : fact.pod();
     }
 
-    private static String text(Query query, Fact fact) {
+    private static String text(HealthQuery query, Fact fact) {
         String pod = pod(query, fact);
         return (pod.equals(Fact.CLUSTER) ? WorkloadStatus.resource(query.set().document()) : "pod/" + pod) + ": "
                 + Excerpt.of(fact.what(), MAX_LENGTH);

@@ -1,18 +1,17 @@
 package dev.statefulstack.internal.ops.engine;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Console;
-import dev.statefulstack.internal.model.action.Operation;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.OperationRecord.Section;
 import dev.statefulstack.internal.ops.live.StackName;
+import dev.statefulstack.internal.plan.action.Action;
+import dev.statefulstack.internal.plan.action.ActionKind;
+import dev.statefulstack.internal.plan.action.Console;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -28,19 +27,18 @@ import java.util.stream.Stream;
  *
  * @param header is stored with the first note, so that a command that has changed nothing leaves no record
  */
-@Internal
-public record SessionConsole(Session session, StackName stack, Section section, Map<String, String> header)
+public record SessionConsole(ClusterSession session, StackName stack, Section section, Map<String, String> header)
         implements Console {
     /** The pauses double, and add up to 45 seconds. */
     private static final int RECONNECTS = 4;
 
-    public SessionConsole(Session session, StackName stack, Section section) {
+    public SessionConsole(ClusterSession session, StackName stack, Section section) {
         this(session, stack, section, Collections.emptyMap());
     }
 
     /** Runs an action that is a system's own procedure, and forgets its notes when it has finished. */
-    public static void run(Session session, Action action) {
-        Operation.Routine procedure = (Operation.Routine) action.kind();
+    public static void run(ClusterSession session, Action action) {
+        ActionKind.SystemProcedure procedure = (ActionKind.SystemProcedure) action.kind();
         SessionConsole console = of(session, Objects.requireNonNull(action.target()), procedure.command());
         session.waiter.workOn(Stream.ofNullable(action.target()).toList());
         procedure.body().accept(console);
@@ -50,7 +48,7 @@ public record SessionConsole(Session session, StackName stack, Section section, 
     }
 
     /** Asks the servers whether the action is {@linkplain Action#skippedIf skipped}. */
-    public static boolean isNeedless(Session session, Action action) {
+    public static boolean isNeedless(ClusterSession session, Action action) {
         Document set = action.target();
         return set != null
                 && action.skip()
@@ -58,7 +56,7 @@ public record SessionConsole(Session session, StackName stack, Section section, 
                         .isPresent();
     }
 
-    private static SessionConsole of(Session session, Document set, List<String> command) {
+    private static SessionConsole of(ClusterSession session, Document set, List<String> command) {
         String arguments = command.stream().skip(2).collect(Collectors.joining("\n"));
         return new SessionConsole(
                 session,
@@ -68,7 +66,7 @@ public record SessionConsole(Session session, StackName stack, Section section, 
     }
 
     @Override
-    public String ask(Operation.Exec program, String complete) {
+    public String ask(ActionKind.Exec program, String complete) {
         session.lock.check();
         Kube.Result result = exec(program);
         for (int i = 0; i < RECONNECTS && isDropped(result, complete); i++) {
@@ -76,15 +74,15 @@ public record SessionConsole(Session session, StackName stack, Section section, 
             session.lock.check();
             result = exec(program);
         }
-        if (!result.isSuccess() || !Outcomes.matches(complete, result.out())) {
+        if (!result.isSuccess() || !OutputPatterns.matches(complete, result.out())) {
             throw new UnusableInputException("a command in " + program.pod() + " gave no complete answer:"
-                    + new Outcomes(session.log::redacted).quoted(result.problem() + "\n" + result.out())
+                    + new OutputPatterns(session.log::redacted).quoted(result.problem() + "\n" + result.out())
                     + (result.isUnfinished() ? "\n  fix: if it needs more time, add a flag such as --timeout 6h" : ""));
         }
         return result.out();
     }
 
-    private Kube.Result exec(Operation.Exec program) {
+    private Kube.Result exec(ActionKind.Exec program) {
         return session.kube.run(
                 session.options.timeout(),
                 String.join("\n", program.input()),
@@ -93,7 +91,7 @@ public record SessionConsole(Session session, StackName stack, Section section, 
 
     /** Whether the connection has failed, rather than the program or its pod. */
     private static boolean isDropped(Kube.Result result, String complete) {
-        return result.isSuccess() ? !Outcomes.matches(complete, result.out()) : result.isDisconnected();
+        return result.isSuccess() ? !OutputPatterns.matches(complete, result.out()) : result.isDisconnected();
     }
 
     @Override

@@ -1,6 +1,6 @@
 /**
- * What all commands that change a cluster share: actions, the health gate and GitOps suspensions. It calls kubectl with argument lists, and
- * never a local shell.
+ * What the steps of all commands share: running an action, the health gate, and GitOps suspensions. It calls kubectl with
+ * argument lists, and never a local shell. Start with {@link ActionRunner} and {@link HealthGate}.
  */
 @NullMarked
 package dev.statefulstack.internal.ops.engine;

@@ -1,9 +1,9 @@
 package dev.statefulstack.internal.ops.gitops;
 
-import dev.statefulstack.change.Commit;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.plan.Commit;
 import dev.statefulstack.internal.text.yaml.Json;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,10 @@
 package dev.statefulstack.internal.ops.gitops;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.AppliedManifest;
-import dev.statefulstack.change.Commit;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.ops.cluster.Cluster;
+import dev.statefulstack.internal.plan.AppliedManifest;
+import dev.statefulstack.internal.plan.Commit;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,7 +18,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Tells whether reconcilers would leave applied manifests as they are. It reads their commits from a local clone, and throws an {@code UnusableInputException} if it cannot. */
-@Internal
 public final class GitComparison {
     private final Cluster cluster;
     private final List<Document> manifests;

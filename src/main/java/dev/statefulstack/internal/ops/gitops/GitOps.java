@@ -1,12 +1,11 @@
 package dev.statefulstack.internal.ops.gitops;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Applier;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.TrackingMarks;
+import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.TrackingMarks;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.Read;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
@@ -19,7 +18,6 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the Applications and Kustomizations that manage objects. */
-@Internal
 public final class GitOps {
 
     private static final String FLUX_RECONCILE = "kustomize.toolkit.fluxcd.io/reconcile";

@@ -1,15 +1,14 @@
 package dev.statefulstack.internal.ops.gitops;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.AppliedManifest;
 import dev.statefulstack.change.Applier;
-import dev.statefulstack.change.Commit;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.action.Actions;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.plan.AppliedManifest;
+import dev.statefulstack.internal.plan.Commit;
+import dev.statefulstack.internal.plan.action.Actions;
 import dev.statefulstack.internal.text.yaml.Json;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +16,6 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** An Argo CD Application or a Flux Kustomization, as it was when it was read. */
-@Internal
 public sealed interface Reconciler permits ArgoApplication, FluxKustomization {
     /** Names one. */
     record Name(Applier.Tool tool, String namespace, String name) {

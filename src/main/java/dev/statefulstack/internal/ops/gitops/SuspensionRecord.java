@@ -1,11 +1,10 @@
 package dev.statefulstack.internal.ops.gitops;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Applier;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.text.values.Sha256;
 import dev.statefulstack.internal.text.yaml.Json;
@@ -24,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  * @param former the value that the reconciler's switch had; empty for none
  * @param stacks the ids of the stacks that may differ from Git
  */
-@Internal
 public record SuspensionRecord(Reconciler.Name reconciler, String command, String former, List<String> stacks) {
     private static final String LABEL = Labels.PREFIX + "suspended";
 

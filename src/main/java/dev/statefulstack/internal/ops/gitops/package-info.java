@@ -1,4 +1,7 @@
-/** Argo CD and Flux in a live cluster: what they manage, which commit they have, and how they are suspended. */
+/**
+ * Argo CD and Flux in a live cluster: what they manage, which commit they have, and how they are suspended. Start with
+ * {@link GitOps}.
+ */
 @NullMarked
 package dev.statefulstack.internal.ops.gitops;
 

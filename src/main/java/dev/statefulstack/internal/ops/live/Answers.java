@@ -1,10 +1,9 @@
 package dev.statefulstack.internal.ops.live;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.health.HealthCheck;
-import dev.statefulstack.internal.model.manifest.Groups;
+import dev.statefulstack.internal.manifest.Groups;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.ParallelCalls;
+import dev.statefulstack.internal.ops.health.HealthCheck;
 import dev.statefulstack.internal.text.redact.Excerpt;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +17,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Runs read-only commands in pods, each only once. Create a new one to see a later state. */
-@Internal
 public final class Answers {
     private static final int MAX_LENGTH = 200;
 

@@ -1,14 +1,13 @@
 package dev.statefulstack.internal.ops.live;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.RolloutHold;
-import dev.statefulstack.internal.model.health.Administration;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Server;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Server;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
-import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.internal.ops.health.Administration;
+import dev.statefulstack.internal.plan.RolloutHold;
+import dev.statefulstack.internal.text.tree.MapNode;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * @param others its other workloads: proxies, exporters, or the Deployment of an application
  * @param members one for each pod that the {@code sets} should have
  */
-@Internal
 public record LiveStack(
         String namespace,
         String name,

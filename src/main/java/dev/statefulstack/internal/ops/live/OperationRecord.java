@@ -1,9 +1,8 @@
 package dev.statefulstack.internal.ops.live;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.action.KubectlText;
-import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.model.Labels;
+import dev.statefulstack.internal.plan.action.KubectlText;
 import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.internal.text.values.Sha256;
 import java.util.Collections;
@@ -26,7 +25,6 @@ import java.util.stream.Stream;
  * @param data the keys of all sections
  * @param sources the ConfigMaps that it was read from
  */
-@Internal
 public record OperationRecord(StackName stack, Map<String, String> data, List<String> sources) {
     public static final String FORMAT = "1";
     public static final String PREFIX = "statefulstack-operation-";

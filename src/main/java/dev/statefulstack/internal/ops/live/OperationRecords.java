@@ -1,11 +1,10 @@
 package dev.statefulstack.internal.ops.live;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.live.OperationRecord.Section;
 import dev.statefulstack.internal.stored.FormerJournal;
@@ -23,7 +22,6 @@ import java.util.regex.Pattern;
 /**
  * The unfinished operations of some namespaces, also those in a {@link FormerNote} or a {@link FormerJournal}.
  */
-@Internal
 public record OperationRecords(Map<StackName, OperationRecord> records, List<FormerJournal> journals) {
     private static final Pattern NAME =
             Pattern.compile("configmap/statefulstack-(operation|apply|replace|restart|rebalance)-.+");

@@ -1,16 +1,15 @@
 package dev.statefulstack.internal.ops.live;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
-import dev.statefulstack.change.ProcedureKind;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.health.Administration;
-import dev.statefulstack.internal.model.health.HealthCheck;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Documents;
+import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Documents;
 import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.ops.health.Administration;
+import dev.statefulstack.internal.ops.health.HealthCheck;
+import dev.statefulstack.internal.plan.steps.ProcedureKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,7 +19,6 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Asks a stack's primary what it would lose by moving to another member. */
-@Internal
 public final class PrimaryLosses {
     private PrimaryLosses() {}
 

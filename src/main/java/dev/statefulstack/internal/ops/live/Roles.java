@@ -1,10 +1,9 @@
 package dev.statefulstack.internal.ops.live;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.health.Administration;
-import dev.statefulstack.internal.model.health.Role;
-import dev.statefulstack.internal.model.health.RoleCheck;
 import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.ops.health.Administration;
+import dev.statefulstack.internal.ops.health.Role;
+import dev.statefulstack.internal.ops.health.RoleCheck;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,12 +15,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Who leads a stack, and how far each other member is behind. A member that does not answer has no role. */
-@Internal
 public final class Roles {
     /** How many members may fail to answer for the whole cluster. Their timeouts add up. */
     private static final int WITNESSES = 2;
 
-    private record Question(Answers.Query query, RoleCheck check) {}
+    private record RoleQuery(Answers.Query query, RoleCheck check) {}
 
     private final Map<String, Role> byPod = new LinkedHashMap<>();
     private final Map<String, Long> lags = new HashMap<>();
@@ -38,9 +36,9 @@ public final class Roles {
     public static Roles of(LiveStack stack, Answers answers) {
         answers.fetch(queries(stack, LiveStack.Member::isRunning));
         Roles roles = new Roles();
-        List<Question> questions = questions(stack, LiveStack.Member::isRunning);
+        List<RoleQuery> questions = questions(stack, LiveStack.Member::isRunning);
         if (isClusterWide(questions)) {
-            for (Question question : questions.subList(0, Math.min(WITNESSES, questions.size()))) {
+            for (RoleQuery question : questions.subList(0, Math.min(WITNESSES, questions.size()))) {
                 if (roles.read(question, answers)) {
                     break;
                 }
@@ -57,35 +55,35 @@ public final class Roles {
 
     /** Returns the commands that {@link #of} starts with. */
     public static List<Answers.Query> queries(LiveStack stack, Predicate<LiveStack.Member> runs) {
-        List<Question> questions = questions(stack, runs);
+        List<RoleQuery> questions = questions(stack, runs);
         return questions.stream()
                 .limit(isClusterWide(questions) ? 1 : questions.size())
-                .map(Question::query)
+                .map(RoleQuery::query)
                 .toList();
     }
 
     /** Returns the commands that would only repeat, in other members, what one member says about the whole cluster. */
     public static List<Answers.Query> repetitions(LiveStack stack, Predicate<LiveStack.Member> runs) {
-        List<Question> questions = questions(stack, runs);
+        List<RoleQuery> questions = questions(stack, runs);
         return isClusterWide(questions)
-                ? questions.stream().skip(1).map(Question::query).toList()
+                ? questions.stream().skip(1).map(RoleQuery::query).toList()
                 : List.of();
     }
 
-    private static boolean isClusterWide(List<Question> questions) {
+    private static boolean isClusterWide(List<RoleQuery> questions) {
         return !questions.isEmpty() && questions.getFirst().check().isClusterWide();
     }
 
     /** Ready members come first, and of those the last, because the first pod has the most health checks. */
-    private static List<Question> questions(LiveStack stack, Predicate<LiveStack.Member> runs) {
+    private static List<RoleQuery> questions(LiveStack stack, Predicate<LiveStack.Member> runs) {
         Administration system = stack.administration();
-        List<Question> questions = new ArrayList<>();
+        List<RoleQuery> questions = new ArrayList<>();
         for (LiveStack.Member member : stack.members()) {
             RoleCheck check = system == null || !runs.test(member)
                     ? null
                     : system.roles(member.asStarted(), member.name(), stack.sets());
             if (check != null) {
-                questions.addFirst(new Question(new Answers.Query(member, check.command()), check));
+                questions.addFirst(new RoleQuery(new Answers.Query(member, check.command()), check));
             }
         }
         questions.sort(
@@ -93,7 +91,7 @@ public final class Roles {
         return questions;
     }
 
-    private boolean read(Question question, Answers answers) {
+    private boolean read(RoleQuery question, Answers answers) {
         Answers.Answer answer = answers.to(question.query());
         if (!answer.isGiven()) {
             failures.add(answer.failure());

@@ -1,14 +1,12 @@
 package dev.statefulstack.internal.ops.live;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Workload;
 
 /**
  * Identifies a stack for its lock and its {@link OperationRecord}.
  *
  * @param namespace empty for that of the kubectl context
  */
-@Internal
 public record StackName(String namespace, String name) implements Comparable<StackName> {
     public static StackName of(LiveStack stack) {
         return new StackName(stack.namespace(), stack.name());

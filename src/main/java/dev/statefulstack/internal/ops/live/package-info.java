@@ -1,4 +1,7 @@
-/** Finds running stacks by their labels, and asks their members for their roles. Changes nothing. */
+/**
+ * Finds running stacks by their labels, and asks their members for their roles. It changes nothing. Start with
+ * {@link LiveStacks}.
+ */
 @NullMarked
 package dev.statefulstack.internal.ops.live;
 

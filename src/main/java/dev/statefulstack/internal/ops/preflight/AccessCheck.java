@@ -1,19 +1,19 @@
 package dev.statefulstack.internal.ops.preflight;
 
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Operation;
-import dev.statefulstack.internal.model.action.Permission;
-import dev.statefulstack.internal.model.action.ResourceType;
-import dev.statefulstack.internal.model.action.Selection;
-import dev.statefulstack.internal.model.action.Write;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.ServerSideApply;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.ServerSideApply;
 import dev.statefulstack.internal.ops.cluster.Read;
+import dev.statefulstack.internal.plan.action.Action;
+import dev.statefulstack.internal.plan.action.ActionKind;
+import dev.statefulstack.internal.plan.action.Permission;
+import dev.statefulstack.internal.plan.action.ResourceType;
+import dev.statefulstack.internal.plan.action.Selection;
+import dev.statefulstack.internal.plan.action.Write;
+import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.internal.text.yaml.YamlDocument;
 import dev.statefulstack.internal.text.yaml.YamlReader;
-import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -59,7 +59,7 @@ record AccessCheck(Preflight preflight) {
         }
         List<Selection> deleted = new ArrayList<>();
         for (Action action : preflight.actions) {
-            if (action.kind() instanceof Operation.Apply apply) {
+            if (action.kind() instanceof ActionKind.ApplyManifests apply) {
                 for (Document manifest : apply.documents()) {
                     boolean exists =
                             preflight.former(manifest).isPresent() && !deleted.contains(Selection.of(manifest));

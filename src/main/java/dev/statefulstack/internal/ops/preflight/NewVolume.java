@@ -1,15 +1,15 @@
 package dev.statefulstack.internal.ops.preflight;
 
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Operation;
-import dev.statefulstack.internal.model.manifest.Claims;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.QuotaUsage;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Claims;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.QuotaUsage;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.engine.MemberVolumes;
+import dev.statefulstack.internal.plan.action.Action;
+import dev.statefulstack.internal.plan.action.ActionKind;
+import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.values.Lists;
-import dev.statefulstack.tree.MapNode;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param replaced the live PVC with this name; null for none
  */
-record NewVolume(
+public record NewVolume(
         Workload set,
         String pod,
         MapNode template,
@@ -32,9 +32,9 @@ record NewVolume(
     static List<NewVolume> of(Preflight preflight) {
         List<NewVolume> all = new ArrayList<>();
         for (Action action : preflight.actions) {
-            if (action.kind() instanceof Operation.MoveVolumes move) {
+            if (action.kind() instanceof ActionKind.MoveVolumes move) {
                 move.set().pods().forEach(pod -> all.addAll(replacing(preflight, move.set(), pod, false)));
-            } else if (action.kind() instanceof Operation.ReplaceMember replace) {
+            } else if (action.kind() instanceof ActionKind.ReplaceMember replace) {
                 all.addAll(replacing(preflight, replace.set(), replace.pod(), true));
             }
         }

@@ -2,18 +2,18 @@ package dev.statefulstack.internal.ops.preflight;
 
 import static dev.statefulstack.internal.ops.preflight.ProbeJob.tree;
 
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.WaitingReasons;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.WaitingReasons;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.ClusterJob;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.Timer;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
-import dev.statefulstack.tree.MapNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,20 +1,17 @@
 package dev.statefulstack.internal.ops.preflight;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.AppliedManifest;
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Actions;
-import dev.statefulstack.internal.model.action.Operation;
-import dev.statefulstack.internal.model.action.Write;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Read;
 import dev.statefulstack.internal.ops.cluster.ReconcileRun;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
-import dev.statefulstack.internal.ops.engine.Session;
-import dev.statefulstack.internal.ops.live.LiveStack;
-import dev.statefulstack.internal.text.redact.Redactor;
+import dev.statefulstack.internal.ops.engine.ClusterSession;
+import dev.statefulstack.internal.plan.AppliedManifest;
+import dev.statefulstack.internal.plan.action.Action;
+import dev.statefulstack.internal.plan.action.ActionKind;
+import dev.statefulstack.internal.plan.action.Actions;
+import dev.statefulstack.internal.plan.action.Write;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,16 +35,15 @@ import java.util.stream.Stream;
  * <p>It compares the remaining actions with the live cluster, so it also suits a procedure that continues. A check that the user may not
  * run is a warning.
  */
-@Internal
 public final class Preflight {
-    final Session session;
+    final ClusterSession session;
     final List<Action> actions;
     final List<Document> before;
     final List<Document> after;
     private final Set<String> obstacles = new LinkedHashSet<>();
     private final Map<List<String>, Optional<List<Document>>> lists = new HashMap<>();
 
-    private Preflight(Session session, List<Action> actions, List<Document> before, List<Document> after) {
+    private Preflight(ClusterSession session, List<Action> actions, List<Document> before, List<Document> after) {
         this.session = session;
         this.actions = actions.stream().filter(action -> !action.isManual()).toList();
         this.before = before;
@@ -61,7 +57,8 @@ public final class Preflight {
      * @param before the former manifests
      * @param after the new manifests
      */
-    public static void check(Session session, List<Action> actions, List<Document> before, List<Document> after) {
+    public static void check(
+            ClusterSession session, List<Action> actions, List<Document> before, List<Document> after) {
         Preflight preflight = new Preflight(session, actions, before, after);
         String failed = "the preflight check has failed, so no step was run: ";
         if (preflight.actions.stream().anyMatch(Preflight::marksProcedure)) {
@@ -73,12 +70,12 @@ public final class Preflight {
 
     /** Whether the action does more than apply, prune or await objects. */
     static boolean marksProcedure(Action action) {
-        Operation kind = action.kind();
+        ActionKind kind = action.kind();
         return action.impact() != Action.Impact.NONE
-                || kind instanceof Operation.InPod
-                || kind instanceof Operation.Routine
-                || kind instanceof Operation.RunJob
-                || kind instanceof Operation.AwaitCapacity
+                || kind instanceof ActionKind.InPod
+                || kind instanceof ActionKind.SystemProcedure
+                || kind instanceof ActionKind.RunJob
+                || kind instanceof ActionKind.AwaitCapacity
                 || kind instanceof Write.CreateJob
                 || kind instanceof Write.Scale;
     }

@@ -1,19 +1,18 @@
 package dev.statefulstack.internal.ops.preflight;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.AppliedManifest;
-import dev.statefulstack.internal.model.manifest.DerivedPods;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.manifest.DerivedPods;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.plan.AppliedManifest;
+import dev.statefulstack.internal.text.tree.ListNode;
+import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.tree.Node;
+import dev.statefulstack.internal.text.tree.ScalarNode;
 import dev.statefulstack.internal.text.values.Sha256;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.internal.text.yaml.YamlReader;
-import dev.statefulstack.tree.ListNode;
-import dev.statefulstack.tree.MapNode;
-import dev.statefulstack.tree.Node;
-import dev.statefulstack.tree.ScalarNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,7 +25,6 @@ import java.util.TreeMap;
  * A Job whose pod pulls a workload's new images, and binds a volume of each new StorageClass. It has the workload's nodes, user and pull
  * Secrets, but no token, data or selected label, and only runs {@code true}. Its deadline and TTL remove it even after a kill.
  */
-@Internal
 public record ProbeJob(Workload workload, List<String> images, List<NewVolume> volumes) {
     /** The time for pulling large images. */
     static final Duration DEADLINE = Duration.ofMinutes(10);

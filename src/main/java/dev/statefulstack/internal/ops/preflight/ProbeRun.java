@@ -1,8 +1,7 @@
 package dev.statefulstack.internal.ops.preflight;
 
-import dev.statefulstack.internal.model.action.ShellLine;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.WaitingReasons;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.WaitingReasons;
 import dev.statefulstack.internal.ops.cluster.ClusterJob;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.Read;
@@ -10,8 +9,9 @@ import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Timer;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.plan.action.ShellLine;
+import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.values.Lists;
-import dev.statefulstack.tree.MapNode;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,17 +1,17 @@
 package dev.statefulstack.internal.ops.preflight;
 
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Operation;
-import dev.statefulstack.internal.model.action.ShellLine;
-import dev.statefulstack.internal.model.action.Write;
-import dev.statefulstack.internal.model.manifest.Claims;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.QuotaUsage;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Claims;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.QuotaUsage;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.plan.action.Action;
+import dev.statefulstack.internal.plan.action.ActionKind;
+import dev.statefulstack.internal.plan.action.ShellLine;
+import dev.statefulstack.internal.plan.action.Write;
+import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.values.Lists;
-import dev.statefulstack.tree.MapNode;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -91,9 +91,9 @@ final class QuotaCheck {
     }
 
     private void follow(Action action) {
-        Operation operation = action.kind();
+        ActionKind operation = action.kind();
         Document target = action.target();
-        if (operation instanceof Operation.Apply apply) {
+        if (operation instanceof ActionKind.ApplyManifests apply) {
             apply(apply.documents().stream()
                     .filter(each -> each.namespace().equals(namespace))
                     .toList());
@@ -102,17 +102,17 @@ final class QuotaCheck {
         }
     }
 
-    private void follow(Operation operation, Document target) {
+    private void follow(ActionKind operation, Document target) {
         switch (operation) {
             case Write.Scale scale -> admit(resize(new Workload(target), scale.replicas(), false), added);
-            case Operation.RunJob run -> runJob(run.job().name(), new Workload(run.job()));
+            case ActionKind.RunJob run -> runJob(run.job().name(), new Workload(run.job()));
             case Write.CreateJob create ->
                 Workload.in(preflight.after).stream()
                         .filter(each -> each.document().kind().equals("CronJob")
                                 && each.name().equals(create.cronJob())
                                 && each.namespace().equals(namespace))
                         .forEach(cronJob -> runJob(create.name(), cronJob));
-            case Operation.AwaitCapacity capacity ->
+            case ActionKind.AwaitCapacity capacity ->
                 list("persistentvolumeclaims").stream()
                         .filter(claim -> capacity.claims().contains(claim.name()))
                         .forEach(claim -> {
@@ -124,8 +124,8 @@ final class QuotaCheck {
             case Write.DeletePod _,
                     Write.RolloutRestart _,
                     Write.RestartAt _,
-                    Operation.MoveVolumes _,
-                    Operation.ReplaceMember _ ->
+                    ActionKind.MoveVolumes _,
+                    ActionKind.ReplaceMember _ ->
                 Workload.in(List.of(target))
                         .forEach(workload -> admit(resize(workload, workload.replicas(), true), added));
             default -> {}

@@ -1,12 +1,12 @@
 package dev.statefulstack.internal.ops.preflight;
 
-import dev.statefulstack.internal.model.manifest.Claims;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.QuotaUsage;
+import dev.statefulstack.internal.manifest.Claims;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.QuotaUsage;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.ops.engine.MemberVolumes;
-import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.internal.text.tree.MapNode;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,5 +1,6 @@
 /**
- * Finds before a procedure's first write what would stop it halfway.
+ * Finds before a procedure's first write what would stop it halfway: permissions, quotas, volumes and NetworkPolicies. Start
+ * with {@link Preflight}.
  */
 @NullMarked
 package dev.statefulstack.internal.ops.preflight;

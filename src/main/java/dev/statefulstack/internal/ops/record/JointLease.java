@@ -1,10 +1,10 @@
 package dev.statefulstack.internal.ops.record;
 
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.ProgressLog;
 import dev.statefulstack.internal.ops.cluster.StoppedException;

@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.ops.record;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.ProgressLog;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
@@ -15,7 +14,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The locks of one run, one for each stack that it is changing. They are kept in a {@link JointLease} in each namespace. */
-@Internal
 public final class Lock implements AutoCloseable {
     static final Duration DURATION = Duration.ofSeconds(30);
     public static final Duration RENEWAL = Duration.ofSeconds(8);

@@ -1,9 +1,8 @@
 package dev.statefulstack.internal.ops.record;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Groups;
-import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Groups;
+import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.OperationRecord.Section;
@@ -22,7 +21,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Writes the operation records of the stacks that a run has locked. Nobody else changes those, so it reads them once. */
-@Internal
 public final class RecordStore {
     private final Kube kube;
     private final Lock lock;

@@ -1,18 +1,17 @@
 package dev.statefulstack.internal.ops.rollout;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.action.Actions;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.LabelSelectors;
-import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.LabelSelectors;
+import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.RawPaths;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
-import dev.statefulstack.internal.ops.engine.Members;
-import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.ops.engine.ClusterSession;
+import dev.statefulstack.internal.ops.engine.SetPods;
 import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.plan.action.Actions;
 import dev.statefulstack.internal.text.yaml.Json;
 import java.util.HashMap;
 import java.util.List;
@@ -22,16 +21,15 @@ import java.util.Map;
  * Removes pods through the Eviction API. It counts each against its PodDisruptionBudget at once, so a concurrent drain cannot take a second
  * member.
  */
-@Internal
 public final class Evictions {
     /** The end of a warning for a user without the permissions. */
     public static final String LACKING = "you lack create on pods/eviction, or delete on pods";
 
-    private final Session session;
+    private final ClusterSession session;
     private final RawPaths paths;
     private final Map<String, Boolean> permitted = new HashMap<>();
 
-    public Evictions(Session session) {
+    public Evictions(ClusterSession session) {
         this.session = session;
         paths = new RawPaths(session.kube);
     }
@@ -61,7 +59,7 @@ public final class Evictions {
         }
         Kube.Result result = evict(member);
         if (session.kube.get(member.set().namespace(), "pod/" + member.name()).stream()
-                .noneMatch(pod -> pod.uid().equals(member.uid()) && !Members.isTerminating(pod))) {
+                .noneMatch(pod -> pod.uid().equals(member.uid()) && !SetPods.isTerminating(pod))) {
             return true;
         }
         boolean overlaps = result.err().contains("more than one PodDisruptionBudget");

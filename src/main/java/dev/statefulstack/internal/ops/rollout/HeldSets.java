@@ -1,17 +1,14 @@
 package dev.statefulstack.internal.ops.rollout;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.RolloutHold;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
-import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.ops.engine.ClusterSession;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStack.Member;
-import dev.statefulstack.internal.text.yaml.YamlWriter;
-import dev.statefulstack.internal.text.redact.Redactor;
+import dev.statefulstack.internal.plan.RolloutHold;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,9 +16,8 @@ import java.util.Map;
 import java.util.Set;
 
 /** The {@linkplain RolloutHold held} StatefulSets of one stack. Their old pods are those that lack the present template. */
-@Internal
 public final class HeldSets implements Roller.OldPods {
-    private final Session session;
+    private final ClusterSession session;
     private final List<String> all;
 
     /** Those that are not released yet. */
@@ -29,7 +25,7 @@ public final class HeldSets implements Roller.OldPods {
 
     private final Map<String, String> revisions = new HashMap<>();
 
-    public HeldSets(Session session, List<Document> sets) {
+    public HeldSets(ClusterSession session, List<Document> sets) {
         this.session = session;
         all = sets.stream().map(Document::name).toList();
         names = new HashSet<>(all);
@@ -73,7 +69,7 @@ public final class HeldSets implements Roller.OldPods {
     }
 
     /** Gives the StatefulSet back to its controller. The annotation goes last, so that the next run completes an interrupted release. */
-    public static void release(Session session, Document live) {
+    public static void release(ClusterSession session, Document live) {
         session.lock.check();
         RolloutHold.correctedLastApplied(live)
                 .ifPresent(manifest -> session.cluster.setLastApplied(

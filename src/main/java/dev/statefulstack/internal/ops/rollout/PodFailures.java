@@ -1,12 +1,12 @@
 package dev.statefulstack.internal.ops.rollout;
 
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.WaitingReasons;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.WaitingReasons;
 import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.tree.Node;
 import dev.statefulstack.internal.text.values.Lists;
-import dev.statefulstack.tree.MapNode;
-import dev.statefulstack.tree.Node;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

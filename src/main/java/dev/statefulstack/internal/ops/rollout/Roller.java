@@ -1,26 +1,25 @@
 package dev.statefulstack.internal.ops.rollout;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.check.Counts;
-import dev.statefulstack.internal.model.health.Fact;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.findings.Counts;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Timer;
 import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.engine.ClusterSession;
 import dev.statefulstack.internal.ops.engine.CopiedBytes;
 import dev.statefulstack.internal.ops.engine.Guard;
 import dev.statefulstack.internal.ops.engine.HealthGate;
 import dev.statefulstack.internal.ops.engine.LagProgress;
-import dev.statefulstack.internal.ops.engine.Members;
 import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.internal.ops.engine.ServerHealth;
-import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.ops.engine.SetPods;
+import dev.statefulstack.internal.ops.health.Fact;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStack.Member;
 import dev.statefulstack.internal.ops.live.Roles;
-import dev.statefulstack.internal.ops.members.LeaderTransfer;
+import dev.statefulstack.internal.ops.switchover.LeaderTransfer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,7 +40,6 @@ import java.util.StringJoiner;
  *
  * <p>The cluster shows which pods are old, so any run can continue another. Rounds do not wait, so several stacks roll at the same time.
  */
-@Internal
 public final class Roller {
     /** The pods to replace. */
     @FunctionalInterface
@@ -66,7 +64,7 @@ public final class Roller {
      */
     private static final Duration BLAME = Duration.ofSeconds(30);
 
-    private final Session session;
+    private final ClusterSession session;
     private final Evictions evictions;
     private final RunningStack stack;
     private final Guard.Scope scope;
@@ -82,7 +80,7 @@ public final class Roller {
     private boolean isRelieving;
 
     /** @param scope what the health checks can tell while old and new pods run together */
-    public Roller(Session session, Evictions evictions, RunningStack stack, Guard.Scope scope, OldPods old) {
+    public Roller(ClusterSession session, Evictions evictions, RunningStack stack, Guard.Scope scope, OldPods old) {
         this.session = session;
         this.evictions = evictions;
         this.stack = stack;
@@ -93,7 +91,7 @@ public final class Roller {
     }
 
     /** Returns when the stacks have no old pod, and are healthy again. Otherwise it throws {@link StoppedException}. */
-    public static void run(Session session, List<Roller> rollers) {
+    public static void run(ClusterSession session, List<Roller> rollers) {
         List<Roller> running = new ArrayList<>(rollers);
         List<String> namespaces =
                 sets(rollers).stream().map(Document::namespace).distinct().toList();
@@ -103,7 +101,7 @@ public final class Roller {
     }
 
     /** Gives each roller one round, and removes those that have finished. */
-    private static Poll rounds(Session session, List<Roller> running) {
+    private static Poll rounds(ClusterSession session, List<Roller> running) {
         StringJoiner status = new StringJoiner("; ");
         for (Roller roller : List.copyOf(running)) {
             session.waiter.workOn(sets(List.of(roller)));
@@ -169,9 +167,9 @@ public final class Roller {
         if (!trouble.isEmpty() && start.compareTo(nextQuestion) < 0) {
             return trouble;
         }
-        ServerHealth.Report report = session.servers.ask(Members.of(now), scope);
+        ServerHealth.HealthReport report = session.servers.ask(SetPods.of(now), scope);
         if (report.isForbidden()) {
-            throw HealthGate.unanswered(Members.of(now), report);
+            throw HealthGate.unanswered(SetPods.of(now), report);
         }
         isRelieving &= !report.isHealthy();
         List<Member> spare = left.stream()
@@ -200,7 +198,7 @@ public final class Roller {
     }
 
     /** Returns a pod with an abandoned template if the servers blame it, and no other. A rollback must be able to replace it. */
-    private static Optional<Member> culprit(List<Member> left, ServerHealth.Report report) {
+    private static Optional<Member> culprit(List<Member> left, ServerHealth.HealthReport report) {
         List<String> pods = report.suspects().stream()
                 .filter(pod -> !pod.equals(Fact.CLUSTER))
                 .toList();

@@ -1,15 +1,12 @@
 package dev.statefulstack.internal.ops.rollout;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Actions;
-import dev.statefulstack.internal.model.health.Administration;
+import dev.statefulstack.internal.ops.engine.ClusterSession;
 import dev.statefulstack.internal.ops.engine.Guard;
-import dev.statefulstack.internal.ops.engine.Options;
 import dev.statefulstack.internal.ops.engine.Premises;
+import dev.statefulstack.internal.ops.engine.ProcedureFlags;
 import dev.statefulstack.internal.ops.engine.RunningStack;
-import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.ops.health.Administration;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStack.Member;
 import dev.statefulstack.internal.ops.live.OperationRecord;
@@ -17,6 +14,8 @@ import dev.statefulstack.internal.ops.live.OperationRecord.Section;
 import dev.statefulstack.internal.ops.runner.ClusterProcedure;
 import dev.statefulstack.internal.ops.runner.PlannedSteps;
 import dev.statefulstack.internal.ops.runner.ProcedureRunner;
+import dev.statefulstack.internal.plan.action.Action;
+import dev.statefulstack.internal.plan.action.Actions;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +27,6 @@ import java.util.stream.Collectors;
  * Restarts a stack's members with a {@link Roller}. {@code kubectl rollout restart}
  * would wait only for ready pods, could move the leader at each pod, and changes a field that Flux reverts with a second restart.
  */
-@Internal
 public record RollingRestart(RunningStack stack) implements ClusterProcedure {
     /** The note with the UIDs of the pods that ran when the restart began. */
     private static final String PODS = "pods";
@@ -64,7 +62,7 @@ public record RollingRestart(RunningStack stack) implements ClusterProcedure {
      *
      * @param hasBegun whether an earlier run has disrupted the stack, so that it may take long to recover
      */
-    private void run(Session session, Set<String> old, boolean hasBegun) {
+    private void run(ClusterSession session, Set<String> old, boolean hasBegun) {
         // A run that the gate stops at once leaves nothing to continue.
         if (!hasBegun && among(stack.now(), old).stream().allMatch(Member::isReady)) {
             session.gate.pass(stack.guard());
@@ -77,7 +75,7 @@ public record RollingRestart(RunningStack stack) implements ClusterProcedure {
     }
 
     @Override
-    public void checkArguments(Options options) {
+    public void checkArguments(ProcedureFlags options) {
         LiveStack found = stack.found();
         if (found.sets().isEmpty()) {
             throw new UnusableInputException(found + " has no StatefulSet, and a Deployment needs no order\n  fix: run "

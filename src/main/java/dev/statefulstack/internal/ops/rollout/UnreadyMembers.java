@@ -2,7 +2,7 @@ package dev.statefulstack.internal.ops.rollout;
 
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Timer;
-import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.ops.engine.ClusterSession;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStack.Member;
 import java.time.Duration;
@@ -21,7 +21,7 @@ final class UnreadyMembers {
     /** A template whose server has run for this long does not fail at its start. */
     private static final Duration RUNNING = Duration.ofSeconds(30);
 
-    private final Session session;
+    private final ClusterSession session;
     private final Roller.OldPods old;
     private final Map<String, Duration> firstSeen = new HashMap<>();
 
@@ -31,7 +31,7 @@ final class UnreadyMembers {
     private boolean hasLooked;
     private List<Member> unready = List.of();
 
-    UnreadyMembers(Session session, Roller.OldPods old) {
+    UnreadyMembers(ClusterSession session, Roller.OldPods old) {
         this.session = session;
         this.old = old;
     }

@@ -1,5 +1,6 @@
 /**
- * Replaces the pods of stacks one at a time, for {@code apply}, {@code restart} and rotations.
+ * The command {@code restart}, and the rollouts of {@code apply} and rotations: replaces pods one at a time. Start with
+ * {@link Roller}.
  */
 @NullMarked
 package dev.statefulstack.internal.ops.rollout;

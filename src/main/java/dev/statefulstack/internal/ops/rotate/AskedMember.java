@@ -1,15 +1,15 @@
 package dev.statefulstack.internal.ops.rotate;
 
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.action.Operation;
-import dev.statefulstack.internal.model.health.Administration;
-import dev.statefulstack.internal.model.health.UserComparison;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.ops.health.Administration;
+import dev.statefulstack.internal.ops.health.UserComparison;
 import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.plan.action.ActionKind;
+import dev.statefulstack.internal.text.tree.Node;
 import dev.statefulstack.internal.text.yaml.ParsedFile;
 import dev.statefulstack.internal.text.yaml.YamlReader;
-import dev.statefulstack.tree.Node;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -31,7 +31,7 @@ record AskedMember(Kube kube, Duration timeout, Administration system, LiveStack
 
     @Override
     public String ask(List<String> command, String input, String complete) {
-        Operation.Exec exec = new Operation.Exec(
+        ActionKind.Exec exec = new ActionKind.Exec(
                 name(),
                 member.container(),
                 system.shell(set(), name()).command().apply(command),

@@ -1,15 +1,15 @@
 package dev.statefulstack.internal.ops.rotate;
 
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Actions;
-import dev.statefulstack.internal.model.action.Operation;
-import dev.statefulstack.internal.model.action.ResourceType;
-import dev.statefulstack.internal.model.action.Selection;
-import dev.statefulstack.internal.model.action.Write;
-import dev.statefulstack.internal.model.credential.Credential;
-import dev.statefulstack.internal.model.credential.SecretUse;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.manifest.credential.Credential;
+import dev.statefulstack.internal.manifest.credential.SecretUse;
+import dev.statefulstack.internal.model.Labels;
+import dev.statefulstack.internal.plan.action.Action;
+import dev.statefulstack.internal.plan.action.ActionKind;
+import dev.statefulstack.internal.plan.action.Actions;
+import dev.statefulstack.internal.plan.action.ResourceType;
+import dev.statefulstack.internal.plan.action.Selection;
+import dev.statefulstack.internal.plan.action.Write;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param file where the container has the key
  * @param reload null if the servers read the file whenever they need it
  */
-record FileUpdate(SecretUse use, String key, String file, Credential.@Nullable Reload reload) implements Delivery {
+record FileUpdate(SecretUse use, String key, String file, Credential.@Nullable Reload reload) implements ReaderUpdate {
     /** The kubelet syncs a pod whose annotations change, instead of within the next minute. Source: Kubernetes documentation: ConfigMaps. */
     private static final String NUDGE = Labels.PREFIX + "rotated-at";
 
@@ -39,8 +39,8 @@ record FileUpdate(SecretUse use, String key, String file, Credential.@Nullable R
         Selection pods = Selection.matching(set.labelSelector(), ResourceType.PODS);
         actions.add(Actions.of(set, new Write.Annotate(pods, Collections.singletonMap(NUDGE, time), false)));
         for (String pod : set.pods()) {
-            Operation.Exec read = new Operation.Exec(pod, use.container(), List.of("cat", file), List.of());
-            actions.add(Actions.of(set, new Operation.AwaitValue(read, new Operation.SecretKey(use.secret(), key))));
+            ActionKind.Exec read = new ActionKind.Exec(pod, use.container(), List.of("cat", file), List.of());
+            actions.add(Actions.of(set, new ActionKind.AwaitValue(read, new ActionKind.SecretKey(use.secret(), key))));
         }
         if (reload != null && !reload.program().isEmpty()) {
             for (String pod : set.pods()) {

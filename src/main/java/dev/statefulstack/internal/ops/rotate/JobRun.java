@@ -1,16 +1,16 @@
 package dev.statefulstack.internal.ops.rotate;
 
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Actions;
-import dev.statefulstack.internal.model.action.Operation;
-import dev.statefulstack.internal.model.action.Write;
-import dev.statefulstack.internal.model.action.Write.Deletion.Flag;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.plan.action.Action;
+import dev.statefulstack.internal.plan.action.ActionKind;
+import dev.statefulstack.internal.plan.action.Actions;
+import dev.statefulstack.internal.plan.action.Write;
+import dev.statefulstack.internal.plan.action.Write.Deletion.Flag;
 import java.util.List;
 
 /** Runs a CronJob now, or a Job again, so that it passes the Secrets to the servers. */
-record JobRun(Workload workload) implements Delivery {
+record JobRun(Workload workload) implements ReaderUpdate {
     @Override
     public String title() {
         return "Run " + workload.document() + ", and wait for it.";
@@ -26,7 +26,7 @@ record JobRun(Workload workload) implements Delivery {
         Document job = Actions.jobOf(manifest, manifest.name() + "-rotation");
         return List.of(
                 // A run that began with the former values could undo this one.
-                Actions.of(workload, new Operation.DeleteRuns(job.name(), manifest.name())),
+                Actions.of(workload, new ActionKind.DeleteRuns(job.name(), manifest.name())),
                 new Action(new Write.CreateJob(job.name(), manifest.name()), job),
                 Actions.completed(job),
                 delete(job));

@@ -1,11 +1,11 @@
 package dev.statefulstack.internal.ops.rotate;
 
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Actions;
-import dev.statefulstack.internal.model.action.Operation;
-import dev.statefulstack.internal.model.credential.Credential;
-import dev.statefulstack.internal.model.credential.SecretUse;
-import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.manifest.credential.Credential;
+import dev.statefulstack.internal.manifest.credential.SecretUse;
+import dev.statefulstack.internal.model.SecurePaths;
+import dev.statefulstack.internal.plan.action.Action;
+import dev.statefulstack.internal.plan.action.ActionKind;
+import dev.statefulstack.internal.plan.action.Actions;
 import java.util.List;
 
 /**
@@ -13,7 +13,7 @@ import java.util.List;
  *
  * @param isCheck whether the restarted pods store the same password again, which proves that the servers accept it
  */
-record PasswordChange(SecretUse use, Credential.Setter setter, boolean isCheck) implements Delivery {
+record PasswordChange(SecretUse use, Credential.Setter setter, boolean isCheck) implements ReaderUpdate {
     /** Cassandra limits how often a password may change. */
     private static final int PAUSE_SECONDS = 6;
 
@@ -29,11 +29,11 @@ record PasswordChange(SecretUse use, Credential.Setter setter, boolean isCheck) 
 
     @Override
     public List<Action> actions(String time) {
-        Operation.Exec exec =
-                new Operation.Exec(use.workload().firstPod(), use.container(), setter.program(), List.of());
+        ActionKind.Exec exec =
+                new ActionKind.Exec(use.workload().firstPod(), use.container(), setter.program(), List.of());
         Action set = Actions.of(
                 use.workload(),
-                new Operation.ExecWithSecret(exec, setter.input(), new Operation.SecretKey(use.secret(), key())));
+                new ActionKind.ExecWithSecret(exec, setter.input(), new ActionKind.SecretKey(use.secret(), key())));
         // The command may print nothing, so a second one confirms it: the former password no longer works, or this one
         // sets it.
         return isCheck ? List.of(set) : List.of(set, Actions.sleep(PAUSE_SECONDS), set.doneIf(setter.rejected()));

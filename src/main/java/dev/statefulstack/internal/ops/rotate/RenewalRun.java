@@ -1,24 +1,23 @@
 package dev.statefulstack.internal.ops.rotate;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.AppliedManifest;
-import dev.statefulstack.change.SystemComparison;
-import dev.statefulstack.internal.model.credential.Credential;
-import dev.statefulstack.internal.model.credential.SecretNeed;
-import dev.statefulstack.internal.model.credential.SecretUse;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.manifest.credential.Credential;
+import dev.statefulstack.internal.manifest.credential.SecretNeed;
+import dev.statefulstack.internal.manifest.credential.SecretUse;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.engine.ClusterSession;
 import dev.statefulstack.internal.ops.engine.Guard;
-import dev.statefulstack.internal.ops.engine.Options;
-import dev.statefulstack.internal.ops.engine.Session;
-import dev.statefulstack.internal.ops.engine.Survey;
+import dev.statefulstack.internal.ops.engine.LiveState;
+import dev.statefulstack.internal.ops.engine.ProcedureFlags;
 import dev.statefulstack.internal.ops.secrets.CertificatePlan;
 import dev.statefulstack.internal.ops.secrets.Renewal;
 import dev.statefulstack.internal.ops.secrets.RotationPlan;
+import dev.statefulstack.internal.plan.AppliedManifest;
+import dev.statefulstack.internal.plan.SystemComparison;
 import dev.statefulstack.internal.text.values.Sha256;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -33,21 +32,20 @@ import org.jspecify.annotations.Nullable;
  * Renews one certificate of a stack's CA, and delivers it as a rotation would. Servers that can reload it do so before the rollout.
  * Restarts follow the rollout, and only where it has left a pod with the former certificate.
  */
-@Internal
 public final class RenewalRun {
     /**
      * How the readers among some objects get the certificate.
      *
      * @param automatic the servers that are left to load it by themselves
      */
-    private record Route(List<Delivery> readerUpdates, List<SecretUse> automatic) {}
+    private record PlannedUpdates(List<ReaderUpdate> readerUpdates, List<SecretUse> automatic) {}
 
     private final CertificatePlan certificates;
     private final SecretNeed secret;
-    private final Survey survey;
+    private final LiveState survey;
     private final List<SystemComparison> systems;
-    private final Options options;
-    private final Route route;
+    private final ProcedureFlags options;
+    private final PlannedUpdates route;
 
     /** The StatefulSets that have reloaded the certificate in this run. */
     private final Set<String> reloaded = new HashSet<>();
@@ -57,9 +55,9 @@ public final class RenewalRun {
     public RenewalRun(
             CertificatePlan certificates,
             SecretNeed secret,
-            Survey survey,
+            LiveState survey,
             List<SystemComparison> systems,
-            Options options) {
+            ProcedureFlags options) {
         this.certificates = certificates;
         this.secret = secret;
         this.survey = survey;
@@ -73,7 +71,7 @@ public final class RenewalRun {
     }
 
     /** Null if none of the objects presents the certificate. */
-    private @Nullable Route route(List<Document> objects) {
+    private @Nullable PlannedUpdates route(List<Document> objects) {
         RotationPlan plan = RotationPlan.ofRenewal(objects, systems, secret);
         if (plan == null) {
             return null;
@@ -83,12 +81,12 @@ public final class RenewalRun {
                 .filter(each -> WorkloadStatus.exists(each.document())
                         && !each.document().kind().equals("Job"))
                 .toList();
-        Deliveries all = new Deliveries(plan, workloads, running);
-        Route found = new Route(new ArrayList<>(), new ArrayList<>());
-        for (Delivery readerUpdate : all.of(plan.steps().getFirst())) {
+        ReaderUpdates all = new ReaderUpdates(plan, workloads, running);
+        PlannedUpdates found = new PlannedUpdates(new ArrayList<>(), new ArrayList<>());
+        for (ReaderUpdate readerUpdate : all.of(plan.steps().getFirst())) {
             Workload reader = reader(readerUpdate);
             // Without pods/exec, nothing shows when the file has reached the pods.
-            if (!(readerUpdate instanceof Restart) && !options.skipsHealthChecks()) {
+            if (!(readerUpdate instanceof WorkloadRestart) && !options.skipsHealthChecks()) {
                 found.readerUpdates().add(readerUpdate);
             } else if (reader != null) {
                 plan.uses().stream()
@@ -99,18 +97,21 @@ public final class RenewalRun {
                         .ifPresentOrElse(
                                 found.automatic()::add,
                                 () -> found.readerUpdates()
-                                        .add(new Restart(List.of(reader), all.system(reader), Guard.Scope.ALL, false)));
+                                        .add(new WorkloadRestart(
+                                                List.of(reader), all.system(reader), Guard.Scope.ALL, false)));
             }
         }
         return found;
     }
 
     /** Null for the Job that makes the servers of the preceding updates reload. */
-    private static @Nullable Workload reader(Delivery readerUpdate) {
+    private static @Nullable Workload reader(ReaderUpdate readerUpdate) {
         if (readerUpdate instanceof FileUpdate update) {
             return update.use().workload();
         }
-        return readerUpdate instanceof Restart restart ? restart.workloads().getFirst() : null;
+        return readerUpdate instanceof WorkloadRestart restart
+                ? restart.workloads().getFirst()
+                : null;
     }
 
     /**
@@ -120,10 +121,10 @@ public final class RenewalRun {
      */
     public List<String> text(Set<String> starting) {
         List<String> lines = new ArrayList<>(List.of("Renew it before the rollout, with the same CA."));
-        for (Delivery readerUpdate : route.readerUpdates()) {
+        for (ReaderUpdate readerUpdate : route.readerUpdates()) {
             Workload reader = reader(readerUpdate);
             if (reader != null
-                    && readerUpdate instanceof Restart
+                    && readerUpdate instanceof WorkloadRestart
                     && starting.contains(reader.document().toString())) {
                 lines.add("Restart " + reader.document() + ", unless the rollout has replaced all its pods.");
             } else if (reader == null || isAmong(survey.objects().documents(), reader)) {
@@ -140,18 +141,18 @@ public final class RenewalRun {
     }
 
     /** Writes the certificate, and has the healthy servers reload it: an expired one could fail the rollout's checks and Jobs. */
-    public void begin(Session session) {
+    public void begin(ClusterSession session) {
         session.lock.check();
         renewal = certificates.renew(
                 secret, () -> pods(session), message -> message.lines().forEach(session.log::heading));
-        Route live = renewal == null || options.isRepair()
+        PlannedUpdates live = renewal == null || options.isRepair()
                 ? null
                 : route(survey.objects().documents());
         if (live == null) {
             return;
         }
-        List<Delivery> reloads = live.readerUpdates().stream()
-                .filter(each -> !(each instanceof Restart))
+        List<ReaderUpdate> reloads = live.readerUpdates().stream()
+                .filter(each -> !(each instanceof WorkloadRestart))
                 .toList();
         List<Document> sets = reloads.stream()
                 .map(RenewalRun::reader)
@@ -165,7 +166,7 @@ public final class RenewalRun {
     }
 
     /** Forgets the pods that have reloaded the certificate, so that an interrupted rollout does not repeat that. */
-    private void recordReloads(Session session, List<Delivery> reloads) {
+    private void recordReloads(ClusterSession session, List<ReaderUpdate> reloads) {
         Renewal begun = Objects.requireNonNull(renewal);
         Set<String> left = new TreeSet<>(Objects.requireNonNull(begun.oldPods()));
         reloads.stream()
@@ -187,7 +188,7 @@ public final class RenewalRun {
     }
 
     /** Delivers the certificate to the pods that the rollout has left. */
-    public void finish(Session session) {
+    public void finish(ClusterSession session) {
         if (renewal == null) {
             return;
         }
@@ -197,15 +198,15 @@ public final class RenewalRun {
         certificates.finish(secret);
     }
 
-    private void deliver(Session session, List<Delivery> readerUpdates) {
-        Delivery.Context context = new Delivery.Context(
+    private void deliver(ClusterSession session, List<ReaderUpdate> readerUpdates) {
+        ReaderUpdate.Context context = new ReaderUpdate.Context(
                 session,
                 Objects.requireNonNull(renewal).time(),
                 true,
                 systems,
                 reader -> oldPods(session, reader).stream().map(Document::uid).collect(Collectors.toSet()));
         boolean hasUpdatedFiles = false;
-        for (Delivery readerUpdate : readerUpdates) {
+        for (ReaderUpdate readerUpdate : readerUpdates) {
             Workload reader = reader(readerUpdate);
             if (reader == null
                     ? !hasUpdatedFiles
@@ -214,7 +215,7 @@ public final class RenewalRun {
                 continue;
             }
             session.log.heading(readerUpdate.title());
-            if (reader != null && readerUpdate instanceof Restart) {
+            if (reader != null && readerUpdate instanceof WorkloadRestart) {
                 restart(readerUpdate, reader, context);
             } else {
                 readerUpdate.run(context);
@@ -226,8 +227,8 @@ public final class RenewalRun {
         }
     }
 
-    private void restart(Delivery restart, Workload reader, Delivery.Context context) {
-        Session session = context.session();
+    private void restart(ReaderUpdate restart, Workload reader, ReaderUpdate.Context context) {
+        ClusterSession session = context.session();
         if (session.waiter.statuses(List.of(reader.document())).stream().allMatch(status -> status.heldBack() == 0)) {
             restart.run(context);
         }
@@ -243,7 +244,7 @@ public final class RenewalRun {
     }
 
     /** The pods for which an update may be needed. */
-    private Set<String> pods(Session session) {
+    private Set<String> pods(ClusterSession session) {
         Set<String> all = new TreeSet<>();
         // A later run may have other flags, and so other updates.
         List<Workload> readers = new ArrayList<>(
@@ -256,7 +257,7 @@ public final class RenewalRun {
         return all;
     }
 
-    private List<Document> oldPods(Session session, Workload reader) {
+    private List<Document> oldPods(ClusterSession session, Workload reader) {
         Set<String> old = Objects.requireNonNull(Objects.requireNonNull(renewal).oldPods());
         return pods(session, reader).stream()
                 .filter(pod -> old.contains(id(pod)))
@@ -264,7 +265,7 @@ public final class RenewalRun {
     }
 
     /** An evicted pod stays in the list, but no longer runs. */
-    private static List<Document> pods(Session session, Workload reader) {
+    private static List<Document> pods(ClusterSession session, Workload reader) {
         return session.kube.get(reader.namespace(), "pods", Kube.selector(reader.document())).stream()
                 .filter(pod -> !List.of("Failed", "Succeeded").contains(Nodes.text(pod.root(), "status", "phase")))
                 .toList();

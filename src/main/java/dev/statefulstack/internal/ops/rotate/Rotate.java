@@ -2,28 +2,22 @@ package dev.statefulstack.internal.ops.rotate;
 
 import static dev.statefulstack.internal.ops.engine.RunningStack.refusal;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.RolloutHold;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.change.StackSystems;
-import dev.statefulstack.change.SystemComparison;
-import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Actions;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.StoppedWorkloads;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.StoppedWorkloads;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.ops.engine.ClusterSession;
+import dev.statefulstack.internal.ops.engine.GitOpsSuspension;
 import dev.statefulstack.internal.ops.engine.Guard;
-import dev.statefulstack.internal.ops.engine.Options;
 import dev.statefulstack.internal.ops.engine.Premises;
+import dev.statefulstack.internal.ops.engine.ProcedureFlags;
 import dev.statefulstack.internal.ops.engine.RunningStack;
-import dev.statefulstack.internal.ops.engine.Session;
-import dev.statefulstack.internal.ops.engine.Suspension;
-import dev.statefulstack.internal.ops.engine.Target;
+import dev.statefulstack.internal.ops.engine.TargetManifests;
 import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.OperationRecord.Section;
 import dev.statefulstack.internal.ops.live.OperationRecords;
@@ -32,9 +26,14 @@ import dev.statefulstack.internal.ops.runner.ClusterProcedure;
 import dev.statefulstack.internal.ops.runner.PlannedSteps;
 import dev.statefulstack.internal.ops.runner.ProcedureRunner;
 import dev.statefulstack.internal.ops.secrets.RotationPlan;
+import dev.statefulstack.internal.ops.secrets.RotationStep;
 import dev.statefulstack.internal.ops.secrets.RotationValues;
-import dev.statefulstack.internal.ops.secrets.RotationValues.Progress;
-import dev.statefulstack.internal.ops.secrets.Stage;
+import dev.statefulstack.internal.ops.secrets.RotationValues.RotationProgress;
+import dev.statefulstack.internal.plan.RolloutHold;
+import dev.statefulstack.internal.plan.StackSystems;
+import dev.statefulstack.internal.plan.SystemComparison;
+import dev.statefulstack.internal.plan.action.Action;
+import dev.statefulstack.internal.plan.action.Actions;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,7 +47,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Replaces one credential in a cluster, step by step, until the old one is revoked. */
-@Internal
 public final class Rotate {
     /** The key of the operation record that is {@code true} while the rotation waits for a person. */
     public static final String PAUSED = "paused";
@@ -60,7 +58,7 @@ public final class Rotate {
     private static final String PODS = "pods.";
 
     private final List<SystemComparison> systems;
-    private final Target target;
+    private final TargetManifests target;
     private final RotationPlan plan;
     private final List<Workload> manifests;
 
@@ -71,7 +69,7 @@ public final class Rotate {
      */
     public Rotate(Snapshot snapshot, List<SystemComparison> systems, String name) {
         this.systems = systems;
-        target = new Target(snapshot);
+        target = new TargetManifests(snapshot);
         plan = RotationPlan.of(snapshot.documents(), systems, name);
         manifests = Workload.in(snapshot.documents());
     }
@@ -82,15 +80,15 @@ public final class Rotate {
                 .filter(each -> WorkloadStatus.exists(each.document())
                         && !each.document().kind().equals("Job"))
                 .toList();
-        return text(new Deliveries(plan, manifests, running), true)
+        return text(new ReaderUpdates(plan, manifests, running), true)
                 + "Let each change reach the Secret before you continue. Restart the clients that are not in these manifests too.\n";
     }
 
-    private String text(Deliveries readerUpdates, boolean isByHand) {
+    private String text(ReaderUpdates readerUpdates, boolean isByHand) {
         List<String> lines = new ArrayList<>(List.of("Rotation of " + plan + ":"));
-        for (Stage step : plan.steps()) {
+        for (RotationStep step : plan.steps()) {
             lines.add((plan.steps().indexOf(step) + 1) + ". " + step.title());
-            if (isByHand && changesUser() && step.kind() != Stage.Kind.REVOKE) {
+            if (isByHand && changesUser() && step.kind() != RotationStep.Kind.REVOKE) {
                 lines.add("   First run this command with --check in place of --print-steps, and fix what it reports.");
             }
             if (isByHand) {
@@ -98,7 +96,7 @@ public final class Rotate {
                         .forEach(edit ->
                                 lines.add("   " + Character.toUpperCase(edit.charAt(0)) + edit.substring(1) + "."));
             }
-            for (Delivery readerUpdate : readerUpdates.of(step)) {
+            for (ReaderUpdate readerUpdate : readerUpdates.of(step)) {
                 lines.add("   " + readerUpdate.title());
                 if (isByHand) {
                     readerUpdate.actions(Actions.NOW).stream()
@@ -118,7 +116,7 @@ public final class Rotate {
         return plan.subject() == RotationPlan.Subject.LOGIN;
     }
 
-    private UserChange userChange(Kube kube, Options options) {
+    private UserChange userChange(Kube kube, ProcedureFlags options) {
         Set<StackName> stacks =
                 plan.uses().stream().map(use -> StackName.of(use.workload())).collect(Collectors.toSet());
         return new UserChange(kube, options, plan, stacks, StackSystems.among(systems));
@@ -129,7 +127,7 @@ public final class Rotate {
      *
      * @throws StoppedException if the new user name would break something
      */
-    public void checkUserChange(Cluster cluster, Options options, PrintStream out) {
+    public void checkUserChange(Cluster cluster, ProcedureFlags options, PrintStream out) {
         out.println(cluster.contextLine());
         if (!changesUser()) {
             out.println("this rotation changes no user name, so all permissions stay");
@@ -157,12 +155,12 @@ public final class Rotate {
 
     private PlannedSteps planSteps(ProcedureRunner runner, boolean pauses) {
         Cluster cluster = runner.cluster();
-        Options options = runner.options();
+        ProcedureFlags options = runner.options();
         Kube kube = cluster.kube();
         RotationValues values = RotationValues.of(plan, cluster);
         values.check();
         List<Workload> running = running(kube);
-        Deliveries readerUpdates = new Deliveries(plan, manifests, running);
+        ReaderUpdates readerUpdates = new ReaderUpdates(plan, manifests, running);
         runner.out().print(text(readerUpdates, false));
         Premises premises = new Premises();
         // An autoscaler may scale a client at any time, which changes no step.
@@ -170,7 +168,7 @@ public final class Rotate {
                 affected(running, readerUpdates),
                 () -> affected(running(kube), readerUpdates),
                 each -> !each.kind().equals("StatefulSet"));
-        Progress earlier = values.progress();
+        RotationProgress earlier = values.progress();
         premises.value("the Secret " + plan.secret(), Optional.ofNullable(earlier), () -> {
             values.check();
             return Optional.ofNullable(values.progress());
@@ -186,7 +184,7 @@ public final class Rotate {
                 throw StoppedException.failed("nothing was changed, because " + obstacles);
             }
         }
-        Suspension suspension = new Suspension(cluster, target, "secrets --rotate");
+        GitOpsSuspension suspension = new GitOpsSuspension(cluster, target, "secrets --rotate");
         if (!stopped.isEmpty() && !options.ignoresGitOps()) {
             suspension.continueEarlier();
             suspension.add(stopped);
@@ -216,7 +214,7 @@ public final class Rotate {
     }
 
     /** Returns the servers of the rotation, and the workloads that name one of its Secrets. */
-    private List<Document> affected(List<Workload> running, Deliveries readerUpdates) {
+    private List<Document> affected(List<Workload> running, ReaderUpdates readerUpdates) {
         List<Document> servers =
                 readerUpdates.servers().stream().map(Workload::document).toList();
         return running.stream()
@@ -230,7 +228,7 @@ public final class Rotate {
     }
 
     /** Throws if a server's stack has another unfinished operation. A rotation that has begun may have stopped it, so that continues. */
-    private void checkRecords(Kube kube, Deliveries readerUpdates, Options options, boolean isResumed) {
+    private void checkRecords(Kube kube, ReaderUpdates readerUpdates, ProcedureFlags options, boolean isResumed) {
         if (isResumed) {
             return;
         }
@@ -244,7 +242,7 @@ public final class Rotate {
     }
 
     /** Tells the other commands of the rotation. Its own position is in the Secret, where one write changes it with the values. */
-    private void record(Session session, Deliveries readerUpdates, Stage step, boolean isPaused) {
+    private void record(ClusterSession session, ReaderUpdates readerUpdates, RotationStep step, boolean isPaused) {
         List<StackName> stacks = readerUpdates.stacks();
         // The Secret still names the former step, which must not restart its pods again after a kill.
         Map<String, String> keys = stacks.isEmpty()
@@ -258,7 +256,7 @@ public final class Rotate {
     }
 
     /** Returns the UIDs of the pods that ran when a step first reached the StatefulSet. */
-    private static Set<String> oldPods(Session session, Deliveries readerUpdates, String step, Workload set) {
+    private static Set<String> oldPods(ClusterSession session, ReaderUpdates readerUpdates, String step, Workload set) {
         Optional<StackName> first = readerUpdates.stacks().stream().findFirst();
         String key = PODS + set.namespace() + "." + set.name();
         String known = first.map(stack -> session.records.of(stack).get(Section.ROTATE, key))
@@ -273,7 +271,7 @@ public final class Rotate {
     }
 
     /** Returns the live StatefulSets that have a full stop, during which Argo CD or Flux would start them. */
-    private List<Document> check(Deliveries readerUpdates, List<Workload> running, boolean isResumed) {
+    private List<Document> check(ReaderUpdates readerUpdates, List<Workload> running, boolean isResumed) {
         Map<String, Workload> live = new HashMap<>();
         running.forEach(each -> live.put(each.document().toString(), each));
         for (Workload server : readerUpdates.servers()) {
@@ -299,9 +297,9 @@ public final class Rotate {
             }
         }
         List<Document> stopped = new ArrayList<>();
-        for (Stage step : plan.steps()) {
-            for (Delivery readerUpdate : readerUpdates.of(step)) {
-                if (readerUpdate instanceof Restart restart) {
+        for (RotationStep step : plan.steps()) {
+            for (ReaderUpdate readerUpdate : readerUpdates.of(step)) {
+                if (readerUpdate instanceof WorkloadRestart restart) {
                     List<Workload> restarted = restart.workloads().stream()
                             .map(each -> live.getOrDefault(each.document().toString(), each))
                             .toList();
@@ -315,7 +313,7 @@ public final class Rotate {
         return stopped;
     }
 
-    private static void checkRestart(Workload live, Restart restart) {
+    private static void checkRestart(Workload live, WorkloadRestart restart) {
         if (RolloutHold.isOn(live.document())) {
             throw refusal("the rollout of " + live.document() + " is held", RolloutHold.FIX);
         }
@@ -332,13 +330,13 @@ public final class Rotate {
         }
     }
 
-    private void execute(Session session, RotationValues values, Deliveries readerUpdates, boolean pauses) {
-        Progress earlier = values.progress();
-        List<Stage> steps = plan.steps();
+    private void execute(ClusterSession session, RotationValues values, ReaderUpdates readerUpdates, boolean pauses) {
+        RotationProgress earlier = values.progress();
+        List<RotationStep> steps = plan.steps();
         for (int index = earlier == null ? 0 : earlier.step(); index < steps.size(); index++) {
-            Stage step = steps.get(index);
-            Progress begun = earlier != null && earlier.step() == index ? earlier : null;
-            if (changesUser() && step.kind() == Stage.Kind.SWITCH && begun == null) {
+            RotationStep step = steps.get(index);
+            RotationProgress begun = earlier != null && earlier.step() == index ? earlier : null;
+            if (changesUser() && step.kind() == RotationStep.Kind.SWITCH && begun == null) {
                 checkSwitch(session, values, readerUpdates);
             }
             session.log.heading("step " + (index + 1) + "/" + steps.size() + ": " + step.title());
@@ -355,7 +353,7 @@ public final class Rotate {
                             readerUpdates,
                             begun != null ? begun : begin(session, values, readerUpdates, current),
                             begun != null));
-            if (pauses && step.kind() != Stage.Kind.REVOKE && bothWork(step)) {
+            if (pauses && step.kind() != RotationStep.Kind.REVOKE && bothWork(step)) {
                 values.pause();
                 record(session, readerUpdates, step, true);
                 throw StoppedException.paused("paused after step " + (index + 1)
@@ -366,7 +364,7 @@ public final class Rotate {
     }
 
     /** Stops if the new user lacks something. Both users work, so the record allows an apply that declares it. */
-    private void checkSwitch(Session session, RotationValues values, Deliveries readerUpdates) {
+    private void checkSwitch(ClusterSession session, RotationValues values, ReaderUpdates readerUpdates) {
         session.log.line("Compare the new user with the old one.");
         String obstacles = userChange(session.kube, session.options).obstacles(values.userNames(), true);
         if (!obstacles.isEmpty()) {
@@ -377,12 +375,13 @@ public final class Rotate {
     }
 
     /** Whether the step has changed what clients read, while the servers accept the former value too. */
-    private boolean bothWork(Stage step) {
-        return step.readers().contains(Stage.Reader.CLIENTS)
-                && plan.steps().getFirst().readers().contains(Stage.Reader.SERVERS);
+    private boolean bothWork(RotationStep step) {
+        return step.readers().contains(RotationStep.Reader.CLIENTS)
+                && plan.steps().getFirst().readers().contains(RotationStep.Reader.SERVERS);
     }
 
-    private Progress begin(Session session, RotationValues values, Deliveries readerUpdates, int index) {
+    private RotationProgress begin(
+            ClusterSession session, RotationValues values, ReaderUpdates readerUpdates, int index) {
         // Later, each restart has its own gate.
         if (index == 0) {
             readerUpdates.servers().stream()
@@ -391,21 +390,25 @@ public final class Rotate {
                     .forEach(system -> session.gate.pass(Guard.of(system)));
         }
         record(session, readerUpdates, plan.steps().get(index), false);
-        Progress progress = values.begin(index, Instant.now());
+        RotationProgress progress = values.begin(index, Instant.now());
         session.log.line("updated the Secret " + plan.secret());
         return progress;
     }
 
     private void run(
-            Session session, RotationValues values, Deliveries readerUpdates, Progress progress, boolean isRepeated) {
+            ClusterSession session,
+            RotationValues values,
+            ReaderUpdates readerUpdates,
+            RotationProgress progress,
+            boolean isRepeated) {
         values.spread(progress, secret -> session.log.line("updated the Secret " + secret));
-        Delivery.Context context = new Delivery.Context(
+        ReaderUpdate.Context context = new ReaderUpdate.Context(
                 session,
                 progress.time(),
                 isRepeated,
                 systems,
                 set -> oldPods(session, readerUpdates, progress.step() + " " + progress.time(), set));
-        for (Delivery readerUpdate : readerUpdates.of(plan.steps().get(progress.step()))) {
+        for (ReaderUpdate readerUpdate : readerUpdates.of(plan.steps().get(progress.step()))) {
             session.log.line(readerUpdate.title());
             readerUpdate.run(context);
         }

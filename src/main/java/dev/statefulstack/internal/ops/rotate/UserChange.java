@@ -1,24 +1,24 @@
 package dev.statefulstack.internal.ops.rotate;
 
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.action.KubectlText;
-import dev.statefulstack.internal.model.credential.ConfigReader;
-import dev.statefulstack.internal.model.health.Administration;
-import dev.statefulstack.internal.model.health.UserComparison;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.manifest.credential.ConfigReader;
+import dev.statefulstack.internal.model.SecurePaths;
 import dev.statefulstack.internal.ops.cluster.Kube;
-import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.ProcedureFlags;
+import dev.statefulstack.internal.ops.health.Administration;
+import dev.statefulstack.internal.ops.health.UserComparison;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.ops.live.StackName;
 import dev.statefulstack.internal.ops.secrets.RotationPlan;
 import dev.statefulstack.internal.ops.secrets.RotationValues;
+import dev.statefulstack.internal.plan.action.KubectlText;
 import dev.statefulstack.internal.text.redact.Redactor;
+import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.values.Lists;
-import dev.statefulstack.tree.MapNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -36,7 +36,11 @@ import java.util.stream.Collectors;
  * @param stacks those that have the login
  */
 record UserChange(
-        Kube kube, Options options, RotationPlan plan, Set<StackName> stacks, Map<String, Administration> systems) {
+        Kube kube,
+        ProcedureFlags options,
+        RotationPlan plan,
+        Set<StackName> stacks,
+        Map<String, Administration> systems) {
     static final String PERMISSIONS_LOST = "permissions-lost";
     static final String USERNAME_NOT_READ = "username-not-read";
 

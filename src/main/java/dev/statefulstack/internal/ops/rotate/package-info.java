@@ -1,5 +1,6 @@
 /**
- * Rotates credentials and renews certificates.
+ * Rotates credentials and renews certificates in running servers, for {@code secrets --rotate} and {@code --renew}. Start with
+ * {@link Rotate}.
  */
 @NullMarked
 package dev.statefulstack.internal.ops.rotate;

@@ -1,14 +1,13 @@
 package dev.statefulstack.internal.ops.runner;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.ops.engine.ClusterSession;
+import dev.statefulstack.internal.ops.engine.GitOpsSuspension;
 import dev.statefulstack.internal.ops.engine.Premises;
-import dev.statefulstack.internal.ops.engine.Session;
-import dev.statefulstack.internal.ops.engine.Suspension;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.OperationRecord.Section;
 import dev.statefulstack.internal.ops.live.StackName;
+import dev.statefulstack.internal.plan.action.Action;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -16,30 +15,29 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The steps of a procedure, and what the {@link ProcedureRunner} needs to know to run them. The methods are in its order. */
-@Internal
 public final class PlannedSteps {
     final Collection<StackName> stacks;
-    final Consumer<Session> steps;
+    final Consumer<ClusterSession> steps;
     Runnable declined;
-    Consumer<Session> preparation = _ -> {};
+    Consumer<ClusterSession> preparation = _ -> {};
     Premises premises = new Premises();
     Runnable recheck = () -> {};
     List<Action> actions = List.of();
     List<Document> before = List.of();
     List<Document> after = List.of();
-    Optional<Suspension> suspension = Optional.empty();
+    Optional<GitOpsSuspension> suspension = Optional.empty();
     boolean changesObjects;
-    Optional<Function<Session, String>> advice = Optional.empty();
+    Optional<Function<ClusterSession, String>> advice = Optional.empty();
     boolean advisesOnChecks;
-    Consumer<Session> recordDeletion = _ -> {};
-    Consumer<Session> completion = _ -> {};
+    Consumer<ClusterSession> recordDeletion = _ -> {};
+    Consumer<ClusterSession> completion = _ -> {};
 
     /**
      * Creates steps that run under the locks of these stacks.
      *
      * @param purpose completes "To ..., answer yes"
      */
-    public PlannedSteps(String purpose, Collection<StackName> stacks, Consumer<Session> steps) {
+    public PlannedSteps(String purpose, Collection<StackName> stacks, Consumer<ClusterSession> steps) {
         this.stacks = stacks;
         this.steps = steps;
         declined = () -> {
@@ -54,7 +52,7 @@ public final class PlannedSteps {
     }
 
     /** Sets what the locks need, such as their namespaces. */
-    public PlannedSteps beforeLocking(Consumer<Session> work) {
+    public PlannedSteps beforeLocking(Consumer<ClusterSession> work) {
         preparation = work;
         return this;
     }
@@ -85,14 +83,14 @@ public final class PlannedSteps {
     }
 
     /** Sets the GitOps tools to suspend. If the steps change no object, the runner only resumes what an earlier run has suspended. */
-    public PlannedSteps suspending(Suspension tools, boolean stepsChangeObjects) {
+    public PlannedSteps suspending(GitOpsSuspension tools, boolean stepsChangeObjects) {
         suspension = Optional.of(tools);
         changesObjects = stepsChangeObjects;
         return this;
     }
 
     /** Sets the lines that follow a failure of the steps. Steps without advice explain their own failures. */
-    public PlannedSteps advising(Function<Session, String> lines) {
+    public PlannedSteps advising(Function<ClusterSession, String> lines) {
         advice = Optional.of(lines);
         return this;
     }
@@ -110,7 +108,7 @@ public final class PlannedSteps {
     }
 
     /** Sets what follows the steps, while the stacks are still locked. */
-    public PlannedSteps finishing(Consumer<Session> work) {
+    public PlannedSteps finishing(Consumer<ClusterSession> work) {
         completion = work;
         return this;
     }

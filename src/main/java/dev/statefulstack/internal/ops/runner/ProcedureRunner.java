@@ -1,16 +1,15 @@
 package dev.statefulstack.internal.ops.runner;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.health.Diagnostics;
+import dev.statefulstack.internal.findings.Printable;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
-import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.ClusterSession;
+import dev.statefulstack.internal.ops.engine.CommandUser;
+import dev.statefulstack.internal.ops.engine.ProcedureFlags;
 import dev.statefulstack.internal.ops.engine.RunningStack;
-import dev.statefulstack.internal.ops.engine.Session;
-import dev.statefulstack.internal.ops.engine.User;
+import dev.statefulstack.internal.ops.health.Diagnostics;
 import dev.statefulstack.internal.ops.preflight.Preflight;
+import dev.statefulstack.internal.plan.action.Action;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
@@ -31,9 +30,8 @@ import java.util.function.Function;
  *
  * <p>After a failure, the records and the suspensions stay, and the runner prints a diagnosis.
  */
-@Internal
 public record ProcedureRunner(
-        Cluster cluster, List<Diagnostics> diagnostics, Options options, User user, PrintStream out) {
+        Cluster cluster, List<Diagnostics> diagnostics, ProcedureFlags options, CommandUser user, PrintStream out) {
     /** The usual advice after a failure. */
     public static final String RUN_AGAIN = "\nRun the same command to continue.";
 
@@ -59,7 +57,7 @@ public record ProcedureRunner(
             plan.declined.run();
             return;
         }
-        Session session = new Session(cluster, diagnostics, options, user, out);
+        ClusterSession session = new ClusterSession(cluster, diagnostics, options, user, out);
         plan.preparation.accept(session);
         session.locked(plan.stacks, () -> {
             plan.premises.check();
@@ -103,7 +101,8 @@ public record ProcedureRunner(
         return StoppedException.paused("nothing was changed. To " + purpose + ", answer yes or add --yes");
     }
 
-    private static void advised(Session session, Optional<Function<Session, String>> advice, Runnable work) {
+    private static void advised(
+            ClusterSession session, Optional<Function<ClusterSession, String>> advice, Runnable work) {
         advice.ifPresentOrElse(lines -> StoppedException.within("stopped: ", () -> lines.apply(session), work), work);
     }
 }

@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.ops.secrets;
 
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.credential.SecretNeed;
+import dev.statefulstack.internal.manifest.credential.SecretNeed;
 import java.io.IOException;
 import java.io.StringReader;
 import java.security.GeneralSecurityException;

@@ -1,11 +1,11 @@
 package dev.statefulstack.internal.ops.secrets;
 
-import dev.statefulstack.internal.model.action.KubectlText;
-import dev.statefulstack.internal.model.credential.SecretNeed;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Secrets;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Secrets;
+import dev.statefulstack.internal.manifest.credential.SecretNeed;
 import dev.statefulstack.internal.ops.secrets.CertificateStatus.Renewer;
+import dev.statefulstack.internal.plan.action.KubectlText;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,12 +19,12 @@ final class CertificateCheck {
     /** What keeps the stack's CA from renewing a certificate that it has signed. */
     record Obstacle(String what, String fix) {}
 
-    private final Inspection cluster;
+    private final SecretInspection cluster;
     private final SecretNeed need;
     private final SecretNeed.ServerCertificate wanted;
     private final Instant now;
 
-    CertificateCheck(Inspection cluster, SecretNeed need, Instant now) {
+    CertificateCheck(SecretInspection cluster, SecretNeed need, Instant now) {
         this.cluster = cluster;
         this.need = need;
         wanted = Objects.requireNonNull(need.certificate());

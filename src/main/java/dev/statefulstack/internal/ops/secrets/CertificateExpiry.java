@@ -1,13 +1,12 @@
 package dev.statefulstack.internal.ops.secrets;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.SystemComparison;
-import dev.statefulstack.check.Counts;
-import dev.statefulstack.internal.model.action.KubectlText;
-import dev.statefulstack.internal.model.credential.SecretNeed;
-import dev.statefulstack.internal.model.credential.SecretNeeds;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.findings.Counts;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.credential.SecretNeed;
+import dev.statefulstack.internal.manifest.credential.SecretNeeds;
 import dev.statefulstack.internal.ops.cluster.Cluster;
+import dev.statefulstack.internal.plan.SystemComparison;
+import dev.statefulstack.internal.plan.action.KubectlText;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param what such as {@code tls.crt expires on 2027-01-05, in 9 days}
  */
-@Internal
 public record CertificateExpiry(String secret, String what, boolean hasExpired, String fix) {
     /** The annotation on the Secrets that cert-manager writes. */
     static final String CERT_MANAGER = "cert-manager.io/certificate-name";

@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.ops.secrets;
 
-import dev.statefulstack.internal.model.credential.SecretNeed;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.manifest.credential.SecretNeed;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;

@@ -1,9 +1,8 @@
 package dev.statefulstack.internal.ops.secrets;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.credential.SecretNeed;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.credential.SecretNeed;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,14 +15,13 @@ import org.jspecify.annotations.Nullable;
  * The certificates that need attention before a rollout, and the writes that renew them. Each write is safe to repeat. Methods
  * throw {@link UnusableInputException} if kubectl fails.
  */
-@Internal
 public final class CertificatePlan {
-    private final Inspection planned;
+    private final SecretInspection planned;
     private final SecretStore store;
     private final Instant now;
     private final List<CertificateStatus> statuses = new ArrayList<>();
 
-    CertificatePlan(Inspection planned, List<Document> manifests, SecretStore store, Instant now) {
+    CertificatePlan(SecretInspection planned, List<Document> manifests, SecretStore store, Instant now) {
         this.planned = planned;
         this.store = store;
         this.now = now;
@@ -56,7 +54,7 @@ public final class CertificatePlan {
      * @return null if somebody else has renewed it since the plan was made
      */
     public @Nullable Renewal renew(SecretNeed need, Supplier<Set<String>> pods, Consumer<String> progress) {
-        Inspection cluster = planned.again();
+        SecretInspection cluster = planned.again();
         CertificateCheck check = new CertificateCheck(cluster, need, now);
         Secret secret = cluster.stored(need.namespace(), need.name());
         if (secret == null || !check.isOfStackCa(secret) || check.obstacle(secret) != null) {
@@ -70,7 +68,7 @@ public final class CertificatePlan {
         Renewal renewal = Renewal.of(secret);
         if (renewal == null || status.lacksNames() || check.expiry(secret) != null) {
             renewal = new Renewal(now, null);
-            Generation.Write write = new Generation(cluster, now).renewed(need);
+            SecretGeneration.SecretWrite write = new SecretGeneration(cluster, now).renewed(need);
             secret = write.secret().withProgress(renewal.text());
             store.write(secret);
             progress.accept(SecretStatus.line("renewed", need.toString(), write.keys(), List.of()));

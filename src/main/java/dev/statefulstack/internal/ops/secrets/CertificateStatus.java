@@ -1,8 +1,7 @@
 package dev.statefulstack.internal.ops.secrets;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.credential.SecretNeed;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.credential.SecretNeed;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param controller the manifest from which a controller writes the Secret; null for none
  * @param fix what a person does about it
  */
-@Internal
 public record CertificateStatus(
         SecretNeed secret,
         Renewer renewer,

@@ -1,12 +1,12 @@
 package dev.statefulstack.internal.ops.secrets;
 
-import dev.statefulstack.internal.model.credential.Credential.Format;
-import dev.statefulstack.internal.model.credential.SecretNeed;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.PodReferences;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.PodReferences;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.manifest.credential.Credential.Format;
+import dev.statefulstack.internal.manifest.credential.SecretNeed;
+import dev.statefulstack.internal.text.tree.MapNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;

@@ -1,14 +1,14 @@
 package dev.statefulstack.internal.ops.secrets;
 
-import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.analysis.report.Wrapping;
-import dev.statefulstack.internal.model.action.KubectlText;
-import dev.statefulstack.internal.model.credential.SecretNeed;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.PodReferences;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.PodReferences;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.manifest.credential.SecretNeed;
+import dev.statefulstack.internal.plan.action.KubectlText;
+import dev.statefulstack.internal.plan.report.Wrapping;
+import dev.statefulstack.internal.text.tree.MapNode;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

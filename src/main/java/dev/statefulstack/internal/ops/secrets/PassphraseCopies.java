@@ -1,16 +1,15 @@
 package dev.statefulstack.internal.ops.secrets;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.internal.model.action.KubectlText;
-import dev.statefulstack.internal.model.manifest.BackupJobs;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.model.stack.BackupPaths;
-import dev.statefulstack.internal.model.stack.BackupStore;
-import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.manifest.BackupJobs;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.model.Labels;
+import dev.statefulstack.internal.model.backup.BackupPaths;
+import dev.statefulstack.internal.model.backup.BackupStore;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.Read;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
+import dev.statefulstack.internal.plan.action.KubectlText;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +22,6 @@ import java.util.stream.Collectors;
  * Whether the user has confirmed a copy of each backup passphrase outside the cluster. Without one, the backups are lost with the
  * cluster, and no restore test can notice that. The confirmation is an annotation of the Secret, so a new Secret needs a new one.
  */
-@Internal
 public final class PassphraseCopies {
     private static final String COPIED = Labels.PREFIX + "passphrase-copied";
     private static final String FIELDS =

@@ -1,12 +1,11 @@
 package dev.statefulstack.internal.ops.secrets;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.SystemComparison;
-import dev.statefulstack.internal.model.credential.SecretNeed;
-import dev.statefulstack.internal.model.credential.SecretNeeds;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.manifest.credential.SecretNeed;
+import dev.statefulstack.internal.manifest.credential.SecretNeeds;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.Read;
+import dev.statefulstack.internal.plan.SystemComparison;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +15,6 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** The certificates in a namespace's Secrets, read with one call. kubectl prints no private key. */
-@Internal
 public final class PublicCertificates {
     private static final String FIELDS = "{.metadata.name};{.data.tls\\.crt};{.data.ca\\.crt};{.metadata.annotations."
             + CertificateExpiry.CERT_MANAGER.replace(".", "\\.") + "}";

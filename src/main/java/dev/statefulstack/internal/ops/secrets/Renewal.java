@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.ops.secrets;
 
-import dev.statefulstack.annotation.Internal;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -15,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param time identifies the restarts that belong to it
  * @param oldPods identifies the pods that started with the former certificate; null until they have been listed
  */
-@Internal
 public record Renewal(Instant time, @Nullable Set<String> oldPods) {
     private static final String MARK = "renewal";
     private static final String PODS = "pods";

@@ -1,14 +1,13 @@
 package dev.statefulstack.internal.ops.secrets;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.credential.SecretNeed;
-import dev.statefulstack.internal.model.credential.SecretNeeds;
-import dev.statefulstack.internal.model.credential.SecretUse;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.PasswordGenerators;
-import dev.statefulstack.internal.model.manifest.Secrets;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.PasswordGenerators;
+import dev.statefulstack.internal.manifest.Secrets;
+import dev.statefulstack.internal.manifest.credential.SecretNeed;
+import dev.statefulstack.internal.manifest.credential.SecretNeeds;
+import dev.statefulstack.internal.manifest.credential.SecretUse;
+import dev.statefulstack.internal.plan.SystemComparison;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -23,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * @param uses how servers and Jobs read them
  * @param possibleCopies Secrets of the same names in other namespaces that may be copies
  */
-@Internal
 public record RotationPlan(
         Subject subject,
         String namespace,
@@ -31,7 +29,7 @@ public record RotationPlan(
         String key,
         List<SecretNeed> originals,
         List<SecretUse> uses,
-        List<Stage> steps,
+        List<RotationStep> steps,
         List<SecretNeed> possibleCopies) {
     /** What is replaced. */
     public enum Subject {

@@ -1,13 +1,13 @@
 package dev.statefulstack.internal.ops.secrets;
 
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.credential.Credential;
-import dev.statefulstack.internal.model.credential.SecretNeed;
-import dev.statefulstack.internal.model.credential.SecretUse;
-import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.manifest.credential.Credential;
+import dev.statefulstack.internal.manifest.credential.SecretNeed;
+import dev.statefulstack.internal.manifest.credential.SecretUse;
+import dev.statefulstack.internal.model.SecurePaths;
 import dev.statefulstack.internal.ops.secrets.RotationPlan.Subject;
-import dev.statefulstack.internal.ops.secrets.Stage.Kind;
-import dev.statefulstack.internal.ops.secrets.Stage.Reader;
+import dev.statefulstack.internal.ops.secrets.RotationStep.Kind;
+import dev.statefulstack.internal.ops.secrets.RotationStep.Reader;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -119,7 +119,7 @@ final class RotationPlanner {
             additions.add("add the key " + SPARE + SecurePaths.USERNAME + " with the next user name: " + login
                     + ".2 after " + login + ", " + login + ".3 after " + login + ".2");
         }
-        Stage add = new Stage(
+        RotationStep add = new RotationStep(
                 Kind.ADD,
                 acceptsBoth
                         ? "Make the servers accept a new " + (isLogin ? "user" : "password") + " beside the old one."
@@ -135,7 +135,7 @@ final class RotationPlanner {
         keys.forEach(each -> swaps.add("in " + need + ", exchange the values of " + each + " and " + SPARE + each));
         swaps.addAll(copying(secrets, need.namespace(), keys));
         boolean serversUseIt = !acceptsBoth || readers.stream().anyMatch(SecretUse::isShared);
-        Stage change = new Stage(
+        RotationStep change = new RotationStep(
                 Kind.SWITCH,
                 acceptsBoth
                         ? "Switch everybody to it."
@@ -145,7 +145,7 @@ final class RotationPlanner {
                 keys,
                 serversUseIt ? EnumSet.of(Reader.SERVERS, Reader.CLIENTS) : EnumSet.of(Reader.CLIENTS));
 
-        Stage revoke = new Stage(
+        RotationStep revoke = new RotationStep(
                 Kind.REVOKE,
                 acceptsBoth ? "Revoke the old one." : "Delete the old one.",
                 List.of("in " + need + ", remove " + SPARE + String.join(" and " + SPARE, keys)),
@@ -178,7 +178,7 @@ final class RotationPlanner {
 
     RotationPlan certificate(SecretNeed need) {
         List<SecretNeed> one = List.of(need);
-        Stage step = new Stage(
+        RotationStep step = new RotationStep(
                 Kind.SWITCH,
                 "Replace the certificate and its key. Clients trust the same CA as before.",
                 List.of(
@@ -219,16 +219,16 @@ final class RotationPlanner {
                 signed,
                 usesOf(signed),
                 List.of(
-                        new Stage(
+                        new RotationStep(
                                 Kind.ADD,
                                 "Make everybody trust a new CA beside the old one.",
                                 add,
                                 secrets,
                                 TRUST,
                                 all),
-                        new Stage(
+                        new RotationStep(
                                 Kind.SWITCH, "Replace the certificates and their keys.", issue, secrets, KEY_PAIR, all),
-                        new Stage(Kind.REVOKE, "Revoke the old CA.", remove, secrets, TRUST, all)),
+                        new RotationStep(Kind.REVOKE, "Revoke the old CA.", remove, secrets, TRUST, all)),
                 possibleCopies(secrets));
     }
 

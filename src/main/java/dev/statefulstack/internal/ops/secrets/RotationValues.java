@@ -1,9 +1,8 @@
 package dev.statefulstack.internal.ops.secrets;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.credential.SecretNeed;
-import dev.statefulstack.internal.model.stack.SecurePaths;
+import dev.statefulstack.internal.manifest.credential.SecretNeed;
+import dev.statefulstack.internal.model.SecurePaths;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.secrets.RotationPlan.Subject;
 import dev.statefulstack.internal.text.values.Names;
@@ -23,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * Changes the Secrets of a rotation in a cluster. One write records a step together with its values in the plan's Secret. All other
  * Secrets follow from that one, so a step can be repeated, and no value exists only in this process.
  */
-@Internal
 public final class RotationValues {
     private static final String SPARE = SecurePaths.SPARE;
     private static final List<String> OF_CA = List.of(SecretNeed.CERTIFICATE, SecretNeed.PRIVATE_KEY, SecretNeed.CA);
@@ -36,7 +34,7 @@ public final class RotationValues {
      * @param time identifies the restarts that belong to it
      * @param hasPaused whether a person was asked to update other clients after it
      */
-    public record Progress(int step, Instant time, boolean hasPaused) {}
+    public record RotationProgress(int step, Instant time, boolean hasPaused) {}
 
     /**
      * The users of a login before the switch.
@@ -58,7 +56,7 @@ public final class RotationValues {
     }
 
     /** Returns null unless an earlier run has begun this rotation. */
-    public @Nullable Progress progress() {
+    public @Nullable RotationProgress progress() {
         Secret secret = anchor();
         if (secret.progress().isEmpty()) {
             return null;
@@ -75,7 +73,7 @@ public final class RotationValues {
                 step++) {
             if (plan.steps().get(step).kind().name().equals(words[1])) {
                 try {
-                    return new Progress(step, Instant.parse(words[2]), words.length > 3);
+                    return new RotationProgress(step, Instant.parse(words[2]), words.length > 3);
                 } catch (DateTimeParseException e) {
                     break;
                 }
@@ -127,18 +125,18 @@ public final class RotationValues {
     }
 
     /** Writes the values of the next step into the plan's Secret. */
-    public Progress begin(int index, Instant now) {
-        Stage step = plan.steps().get(index);
+    public RotationProgress begin(int index, Instant now) {
+        RotationStep step = plan.steps().get(index);
         Secret secret = switch (plan.subject()) {
             case PASSWORD, LOGIN -> password(anchor(), step);
             case CERTIFICATE -> issued(plan.originals().getFirst(), anchor(), now);
             case CA -> authority(anchor(), step, now);
         };
         store.write(secret.withProgress(plan + " " + step.kind() + " " + now));
-        return new Progress(index, now, false);
+        return new RotationProgress(index, now, false);
     }
 
-    private static Secret password(Secret secret, Stage step) {
+    private static Secret password(Secret secret, RotationStep step) {
         Secret changed = secret;
         for (String key : step.keys()) {
             changed = switch (step.kind()) {
@@ -170,15 +168,15 @@ public final class RotationValues {
     }
 
     /** The old CA stays until {@link #finish}, because the last step must recognize it. */
-    private static Secret authority(Secret secret, Stage step, Instant now) {
+    private static Secret authority(Secret secret, RotationStep step, Instant now) {
         Secret changed = secret;
-        if (step.kind() == Stage.Kind.ADD) {
+        if (step.kind() == RotationStep.Kind.ADD) {
             Secret fresh =
                     CertificateAuthority.create(Secret.empty(secret.namespace(), secret.name(), Secret.TLS), now);
             for (String key : OF_CA) {
                 changed = changed.with(SPARE + key, fresh.text(key));
             }
-        } else if (step.kind() == Stage.Kind.SWITCH) {
+        } else if (step.kind() == RotationStep.Kind.SWITCH) {
             for (String key : OF_CA) {
                 changed = changed.swapping(key, SPARE + key);
             }
@@ -187,8 +185,8 @@ public final class RotationValues {
     }
 
     /** Brings the other Secrets in line with the plan's, and tells which it has changed. */
-    public void spread(Progress progress, Consumer<String> changed) {
-        Stage step = plan.steps().get(progress.step());
+    public void spread(RotationProgress progress, Consumer<String> changed) {
+        RotationStep step = plan.steps().get(progress.step());
         for (SecretNeed need : plan.subject() == Subject.CA ? plan.originals() : List.<SecretNeed>of()) {
             Secret secret = read(need.namespace(), need.name());
             write(secret, signed(need, secret, step, progress.time()), changed);
@@ -206,9 +204,9 @@ public final class RotationValues {
         }
     }
 
-    private Secret signed(SecretNeed need, Secret secret, Stage step, Instant now) {
+    private Secret signed(SecretNeed need, Secret secret, RotationStep step, Instant now) {
         Secret ca = anchor();
-        if (step.kind() == Stage.Kind.SWITCH) {
+        if (step.kind() == RotationStep.Kind.SWITCH) {
             return isSigned(secret, ca, "") ? secret : issued(need, secret, now);
         }
         // The spare CA is the new one in the first step, and the old one in the last.
@@ -218,7 +216,7 @@ public final class RotationValues {
         for (X509Certificate trusted : Pem.certificates(secret.text(SecretNeed.CA))) {
             bundle.append(trusted.getPublicKey().equals(spare.getPublicKey()) ? "" : Pem.write(trusted));
         }
-        return secret.with(SecretNeed.CA, bundle + (step.kind() == Stage.Kind.ADD ? Pem.write(spare) : ""));
+        return secret.with(SecretNeed.CA, bundle + (step.kind() == RotationStep.Kind.ADD ? Pem.write(spare) : ""));
     }
 
     /** Kafka reloads a certificate only if it keeps the subject and all names. */
@@ -230,7 +228,7 @@ public final class RotationValues {
         wanted.names().forEach(name -> names.add(Pem.canonical(name)));
         Secret fresh = CertificateAuthority.of(read(need.namespace(), wanted.ca()))
                 .issue(secret, wanted.commonName(), names, previous, now, Duration.ofDays(wanted.days()));
-        return secret.has(SecretNeed.COMBINED) ? Generation.combined(fresh) : fresh;
+        return secret.has(SecretNeed.COMBINED) ? SecretGeneration.combined(fresh) : fresh;
     }
 
     /** Records that the current step has reached everybody in the cluster, and waits for a person. */

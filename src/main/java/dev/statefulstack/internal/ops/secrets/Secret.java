@@ -1,11 +1,11 @@
 package dev.statefulstack.internal.ops.secrets;
 
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.TrackingMarks;
-import dev.statefulstack.internal.model.stack.Labels;
-import dev.statefulstack.tree.MapNode;
-import dev.statefulstack.tree.ScalarNode;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.TrackingMarks;
+import dev.statefulstack.internal.model.Labels;
+import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.tree.ScalarNode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;

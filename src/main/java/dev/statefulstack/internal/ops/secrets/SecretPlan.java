@@ -1,14 +1,13 @@
 package dev.statefulstack.internal.ops.secrets;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.change.SystemComparison;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.credential.SecretNeed;
-import dev.statefulstack.internal.model.credential.SecretNeeds;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.credential.SecretNeed;
+import dev.statefulstack.internal.manifest.credential.SecretNeeds;
 import dev.statefulstack.internal.ops.cluster.Cluster;
-import dev.statefulstack.internal.ops.secrets.Generation.Write;
+import dev.statefulstack.internal.ops.secrets.SecretGeneration.SecretWrite;
 import dev.statefulstack.internal.ops.secrets.SecretStatus.State;
+import dev.statefulstack.internal.plan.SystemComparison;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,11 +30,10 @@ import java.util.stream.Collectors;
  * }
  * }</pre>
  */
-@Internal
 public final class SecretPlan {
     private final SecretStore store;
     private final Instant now;
-    private final Inspection inspection;
+    private final SecretInspection inspection;
     private final List<SecretStatus> statuses;
 
     SecretPlan(List<SecretNeed> needs, SecretStore store, Collection<String> ignoredData, Instant now) {
@@ -49,7 +47,7 @@ public final class SecretPlan {
         }
         this.store = store;
         this.now = now;
-        inspection = new Inspection(needs, store, ignoredData, now);
+        inspection = new SecretInspection(needs, store, ignoredData, now);
         statuses = inspection.statuses();
     }
 
@@ -166,8 +164,8 @@ public final class SecretPlan {
      * @throws UnusableInputException after the others are renewed, if the CA of one is missing
      */
     public boolean renew(Consumer<String> progress) {
-        Collection<Write> writes = renewed();
-        for (Write write : writes) {
+        Collection<SecretWrite> writes = renewed();
+        for (SecretWrite write : writes) {
             Secret secret = write.secret();
             if (!secret.whyReadOnly().isEmpty()) {
                 throw new UnusableInputException("nothing was renewed: the Secret " + secret + " is "
@@ -206,25 +204,25 @@ public final class SecretPlan {
         return lost;
     }
 
-    private Collection<Write> missing() {
+    private Collection<SecretWrite> missing() {
         List<SecretStatus> refused = in(State.REFUSED);
         if (!refused.isEmpty()) {
             throw new UnusableInputException("no Secret was generated:\n"
                     + refused.stream().map(SecretStatus::toString).collect(Collectors.joining("\n")));
         }
-        Generation generation = new Generation(inspection, now);
+        SecretGeneration generation = new SecretGeneration(inspection, now);
         generation.create(in(State.MISSING));
         return generation.writes();
     }
 
-    private Collection<Write> renewed() {
-        Generation generation = new Generation(inspection, now);
+    private Collection<SecretWrite> renewed() {
+        SecretGeneration generation = new SecretGeneration(inspection, now);
         generation.renew();
         return generation.writes();
     }
 
-    private void write(Collection<Write> writes, String changed, Consumer<String> progress) {
-        for (Write write : writes) {
+    private void write(Collection<SecretWrite> writes, String changed, Consumer<String> progress) {
+        for (SecretWrite write : writes) {
             String namespace = store.write(write.secret());
             if (!namespace.isEmpty()) {
                 progress.accept(SecretStatus.line("created", "namespace " + namespace, List.of(), List.of()));
@@ -233,13 +231,13 @@ public final class SecretPlan {
         }
     }
 
-    private static String yaml(Collection<Write> writes, Consumer<String> progress) {
+    private static String yaml(Collection<SecretWrite> writes, Consumer<String> progress) {
         writes.forEach(write -> progress.accept(line("printed", write)));
         return YamlWriter.write(
                 writes.stream().map(write -> write.secret().manifest()).toList());
     }
 
-    private static String line(String word, Write write) {
+    private static String line(String word, SecretWrite write) {
         return SecretStatus.line(word, write.secret().toString(), write.keys(), write.notes());
     }
 }

@@ -1,8 +1,7 @@
 package dev.statefulstack.internal.ops.secrets;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.check.Printable;
-import dev.statefulstack.internal.model.credential.SecretNeed;
+import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.manifest.credential.SecretNeed;
 import java.util.List;
 import java.util.Locale;
 
@@ -12,7 +11,6 @@ import java.util.Locale;
  * @param keys those that it is about; empty for the whole Secret
  * @param details further lines, such as {@code why:} and {@code fix:}
  */
-@Internal
 public record SecretStatus(SecretNeed secret, State state, List<String> keys, List<String> details) {
     /** From harmless to blocking. */
     public enum State {

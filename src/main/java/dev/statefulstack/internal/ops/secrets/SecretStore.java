@@ -1,6 +1,6 @@
 package dev.statefulstack.internal.ops.secrets;
 
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.manifest.Document;
 import java.util.Collection;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 /**
- * Creates the Secrets that manifests need: passwords, and certificates from a private CA. Values go to kubectl's standard
- * input, and into no message.
+ * The command {@code secrets}: creates the passwords and certificates that manifests need. Values go to kubectl's standard
+ * input, and into no message. Start with {@link SecretPlan}.
  */
 @NullMarked
 package dev.statefulstack.internal.ops.secrets;

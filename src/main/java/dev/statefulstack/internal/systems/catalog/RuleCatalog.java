@@ -1,15 +1,14 @@
 package dev.statefulstack.internal.systems.catalog;
-import dev.statefulstack.change.VersionComparison;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.application.ApplicationStack;
-import dev.statefulstack.change.SystemComparison;
-import dev.statefulstack.check.Nearest;
-import dev.statefulstack.check.Rule;
 import dev.statefulstack.connect.KafkaConnectStack;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.deployment.DeploymentStack;
-import dev.statefulstack.internal.analysis.rules.GeneralChecks;
+import dev.statefulstack.internal.findings.Nearest;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.lint.checks.GeneralChecks;
+import dev.statefulstack.internal.plan.SystemComparison;
+import dev.statefulstack.internal.plan.VersionComparison;
 import dev.statefulstack.internal.systems.catalog.RuleEntry.Reporter;
 import dev.statefulstack.lint.Lint;
 import dev.statefulstack.stack.KnownRules;
@@ -22,7 +21,6 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Every rule that any command can report. The command {@code explain} and the page of rules both show it. */
-@Internal
 public final class RuleCatalog {
     private final Map<String, RuleEntry> entries = new TreeMap<>();
 

@@ -1,8 +1,7 @@
 package dev.statefulstack.internal.systems.catalog;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
+import dev.statefulstack.internal.findings.Rule;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -10,7 +9,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** One rule id in the {@link RuleCatalog}. Commands and systems may each have their own variant of the rule. */
-@Internal
 public final class RuleEntry {
     /** What reports a rule. */
     public enum Reporter {

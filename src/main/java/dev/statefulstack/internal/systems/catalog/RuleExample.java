@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.systems.catalog;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.text.values.Texts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  * @param what the finding for the wrong manifest
  * @param diff the wrong lines after {@code -}, and the corrected ones after {@code +}
  */
-@Internal
 public record RuleExample(String what, String fix, List<String> diff) {
     /** Returns null if the rule has no example. */
     public static @Nullable RuleExample of(String id) {

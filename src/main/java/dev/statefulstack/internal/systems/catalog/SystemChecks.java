@@ -1,35 +1,46 @@
 package dev.statefulstack.internal.systems.catalog;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.cassandra.Cassandra;
-import dev.statefulstack.cassandra.CassandraLint;
-import dev.statefulstack.connect.KafkaConnect;
-import dev.statefulstack.elasticsearch.Elasticsearch;
-import dev.statefulstack.elasticsearch.ElasticsearchLint;
-import dev.statefulstack.elasticsearch.OpenSearch;
-import dev.statefulstack.elasticsearch.OpenSearchLint;
-import dev.statefulstack.etcd.Etcd;
-import dev.statefulstack.etcd.EtcdLint;
-import dev.statefulstack.internal.model.manifest.ManifestCheck;
-import dev.statefulstack.internal.systems.system.SystemLint;
-import dev.statefulstack.internal.systems.system.SystemSpec;
-import dev.statefulstack.kafka.Kafka;
-import dev.statefulstack.kafka.KafkaLint;
+import dev.statefulstack.internal.manifest.ManifestCheck;
+import dev.statefulstack.internal.systems.cassandra.Cassandra;
+import dev.statefulstack.internal.systems.cassandra.lint.CassandraLint;
+import dev.statefulstack.internal.systems.connect.KafkaConnect;
+import dev.statefulstack.internal.systems.elasticsearch.Elasticsearch;
+import dev.statefulstack.internal.systems.elasticsearch.OpenSearch;
+import dev.statefulstack.internal.systems.elasticsearch.lint.ElasticsearchLint;
+import dev.statefulstack.internal.systems.elasticsearch.lint.OpenSearchLint;
+import dev.statefulstack.internal.systems.etcd.Etcd;
+import dev.statefulstack.internal.systems.etcd.lint.EtcdLint;
+import dev.statefulstack.internal.systems.kafka.Kafka;
+import dev.statefulstack.internal.systems.kafka.lint.KafkaLint;
+import dev.statefulstack.internal.systems.others.BookKeeper;
+import dev.statefulstack.internal.systems.others.ClickHouse;
+import dev.statefulstack.internal.systems.others.Consul;
+import dev.statefulstack.internal.systems.others.CouchDb;
+import dev.statefulstack.internal.systems.others.Emqx;
+import dev.statefulstack.internal.systems.others.Minio;
+import dev.statefulstack.internal.systems.others.MongoDb;
+import dev.statefulstack.internal.systems.others.MySql;
+import dev.statefulstack.internal.systems.others.Nats;
+import dev.statefulstack.internal.systems.others.Neo4j;
+import dev.statefulstack.internal.systems.others.OtherServer;
+import dev.statefulstack.internal.systems.others.Redpanda;
+import dev.statefulstack.internal.systems.others.Vault;
+import dev.statefulstack.internal.systems.postgresql.Patroni;
+import dev.statefulstack.internal.systems.postgresql.PostgreSql;
+import dev.statefulstack.internal.systems.postgresql.lint.PatroniLint;
+import dev.statefulstack.internal.systems.postgresql.lint.PostgreSqlLint;
+import dev.statefulstack.internal.systems.rabbitmq.RabbitMq;
+import dev.statefulstack.internal.systems.rabbitmq.lint.RabbitMqLint;
+import dev.statefulstack.internal.systems.spec.SystemLint;
+import dev.statefulstack.internal.systems.spec.SystemSpec;
+import dev.statefulstack.internal.systems.valkey.Valkey;
+import dev.statefulstack.internal.systems.valkey.lint.ValkeyLint;
+import dev.statefulstack.internal.systems.zookeeper.ZooKeeper;
+import dev.statefulstack.internal.systems.zookeeper.lint.ZooKeeperLint;
 import dev.statefulstack.lint.Lint;
-import dev.statefulstack.postgresql.Patroni;
-import dev.statefulstack.postgresql.PatroniLint;
-import dev.statefulstack.postgresql.PostgreSql;
-import dev.statefulstack.postgresql.PostgreSqlLint;
-import dev.statefulstack.rabbitmq.RabbitMq;
-import dev.statefulstack.rabbitmq.RabbitMqLint;
-import dev.statefulstack.valkey.Valkey;
-import dev.statefulstack.valkey.ValkeyLint;
-import dev.statefulstack.zookeeper.ZooKeeper;
-import dev.statefulstack.zookeeper.ZooKeeperLint;
 import java.util.List;
 
 /** The lint rules of all systems. They are apart from {@link Systems}, so that a custom stack loads no class of {@code plan}. */
-@Internal
 public final class SystemChecks {
     private SystemChecks() {}
 

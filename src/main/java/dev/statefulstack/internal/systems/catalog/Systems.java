@@ -1,71 +1,71 @@
 package dev.statefulstack.internal.systems.catalog;
-import dev.statefulstack.change.VersionComparison;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.cassandra.Cassandra;
-import dev.statefulstack.cassandra.CassandraChange;
-import dev.statefulstack.cassandra.CassandraImport;
-import dev.statefulstack.cassandra.CassandraOps;
 import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.change.StackSystems;
-import dev.statefulstack.change.SystemComparison;
-import dev.statefulstack.connect.ConnectChange;
-import dev.statefulstack.connect.ConnectOps;
-import dev.statefulstack.connect.KafkaConnect;
-import dev.statefulstack.elasticsearch.Elasticsearch;
-import dev.statefulstack.elasticsearch.ElasticsearchChange;
-import dev.statefulstack.elasticsearch.ElasticsearchImport;
-import dev.statefulstack.elasticsearch.ElasticsearchOps;
 import dev.statefulstack.elasticsearch.ElasticsearchStack;
-import dev.statefulstack.elasticsearch.OpenSearch;
-import dev.statefulstack.elasticsearch.OpenSearchOps;
-import dev.statefulstack.etcd.Etcd;
-import dev.statefulstack.etcd.EtcdImport;
-import dev.statefulstack.etcd.EtcdOps;
-import dev.statefulstack.etcd.EtcdPlan;
 import dev.statefulstack.etcd.EtcdStack;
-import dev.statefulstack.internal.model.health.Administration;
-import dev.statefulstack.internal.model.health.Diagnostics;
-import dev.statefulstack.internal.model.stack.Releases;
-import dev.statefulstack.internal.systems.adopt.ImportBase;
-import dev.statefulstack.internal.systems.system.ImageCompatibility;
-import dev.statefulstack.internal.systems.system.StackSpec;
-import dev.statefulstack.internal.systems.system.SystemOps;
-import dev.statefulstack.internal.systems.system.SystemPlan;
-import dev.statefulstack.internal.systems.system.SystemSpec;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.importer.ImportBase;
+import dev.statefulstack.internal.model.Releases;
+import dev.statefulstack.internal.ops.health.Administration;
+import dev.statefulstack.internal.ops.health.Diagnostics;
+import dev.statefulstack.internal.ops.health.SystemOps;
+import dev.statefulstack.internal.plan.StackSystems;
+import dev.statefulstack.internal.plan.SystemComparison;
+import dev.statefulstack.internal.plan.VersionComparison;
+import dev.statefulstack.internal.plan.system.ImageCompatibility;
+import dev.statefulstack.internal.plan.system.SystemPlan;
+import dev.statefulstack.internal.systems.cassandra.Cassandra;
+import dev.statefulstack.internal.systems.cassandra.importer.CassandraImport;
+import dev.statefulstack.internal.systems.cassandra.ops.CassandraOps;
+import dev.statefulstack.internal.systems.cassandra.plan.CassandraPlan;
+import dev.statefulstack.internal.systems.connect.KafkaConnect;
+import dev.statefulstack.internal.systems.connect.ops.ConnectOps;
+import dev.statefulstack.internal.systems.connect.plan.ConnectPlan;
+import dev.statefulstack.internal.systems.elasticsearch.Elasticsearch;
+import dev.statefulstack.internal.systems.elasticsearch.OpenSearch;
+import dev.statefulstack.internal.systems.elasticsearch.importer.ElasticsearchImport;
+import dev.statefulstack.internal.systems.elasticsearch.ops.ElasticsearchOps;
+import dev.statefulstack.internal.systems.elasticsearch.ops.OpenSearchOps;
+import dev.statefulstack.internal.systems.elasticsearch.plan.ElasticsearchPlan;
+import dev.statefulstack.internal.systems.etcd.Etcd;
+import dev.statefulstack.internal.systems.etcd.importer.EtcdImport;
+import dev.statefulstack.internal.systems.etcd.ops.EtcdOps;
+import dev.statefulstack.internal.systems.etcd.plan.EtcdPlan;
+import dev.statefulstack.internal.systems.kafka.Kafka;
+import dev.statefulstack.internal.systems.kafka.importer.KafkaImport;
+import dev.statefulstack.internal.systems.kafka.ops.KafkaOps;
+import dev.statefulstack.internal.systems.kafka.plan.KafkaPlan;
+import dev.statefulstack.internal.systems.others.OtherSystems;
+import dev.statefulstack.internal.systems.postgresql.Patroni;
+import dev.statefulstack.internal.systems.postgresql.PostgreSql;
+import dev.statefulstack.internal.systems.postgresql.importer.PostgreSqlImport;
+import dev.statefulstack.internal.systems.postgresql.ops.PatroniOps;
+import dev.statefulstack.internal.systems.postgresql.ops.PostgreSqlOps;
+import dev.statefulstack.internal.systems.postgresql.plan.PatroniPlan;
+import dev.statefulstack.internal.systems.postgresql.plan.PostgreSqlPlan;
+import dev.statefulstack.internal.systems.rabbitmq.RabbitMq;
+import dev.statefulstack.internal.systems.rabbitmq.importer.RabbitMqImport;
+import dev.statefulstack.internal.systems.rabbitmq.ops.RabbitMqOps;
+import dev.statefulstack.internal.systems.rabbitmq.plan.RabbitMqPlan;
+import dev.statefulstack.internal.systems.spec.StackSpec;
+import dev.statefulstack.internal.systems.spec.SystemSpec;
+import dev.statefulstack.internal.systems.valkey.Valkey;
+import dev.statefulstack.internal.systems.valkey.importer.ValkeyImport;
+import dev.statefulstack.internal.systems.valkey.ops.ValkeyOps;
+import dev.statefulstack.internal.systems.valkey.plan.ValkeyPlan;
+import dev.statefulstack.internal.systems.zookeeper.ZooKeeper;
+import dev.statefulstack.internal.systems.zookeeper.importer.ZooKeeperImport;
+import dev.statefulstack.internal.systems.zookeeper.ops.ZooKeeperOps;
+import dev.statefulstack.internal.systems.zookeeper.plan.ZooKeeperPlan;
 import dev.statefulstack.internal.text.values.Lists;
-import dev.statefulstack.kafka.Kafka;
-import dev.statefulstack.kafka.KafkaChange;
-import dev.statefulstack.kafka.KafkaImport;
-import dev.statefulstack.kafka.KafkaOps;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.plan.KubernetesVersion;
-import dev.statefulstack.postgresql.Patroni;
-import dev.statefulstack.postgresql.PatroniOps;
-import dev.statefulstack.postgresql.PatroniPlan;
-import dev.statefulstack.postgresql.PostgreSql;
-import dev.statefulstack.postgresql.PostgreSqlImport;
-import dev.statefulstack.postgresql.PostgreSqlOps;
-import dev.statefulstack.postgresql.PostgreSqlPlan;
 import dev.statefulstack.postgresql.PostgreSqlStack;
-import dev.statefulstack.rabbitmq.RabbitMq;
-import dev.statefulstack.rabbitmq.RabbitMqImport;
-import dev.statefulstack.rabbitmq.RabbitMqOps;
-import dev.statefulstack.rabbitmq.RabbitMqPlan;
 import dev.statefulstack.rabbitmq.RabbitMqStack;
-import dev.statefulstack.stack.Settings;
 import dev.statefulstack.stack.StackBase;
-import dev.statefulstack.valkey.Valkey;
-import dev.statefulstack.valkey.ValkeyImport;
-import dev.statefulstack.valkey.ValkeyOps;
-import dev.statefulstack.valkey.ValkeyPlan;
 import dev.statefulstack.valkey.ValkeyStack;
-import dev.statefulstack.zookeeper.ZooKeeper;
-import dev.statefulstack.zookeeper.ZooKeeperImport;
-import dev.statefulstack.zookeeper.ZooKeeperOps;
-import dev.statefulstack.zookeeper.ZooKeeperPlan;
 import dev.statefulstack.zookeeper.ZooKeeperStack;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -77,7 +77,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Joins the jobs of all supported systems. {@link SystemChecks} lists their lint rules. */
-@Internal
 public final class Systems {
     /**
      * A system with a stack.
@@ -121,9 +120,28 @@ public final class Systems {
     }
 
     public static final List<Known> WITH_STACKS = List.of(
-            Known.of("kafka", Kafka.SPEC, KafkaStack::named, KafkaImport::new, ".dedicatedControllers(3)", ".storage(\"200Gi\")", ".memory(\"8Gi\")"),
-            Known.of("cassandra", Cassandra.SPEC, CassandraStack::named, CassandraImport::new, ".storage(\"200Gi\")", ".memory(\"16Gi\")"),
-            new Known("elasticsearch", Elasticsearch.SPEC, ElasticsearchStack::named, ElasticsearchImport::new, List.of(".insecure()"), List.of(".storage(\"200Gi\")")),
+            Known.of(
+                    "kafka",
+                    Kafka.SPEC,
+                    KafkaStack::named,
+                    KafkaImport::new,
+                    ".dedicatedControllers(3)",
+                    ".storage(\"200Gi\")",
+                    ".memory(\"8Gi\")"),
+            Known.of(
+                    "cassandra",
+                    Cassandra.SPEC,
+                    CassandraStack::named,
+                    CassandraImport::new,
+                    ".storage(\"200Gi\")",
+                    ".memory(\"16Gi\")"),
+            new Known(
+                    "elasticsearch",
+                    Elasticsearch.SPEC,
+                    ElasticsearchStack::named,
+                    ElasticsearchImport::new,
+                    List.of(".insecure()"),
+                    List.of(".storage(\"200Gi\")")),
             Known.of("zookeeper", ZooKeeper.SPEC, ZooKeeperStack::named, ZooKeeperImport::new),
             Known.of("etcd", Etcd.SPEC, EtcdStack::named, EtcdImport::new),
             Known.of("rabbitmq", RabbitMq.SPEC, RabbitMqStack::named, RabbitMqImport::new),
@@ -137,16 +155,16 @@ public final class Systems {
     static List<SystemPlan> plans() {
         return Lists.concat(
                 List.of(
-                        new KafkaChange(Kafka.SPEC),
-                        new CassandraChange(Cassandra.SPEC),
-                        new ElasticsearchChange(Elasticsearch.SPEC),
+                        new KafkaPlan(Kafka.SPEC),
+                        new CassandraPlan(Cassandra.SPEC),
+                        new ElasticsearchPlan(Elasticsearch.SPEC),
                         new ZooKeeperPlan(ZooKeeper.SPEC),
                         new EtcdPlan(Etcd.SPEC),
                         new RabbitMqPlan(RabbitMq.SPEC),
                         new ValkeyPlan(Valkey.SPEC),
                         new PatroniPlan(Patroni.SPEC),
-                        new ConnectChange(KafkaConnect.SPEC),
-                        new ElasticsearchChange(OpenSearch.SPEC),
+                        new ConnectPlan(KafkaConnect.SPEC),
+                        new ElasticsearchPlan(OpenSearch.SPEC),
                         new PostgreSqlPlan(PostgreSql.SPEC)),
                 OtherSystems.all());
     }

@@ -1,4 +1,4 @@
-/** The list of all supported systems, and the descriptions of those that have no stack. */
+/** The list of all systems, which joins their parts, and the list of all rules. Start with {@link Systems}. */
 @NullMarked
 package dev.statefulstack.internal.systems.catalog;
 

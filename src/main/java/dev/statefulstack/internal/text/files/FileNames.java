@@ -1,11 +1,9 @@
 package dev.statefulstack.internal.text.files;
 
-import dev.statefulstack.annotation.Internal;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
 /** Explains why {@link Path#of} rejects a non-ASCII name: it uses the locale's charset, which is ASCII in many containers. */
-@Internal
 public final class FileNames {
     private FileNames() {}
 

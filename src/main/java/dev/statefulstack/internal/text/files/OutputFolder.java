@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.text.files;
 
-import dev.statefulstack.annotation.Internal;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
@@ -32,7 +31,6 @@ import java.util.regex.Pattern;
  * <p>Nothing outside of it is written or deleted, neither through {@code ..} nor through a symbolic link. Each file is
  * replaced atomically, so that neither a reader nor an interrupted run ever sees a partial file.
  */
-@Internal
 public final class OutputFolder {
     /** The temporary file of a write: hidden, and with a UUID that no user would choose. */
     private static final Pattern DRAFT = Pattern.compile("\\.[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\\.tmp");

@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.text.files;
 
-import dev.statefulstack.annotation.Internal;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -21,7 +20,6 @@ import org.zeroturnaround.exec.StartedProcess;
 
 /** A program that has exited, with its output. */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-@Internal
 public record Subprocess(int exitCode, byte[] out, String err) {
     /** The exit code after Ctrl-C. */
     private static final int INTERRUPTED = 130;

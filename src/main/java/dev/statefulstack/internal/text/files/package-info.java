@@ -1,4 +1,4 @@
-/** Reads and writes files, file names and console output independently of the locale. */
+/** Writes folders safely, and runs programs. Start with {@link OutputFolder} or {@link Subprocess}. */
 @NullMarked
 package dev.statefulstack.internal.text.files;
 

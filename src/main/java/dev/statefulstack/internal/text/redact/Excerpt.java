@@ -1,9 +1,6 @@
 package dev.statefulstack.internal.text.redact;
 
-import dev.statefulstack.annotation.Internal;
-
 /** Makes one line of text from outside. It redacts first, because a secret is not recognizable once it is cut or its lines are joined. */
-@Internal
 public final class Excerpt {
     private Excerpt() {}
 

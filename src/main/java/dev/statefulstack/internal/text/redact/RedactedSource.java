@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.text.redact;
 
-import dev.statefulstack.annotation.Internal;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -8,7 +7,6 @@ import java.util.Objects;
 import java.util.TreeSet;
 
 /** The lines of a source file without their secrets, for excerpts and diffs. The file need not parse. */
-@Internal
 public final class RedactedSource {
     private final String text;
     private final Redactor redactor;

@@ -1,12 +1,11 @@
 package dev.statefulstack.internal.text.redact;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.text.redact.SecretNames.Level;
-import dev.statefulstack.tree.ListNode;
-import dev.statefulstack.tree.MapNode;
-import dev.statefulstack.tree.Node;
+import dev.statefulstack.internal.text.tree.ListNode;
+import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.tree.Node;
+import dev.statefulstack.internal.text.tree.ScalarNode;
 import dev.statefulstack.tree.Position;
-import dev.statefulstack.tree.ScalarNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -17,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * The one place that decides what is secret. The static methods recognize secrets by their name or syntax. An instance
  * knows the secrets of some input, and removes them from messages about it. It scans the input on first use.
  */
-@Internal
 public final class Redactor {
     /** What output has in place of a secret. */
     public static final String MASK = "***";

@@ -1,11 +1,11 @@
 package dev.statefulstack.internal.text.redact;
 
 import dev.statefulstack.internal.text.redact.SecretNames.Level;
-import dev.statefulstack.tree.ListNode;
-import dev.statefulstack.tree.MapNode;
-import dev.statefulstack.tree.Node;
+import dev.statefulstack.internal.text.tree.ListNode;
+import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.tree.Node;
+import dev.statefulstack.internal.text.tree.ScalarNode;
 import dev.statefulstack.tree.Position;
-import dev.statefulstack.tree.ScalarNode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;

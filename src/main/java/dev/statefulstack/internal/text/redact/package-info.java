@@ -1,4 +1,4 @@
-/** Decides what is secret, and keeps it out of reports and messages. {@link dev.statefulstack.internal.text.redact.Redactor} is the entry point. */
+/** Decides what is secret, and keeps it out of reports and messages. Start with {@link Redactor}. */
 @NullMarked
 package dev.statefulstack.internal.text.redact;
 

@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.text.values;
 
-import dev.statefulstack.annotation.Internal;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;
@@ -12,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Sources: robfig/cron 3.0.1 parser.go; kubernetes/kubernetes pkg/apis/batch/validation/validation.go validateScheduleFormat.
  */
-@Internal
 public final class CronSchedule {
     /** Why a schedule is rejected, and what to write instead. */
     public record Mistake(String what, String fix) {}

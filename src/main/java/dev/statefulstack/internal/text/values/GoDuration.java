@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.text.values;
 
-import dev.statefulstack.annotation.Internal;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.regex.Matcher;
@@ -8,7 +7,6 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Durations as kubectl, Kubernetes and etcd read them, such as {@code 1h30m}. Source: Go's time.ParseDuration. */
-@Internal
 public final class GoDuration {
     private static final Pattern PART = Pattern.compile("([0-9]+\\.?[0-9]*|\\.[0-9]+)([^0-9.]+)");
 

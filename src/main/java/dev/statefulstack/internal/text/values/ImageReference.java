@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.text.values;
 
-import dev.statefulstack.annotation.Internal;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  * @param tag null when there is none
  * @param digest null when there is none
  */
-@Internal
 public record ImageReference(
         String repository, @Nullable String tag, @Nullable String digest) {
     private static final String LABEL = "[a-zA-Z0-9]++(?:-++[a-zA-Z0-9]++)*+";

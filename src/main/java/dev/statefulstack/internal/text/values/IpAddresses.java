@@ -1,13 +1,11 @@
 package dev.statefulstack.internal.text.values;
 
-import dev.statefulstack.annotation.Internal;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Parses IP addresses. The JDK's parser may ask DNS, which generation never does. */
-@Internal
 public final class IpAddresses {
     private static final String BYTE = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
     private static final int GROUPS = 8;

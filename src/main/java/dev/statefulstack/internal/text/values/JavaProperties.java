@@ -1,12 +1,10 @@
 package dev.statefulstack.internal.text.values;
 
-import dev.statefulstack.annotation.Internal;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Encodes the values of a file that {@link java.util.Properties#load(java.io.InputStream)} reads, as ISO 8859-1 with escapes. */
-@Internal
 public final class JavaProperties {
 
     private static final Pattern NOT_PRINTABLE_ASCII = Pattern.compile("[^ -~]");

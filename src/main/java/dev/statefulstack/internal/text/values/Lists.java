@@ -1,11 +1,9 @@
 package dev.statefulstack.internal.text.values;
 
-import dev.statefulstack.annotation.Internal;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Joins lists. */
-@Internal
 public final class Lists {
     private Lists() {}
 

@@ -1,11 +1,9 @@
 package dev.statefulstack.internal.text.values;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.plan.KubernetesVersion;
 import java.util.Locale;
 
 /** The grammars of names, as the API server checks them. Source: apimachinery pkg/util/validation/validation.go. */
-@Internal
 public final class Names {
     /** Longest DNS label, and with it the longest pod name, host name and label value. */
     public static final int LABEL = 63;

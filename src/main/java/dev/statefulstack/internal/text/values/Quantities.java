@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.text.values;
 
-import dev.statefulstack.annotation.Internal;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
 import java.util.List;
@@ -9,7 +8,6 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Parses and compares Kubernetes quantities, such as {@code 2Gi}, {@code 500m} and {@code 1.5}. */
-@Internal
 public final class Quantities {
     private static final long MIB = 1L << 20;
     private static final BigDecimal KIB = BigDecimal.valueOf(1L << 10);

@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.text.values;
 
-import dev.statefulstack.annotation.Internal;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -13,7 +12,6 @@ import java.util.TreeMap;
  * @param all the mirror of all public registries; empty for none
  * @param single the mirrors of individual registries, by host
  */
-@Internal
 public record Registries(String all, Map<String, String> single) {
     /** No mirrors. */
     public static final Registries NONE = new Registries("", Collections.emptyMap());

@@ -1,9 +1,6 @@
 package dev.statefulstack.internal.text.values;
 
-import dev.statefulstack.annotation.Internal;
-
 /** Quotes a string as one word for any POSIX shell. Manifests contain the results and journals sign them, so they must not change. */
-@Internal
 public final class ShellWords {
     private ShellWords() {}
 

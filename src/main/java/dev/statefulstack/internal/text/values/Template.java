@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.text.values;
 
-import dev.statefulstack.annotation.Internal;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -10,7 +9,6 @@ import java.util.Set;
  *
  * <p>A placeholder without a value, or a value without a placeholder, is a bug and throws.
  */
-@Internal
 public final class Template {
     private final String file;
     private final String text;

@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.text.values;
 
-import dev.statefulstack.annotation.Internal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -9,7 +8,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Reads the files of {@code templates} and {@code src/main/texts}, which the build puts on the class path. */
-@Internal
 public final class Texts {
     /** Every stack of a fleet asks for the same files. */
     private static final Map<String, String> READ = new ConcurrentHashMap<>();

@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.text.values;
 
-import dev.statefulstack.annotation.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,7 +8,6 @@ import org.jspecify.annotations.Nullable;
  * @param patch 0 where the text has none
  * @param text the original spelling, without any suffix after a dash
  */
-@Internal
 public record Version(int major, int minor, int patch, String text) {
     public static Version of(int major, int minor, int patch) {
         return new Version(major, minor, patch, major + "." + minor + "." + patch);

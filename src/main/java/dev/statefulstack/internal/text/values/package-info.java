@@ -1,4 +1,4 @@
-/** Parses and formats single values, such as names, quantities, versions and image references, and fills in templates. */
+/** Parses and formats single values, one class for each, such as {@link Quantities} and {@link ImageReference}. */
 @NullMarked
 package dev.statefulstack.internal.text.values;
 

@@ -1,10 +1,9 @@
 package dev.statefulstack.internal.text.yaml;
 
-import dev.statefulstack.annotation.Internal;
-import dev.statefulstack.tree.ListNode;
-import dev.statefulstack.tree.MapNode;
-import dev.statefulstack.tree.Node;
-import dev.statefulstack.tree.ScalarNode;
+import dev.statefulstack.internal.text.tree.ListNode;
+import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.tree.Node;
+import dev.statefulstack.internal.text.tree.ScalarNode;
 import java.util.List;
 import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
 
@@ -12,7 +11,6 @@ import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
  * The text of a tree for checksums that clusters store, such as that in a Job's name. It must never change, because a
  * renamed Job runs again. So it does not depend on how SnakeYAML spells tabs, trailing spaces and escapes.
  */
-@Internal
 public final class ChecksumText {
     private final StringBuilder out = new StringBuilder();
 

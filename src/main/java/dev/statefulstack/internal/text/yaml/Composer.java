@@ -1,11 +1,11 @@
 package dev.statefulstack.internal.text.yaml;
 
-import dev.statefulstack.tree.ListNode;
-import dev.statefulstack.tree.MapNode;
-import dev.statefulstack.tree.Node;
+import dev.statefulstack.internal.text.tree.ListNode;
+import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.tree.Node;
+import dev.statefulstack.internal.text.tree.ScalarNode;
+import dev.statefulstack.internal.text.tree.ScalarNode.Kind;
 import dev.statefulstack.tree.Position;
-import dev.statefulstack.tree.ScalarNode;
-import dev.statefulstack.tree.ScalarNode.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

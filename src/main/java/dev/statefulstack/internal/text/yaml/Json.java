@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.text.yaml;
 
-import dev.statefulstack.annotation.Internal;
 import java.io.StringWriter;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -25,7 +24,6 @@ import tools.jackson.core.util.Separators;
  *
  * <p>The layout and the escapes are frozen: JSON files are in ConfigMaps, whose hashes restart pods.
  */
-@Internal
 public final class Json {
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .characterEscapes(new Escapes())

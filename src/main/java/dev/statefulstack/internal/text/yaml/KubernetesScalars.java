@@ -1,8 +1,8 @@
 package dev.statefulstack.internal.text.yaml;
 
+import dev.statefulstack.internal.text.tree.ScalarNode;
+import dev.statefulstack.internal.text.tree.ScalarNode.Kind;
 import dev.statefulstack.tree.Position;
-import dev.statefulstack.tree.ScalarNode;
-import dev.statefulstack.tree.ScalarNode.Kind;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;

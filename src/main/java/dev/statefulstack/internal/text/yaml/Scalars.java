@@ -1,6 +1,6 @@
 package dev.statefulstack.internal.text.yaml;
 
-import dev.statefulstack.tree.ScalarNode;
+import dev.statefulstack.internal.text.tree.ScalarNode;
 import java.util.HexFormat;
 import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
 

@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.text.yaml;
 
-import dev.statefulstack.annotation.Internal;
 import java.util.regex.Pattern;
 
 /**
@@ -11,7 +10,6 @@ import java.util.regex.Pattern;
  * @param explicit whether the user named this file explicitly, as opposed to a folder or pattern that matches it
  */
 @SuppressWarnings("ArrayRecordComponent") // sources are never compared
-@Internal
 public record Source(String name, byte[] bytes, boolean explicit) {
     private static final Pattern KIND = Pattern.compile("apiVersion[\"']?[ \\t]*:|(?m)^[ \\t{\"]*kind\"?[ \\t]*:");
 

@@ -1,13 +1,11 @@
 package dev.statefulstack.internal.text.yaml;
 
-import dev.statefulstack.annotation.Internal;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /** Decodes manifests and scripts: UTF-8, or UTF-16 with a byte order mark, which PowerShell 5 writes and kubectl reads. */
-@Internal
 public final class SourceText {
     private SourceText() {}
 

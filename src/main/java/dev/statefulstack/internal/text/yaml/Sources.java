@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.text.yaml;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.text.files.FileNames;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +23,6 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Finds and reads files: those that are named, those in folders, and those that a pattern matches. */
-@Internal
 public final class Sources {
     /** Deeper folders are skipped. */
     private static final int DEPTH = 64;

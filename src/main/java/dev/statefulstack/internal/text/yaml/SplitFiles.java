@@ -1,10 +1,8 @@
 package dev.statefulstack.internal.text.yaml;
 
-import dev.statefulstack.annotation.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** The two files of a stack in the layout {@code split}. Neither works alone, so whoever reads one reads both. */
-@Internal
 public final class SplitFiles {
     /** The end of the name of a file with programs. */
     public static final String PROGRAMS = ".programs.yaml";

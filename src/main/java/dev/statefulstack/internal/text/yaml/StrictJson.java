@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.text.yaml;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.tree.Position;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +17,6 @@ import tools.jackson.core.json.JsonFactory;
  * to version 1.32 reads a file that begins with a brace as JSON only, to its end (apimachinery 0.32
  * pkg/util/yaml/decoder.go, YAMLOrJSONDecoder).
  */
-@Internal
 public final class StrictJson {
     /** @param at the index of the first wrong character */
     record Fault(int at, String what, String fix) {}

@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.text.yaml;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.tree.Position;
 
 /**
@@ -9,7 +8,6 @@ import dev.statefulstack.tree.Position;
  * @param what the values that were found
  * @param fix what to type instead
  */
-@Internal
 public record YamlProblem(Kind kind, Position position, String what, String fix) {
     public enum Kind {
         /** YAML that SnakeYAML or Kubernetes' parser rejects. The document is skipped. */

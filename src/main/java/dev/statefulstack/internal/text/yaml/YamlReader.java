@@ -1,11 +1,10 @@
 package dev.statefulstack.internal.text.yaml;
 
-import dev.statefulstack.annotation.Internal;
 import dev.statefulstack.internal.text.redact.Redactor;
-import dev.statefulstack.tree.MapNode;
-import dev.statefulstack.tree.Node;
+import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.tree.Node;
+import dev.statefulstack.internal.text.tree.ScalarNode;
 import dev.statefulstack.tree.Position;
-import dev.statefulstack.tree.ScalarNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,7 +26,6 @@ import org.yaml.snakeyaml.reader.ReaderException;
  * <p>Invalid input throws nothing: it is returned as {@link YamlProblem}s, together with the documents that could be
  * parsed. Time and memory are bounded for any input.
  */
-@Internal
 public final class YamlReader {
     private static final String SEPARATOR = "---";
 

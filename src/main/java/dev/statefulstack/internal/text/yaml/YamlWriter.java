@@ -1,11 +1,10 @@
 package dev.statefulstack.internal.text.yaml;
 
-import dev.statefulstack.annotation.Internal;
+import dev.statefulstack.internal.text.tree.ListNode;
+import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.tree.Node;
+import dev.statefulstack.internal.text.tree.ScalarNode;
 import dev.statefulstack.internal.text.values.Names;
-import dev.statefulstack.tree.ListNode;
-import dev.statefulstack.tree.MapNode;
-import dev.statefulstack.tree.Node;
-import dev.statefulstack.tree.ScalarNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -30,7 +29,6 @@ import org.yaml.snakeyaml.events.StreamStartEvent;
  * <p>Block style, two spaces per level, dashes under their key, no folding. {@link Scalars} chooses each scalar's style.
  * The emitter quotes a literal block that has a tab, or a space at the end of a line.
  */
-@Internal
 public final class YamlWriter {
     /** The line between two documents. */
     public static final String SEPARATOR = "---\n";

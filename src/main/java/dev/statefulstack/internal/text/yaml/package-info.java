@@ -1,4 +1,4 @@
-/** Reads and writes YAML and JSON. */
+/** Reads and writes YAML and JSON. Start with {@link YamlReader} or {@link YamlWriter}. */
 @NullMarked
 package dev.statefulstack.internal.text.yaml;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.model.manifest.ConfigNames;
+import dev.statefulstack.internal.manifest.ConfigNames;
 import dev.statefulstack.script.Processes;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.StackProvider;

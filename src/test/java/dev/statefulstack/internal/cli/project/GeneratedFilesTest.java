@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.stack.Labels;
-import dev.statefulstack.script.ScriptCache;
+import dev.statefulstack.internal.cli.script.ScriptCache;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.StackProvider;
 import java.io.OutputStream;
@@ -41,7 +41,11 @@ public class GeneratedFilesTest {
 
     private void generate(Layout layout, List<String> providers, @Nullable Path scripts) throws Exception {
         PrintStream err = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
-        new Project(new Sources(List.of(), providers, scripts, ScriptCache.none(), false), err, false, Progress.NONE)
+        new Project(
+                        new StackSources(List.of(), providers, scripts, ScriptCache.none(), false),
+                        err,
+                        false,
+                        Progress.NONE)
                 .generate(new Project.Target(folder.resolve("out"), layout, false, "", List.of()));
     }
 

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.elasticsearch.ElasticsearchStack;
+import dev.statefulstack.internal.cli.script.ScriptCache;
+import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.kafka.KafkaStack;
-import dev.statefulstack.script.Problem;
-import dev.statefulstack.script.ScriptCache;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.StackProvider;
@@ -111,16 +111,17 @@ public class ProjectTest {
     }
 
     private Project project(Class<?> provider, boolean infos) {
-        Sources sources = new Sources(List.of(), List.of(provider.getName()), null, ScriptCache.none(), false);
+        StackSources sources =
+                new StackSources(List.of(), List.of(provider.getName()), null, ScriptCache.none(), false);
         return new Project(sources, new PrintStream(err, true, StandardCharsets.UTF_8), infos, Progress.NONE);
     }
 
     private Project project(Class<?>... providers) {
         List<String> names = Stream.of(providers).map(Class::getName).toList();
-        return project(new Sources(List.of(), names, temp.resolve("scripts"), ScriptCache.none(), false));
+        return project(new StackSources(List.of(), names, temp.resolve("scripts"), ScriptCache.none(), false));
     }
 
-    private Project project(Sources sources) {
+    private Project project(StackSources sources) {
         return new Project(sources, new PrintStream(err, true, StandardCharsets.UTF_8), true, Progress.NONE);
     }
 
@@ -132,16 +133,16 @@ public class ProjectTest {
         return new Project.Target(out, layout, kustomization, "com.example:platform", List.of(kept));
     }
 
-    private String generate(Environment... environments) throws Problem, IOException {
+    private String generate(Environment... environments) throws UserError, IOException {
         given = List.of(environments);
         return project(Given.class).generate(target()).summary();
     }
 
     private String failsToCheck(Environment... environments) {
         given = List.of(environments);
-        Problem[] problem = new Problem[1];
+        UserError[] problem = new UserError[1];
         assertThatThrownBy(() -> project(Given.class).check(target(), "mvn fix"))
-                .isInstanceOfSatisfying(Problem.class, thrown -> problem[0] = thrown);
+                .isInstanceOfSatisfying(UserError.class, thrown -> problem[0] = thrown);
         assertThat(problem[0].exitCode()).isEqualTo(1);
         return problem[0].getMessage().replace(temp + "/", "");
     }
@@ -245,7 +246,7 @@ public class ProjectTest {
                         Environment.of("staging", kafka("a").replicas(2)),
                         Environment.of("production", kafka("b"), kafka("b")),
                         Environment.only(kafka("new"))))
-                .isInstanceOf(Problem.class)
+                .isInstanceOf(UserError.class)
                 .hasMessageContaining("kafka-two-voters")
                 .hasMessageContaining("ProjectTest.java:")
                 .hasMessageContaining("object-duplicate")
@@ -277,7 +278,7 @@ public class ProjectTest {
                         Environment.of("staging", search.namespace("staging")),
                         Environment.of("production", search.namespace("production"))))
                 .isInstanceOfSatisfying(
-                        Problem.class,
+                        UserError.class,
                         problem -> assertThat(headlines(problem.getMessage()))
                                 .containsExactly(
                                         "error  es-security-undecided  search  (ProjectTest.java in staging, production)"));
@@ -729,7 +730,8 @@ public class ProjectTest {
         for (String name : List.of("ProjectTest", "ProjectTest$Given", "package-info", "NoSuchClass")) {
             Files.createFile(classes.resolve(name + ".class"));
         }
-        Sources found = new Sources(List.of(temp.resolve("classes")), List.of(), null, ScriptCache.none(), false);
+        StackSources found =
+                new StackSources(List.of(temp.resolve("classes")), List.of(), null, ScriptCache.none(), false);
 
         assertThat(project(found).print(List.of())).isEqualTo(kafka("a").yaml());
     }
@@ -739,7 +741,7 @@ public class ProjectTest {
         List<String> said = new ArrayList<>();
         assertThatThrownBy(() -> project(Failing.class, WithoutConstructor.class, FailingClass.class, Invalid.class)
                         .print(List.of()))
-                .isInstanceOfSatisfying(Problem.class, problem -> said.add(problem.getMessage()));
+                .isInstanceOfSatisfying(UserError.class, problem -> said.add(problem.getMessage()));
 
         assertThat(said.getFirst())
                 .contains("ProjectTest$Failing: the provider throws java.io.UncheckedIOException: no inventory")
@@ -763,28 +765,30 @@ public class ProjectTest {
     @Test
     void anyErrorOfAProviderIsReportedWithItsLine() {
         assertThatThrownBy(() -> project(Broken.class).print(List.of()))
-                .isInstanceOf(Problem.class)
+                .isInstanceOf(UserError.class)
                 .hasMessageContaining("the provider throws java.io.IOError")
                 .hasMessageContaining("caused by java.io.IOException: broken");
     }
 
     @Test
     void aStackTraceIsShownWhereItIsAskedFor() {
-        Sources sources = new Sources(List.of(), List.of(Failing.class.getName()), null, ScriptCache.none(), true);
+        StackSources sources =
+                new StackSources(List.of(), List.of(Failing.class.getName()), null, ScriptCache.none(), true);
 
         assertThatThrownBy(() -> project(sources).print(List.of())).hasMessageContaining("\tat ");
     }
 
     @Test
     void aMissingOrInvalidNamedProviderIsReported() {
-        Sources sources = new Sources(
+        StackSources sources = new StackSources(
                 List.of(), List.of("com.example.Nowhere", "java.lang.String"), null, ScriptCache.none(), false);
 
         assertThatThrownBy(() -> project(sources).print(List.of()))
                 .hasMessageContaining("there is no class com.example.Nowhere")
                 .hasMessageContaining("java.lang.String does not provide stacks")
                 .isInstanceOfSatisfying(
-                        Problem.class, problem -> assertThat(problem.exitCode()).isEqualTo(2));
+                        UserError.class,
+                        problem -> assertThat(problem.exitCode()).isEqualTo(2));
     }
 
     @Test
@@ -864,7 +868,7 @@ public class ProjectTest {
         Path script = Files.writeString(
                 temp.resolve("one.jsh"),
                 "emit(StatefulStack.valkey(\"cache\").namespace(\"production\").replicas(1));\n");
-        Sources sources = new Sources(List.of(), List.of(), script, ScriptCache.none(), false);
+        StackSources sources = new StackSources(List.of(), List.of(), script, ScriptCache.none(), false);
 
         assertThat(project(sources).requirements(List.of()))
                 .contains("kubectl -n production create secret generic cache --from-literal=password=<value>\n");

@@ -2,7 +2,7 @@ package dev.statefulstack.internal.cli.project;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.script.Problem;
+import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.stack.StackProvider;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -32,7 +32,7 @@ class ProvidersTest {
     @TempDir
     Path classes;
 
-    private final List<Problem> problems = new ArrayList<>();
+    private final List<UserError> problems = new ArrayList<>();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
     private void compile(String name, String source) throws IOException {
@@ -73,7 +73,7 @@ class ProvidersTest {
 
         assertThat(found()).isEmpty();
         assertThat(problems)
-                .extracting(Problem::getMessage)
+                .extracting(UserError::getMessage)
                 .containsExactly(
                         "the class Needing cannot be loaded: java.lang.NoClassDefFoundError: Needed"
                                 + "\n  fix: add its dependencies to the project's class path, or list the providers explicitly");

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.etcd.EtcdStack;
-import dev.statefulstack.script.Problem;
-import dev.statefulstack.script.ScriptCache;
+import dev.statefulstack.internal.cli.script.ScriptCache;
+import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.StackProvider;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -58,7 +58,8 @@ public class UsersFilesTest {
 
     private Project project(Environment environment) {
         given = environment;
-        Sources sources = new Sources(List.of(), List.of(Given.class.getName()), null, ScriptCache.none(), false);
+        StackSources sources =
+                new StackSources(List.of(), List.of(Given.class.getName()), null, ScriptCache.none(), false);
         return new Project(sources, new PrintStream(err, true, StandardCharsets.UTF_8), false, Progress.NONE);
     }
 
@@ -66,7 +67,7 @@ public class UsersFilesTest {
         return new Project.Target(out, layout, true, owner, List.of(kept));
     }
 
-    private String generate(Environment environment, String... kept) throws Problem, IOException {
+    private String generate(Environment environment, String... kept) throws UserError, IOException {
         return project(environment).generate(target(kept)).summary();
     }
 
@@ -101,7 +102,7 @@ public class UsersFilesTest {
         write(file, BY_HAND);
 
         assertThatThrownBy(() -> generate(PLAIN.with(map("a", "prod")), pattern))
-                .isInstanceOf(Problem.class)
+                .isInstanceOf(UserError.class)
                 .hasMessageContaining(file + " would be overwritten, and " + cause);
         assertThat(files()).containsOnly(Map.entry(file, BY_HAND));
     }
@@ -210,7 +211,7 @@ public class UsersFilesTest {
         String tooLong = "a".repeat(60) + ("." + "a".repeat(60)).repeat(3);
 
         assertThatThrownBy(() -> generate(PLAIN.with(map(tooLong, "prod"))))
-                .isInstanceOf(Problem.class)
+                .isInstanceOf(UserError.class)
                 .hasMessageStartingWith("cannot write " + out.resolve("objects/" + tooLong + ".configmap.yaml: "));
     }
 

@@ -7,16 +7,17 @@ import dev.statefulstack.PublicOptions;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.Step;
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Operation;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Nodes;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.model.stack.BackupPaths;
-import dev.statefulstack.internal.model.stack.Labels;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.model.Labels;
+import dev.statefulstack.internal.model.backup.BackupPaths;
 import dev.statefulstack.internal.ops.backups.ListJobs;
 import dev.statefulstack.internal.ops.preflight.ProbeJob;
+import dev.statefulstack.internal.plan.action.Action;
+import dev.statefulstack.internal.plan.action.ActionKind;
 import dev.statefulstack.internal.systems.catalog.Systems;
+import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.Prometheus;
 import dev.statefulstack.plan.Toleration;
@@ -25,7 +26,6 @@ import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.StackBase;
 import dev.statefulstack.stack.SupportsBackup;
-import dev.statefulstack.tree.MapNode;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HostAlias;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -217,7 +217,7 @@ class EveryPodTest {
                         manifests(List.of(db.image("example/patroni:18.6"))))
                 .steps()) {
             for (Action action : step.actions()) {
-                if (action.kind() instanceof Operation.RunJob run) {
+                if (action.kind() instanceof ActionKind.RunJob run) {
                     jobs.add(run.job().root());
                 }
             }

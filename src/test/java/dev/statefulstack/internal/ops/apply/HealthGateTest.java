@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.etcd.EtcdStack;
-import dev.statefulstack.internal.model.action.Console;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.engine.HealthGate;
-import dev.statefulstack.internal.ops.engine.Options;
+import dev.statefulstack.internal.ops.engine.ProcedureFlags;
+import dev.statefulstack.internal.plan.action.Console;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.postgresql.PostgreSqlStack;
 import dev.statefulstack.sweep.SimulatedCluster;
@@ -169,7 +169,7 @@ class HealthGateTest {
 
     /** Why the gate blocks the step; empty if it passes. */
     private static String blockage(Plans plan, String step, SimulatedCluster cluster, boolean isRepair) {
-        Options options = new Options(
+        ProcedureFlags options = new ProcedureFlags(
                 Plans.TIMEOUT, true, true, List.of(), List.of(), isRepair, false, false, Console.DEFAULT_THROTTLE);
         RunnerOutput output = new RunnerOutput(cluster.answers("", ""));
         HealthGate gate = new HealthGate(output.cluster, output.waiter, output.log, options, Systems.diagnostics());

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.doctor.Doctor;
-import dev.statefulstack.internal.ops.engine.Session;
+import dev.statefulstack.internal.ops.engine.ClusterSession;
+import dev.statefulstack.internal.ops.engine.CommandUser;
 import dev.statefulstack.internal.ops.engine.SessionConsole;
-import dev.statefulstack.internal.ops.engine.User;
 import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.live.StackName;
 import dev.statefulstack.sweep.SimulatedCluster;
@@ -41,8 +41,8 @@ class SecretsInProgressTest {
     private final PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
     private final SimulatedCluster cluster = new SimulatedCluster();
 
-    private Session session(Kube kube) {
-        User user = new User() {
+    private ClusterSession session(Kube kube) {
+        CommandUser user = new CommandUser() {
             @Override
             public boolean approves() {
                 return true;
@@ -51,7 +51,8 @@ class SecretsInProgressTest {
             @Override
             public void diagnose(String namespace) {}
         };
-        Session session = new Session(new Cluster(kube, cluster, "", out), List.of(), Plans.YES, user, out);
+        ClusterSession session =
+                new ClusterSession(new Cluster(kube, cluster, "", out), List.of(), Plans.YES, user, out);
         session.log.hideSecretsOf(MANIFESTS.documents());
         return session;
     }
@@ -62,7 +63,7 @@ class SecretsInProgressTest {
 
     @Test
     void noLineShowsASecretOfTheManifests() {
-        Session session = session(cluster);
+        ClusterSession session = session(cluster);
         session.log.heading("heading " + KNOWN);
         session.log.status("status " + KNOWN);
         cluster.sleep(Duration.ofMinutes(2));
@@ -78,7 +79,7 @@ class SecretsInProgressTest {
                 "kubectl create secret generic db --from-literal=password=NEW",
                 "kubectl --context shop-etcd patch application shop-etcd");
         String etcd = StatefulStack.etcd("etcd").namespace("shop").yaml();
-        Session session = session(cluster);
+        ClusterSession session = session(cluster);
         session.log.hideSecretsOf(Snapshot.ofText("etcd.yaml", etcd).documents());
         lines.forEach(session.log::line);
 
@@ -97,16 +98,16 @@ class SecretsInProgressTest {
 
     @Test
     void theRunnerRedactsWhatKubectlPrints() {
-        Session session = session((timeout, input, words) -> new Kube.Result(1, "", ANSWER));
+        ClusterSession session = session((timeout, input, words) -> new Kube.Result(1, "", ANSWER));
 
         assertThatThrownBy(() -> session.runner().apply(MANIFESTS.documents())).hasMessageEndingWith(REDACTED);
     }
 
     @Test
     void aSystemsProcedureMayQuoteAServerInItsFailure() {
-        Session session = session(cluster);
-        SessionConsole console = new SessionConsole(
-                session, new StackName("shop", "db"), OperationRecord.Section.REBALANCE);
+        ClusterSession session = session(cluster);
+        SessionConsole console =
+                new SessionConsole(session, new StackName("shop", "db"), OperationRecord.Section.REBALANCE);
 
         assertThat(console.failure(ANSWER, "set --password=NEW")).hasMessage(REDACTED + "\n  fix: set --password=NEW");
     }

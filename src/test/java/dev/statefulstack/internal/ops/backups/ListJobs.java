@@ -1,10 +1,10 @@
 package dev.statefulstack.internal.ops.backups;
 
-import dev.statefulstack.internal.model.manifest.BackupJobs;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.model.stack.BackupPaths;
-import dev.statefulstack.tree.MapNode;
+import dev.statefulstack.internal.manifest.BackupJobs;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.model.backup.BackupPaths;
+import dev.statefulstack.internal.text.tree.MapNode;
 import java.util.List;
 
 /** Gives tests of other packages the Jobs that read a backup store. */

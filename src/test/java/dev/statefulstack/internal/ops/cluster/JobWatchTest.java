@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.model.stack.BackupPaths;
+import dev.statefulstack.internal.model.backup.BackupPaths;
 import dev.statefulstack.sweep.SimulatedCluster;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

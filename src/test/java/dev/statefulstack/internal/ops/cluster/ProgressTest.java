@@ -3,7 +3,7 @@ package dev.statefulstack.internal.ops.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.ops.doctor.Doctor;
 import dev.statefulstack.internal.ops.doctor.StackFilter;
 import java.io.OutputStream;

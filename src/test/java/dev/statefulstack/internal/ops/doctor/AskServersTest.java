@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.doctor.Question.Answer;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.nodes.TestedSystem;

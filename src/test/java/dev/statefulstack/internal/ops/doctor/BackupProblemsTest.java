@@ -34,14 +34,15 @@ class BackupProblemsTest {
                 """.formatted(purpose, CONTAINERS.formatted(purpose), hour);
     }
 
-    private static Doctor.Report report(String yaml) {
+    private static Doctor.DoctorReport report(String yaml) {
         return new Doctor(Snapshot.ofText("kubectl", yaml).documents(), List.of(), List.of())
                 .report(List.of(), List.of());
     }
 
     @Test
     void itExplainsTheLastRun() {
-        Doctor.Report report = report(pod("first-backup", "01", "{phase: Succeeded}") + pod("backup", "02", FAILED));
+        Doctor.DoctorReport report =
+                report(pod("first-backup", "01", "{phase: Succeeded}") + pod("backup", "02", FAILED));
 
         assertThat(report.text()).isEqualTo("""
                 backup of shop/db: the last run has failed

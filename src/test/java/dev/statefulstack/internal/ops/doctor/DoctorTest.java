@@ -3,7 +3,7 @@ package dev.statefulstack.internal.ops.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.model.stack.CatchUp;
+import dev.statefulstack.internal.model.CatchUp;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -540,11 +540,11 @@ class DoctorTest {
 
     @Test
     void minutesGoOnOverTheEndsOfMonths() {
-        assertThat(Pod.minute("2028-03-01T00:01:00Z") - Pod.minute("2028-02-28T23:59:00Z"))
+        assertThat(LivePod.minute("2028-03-01T00:01:00Z") - LivePod.minute("2028-02-28T23:59:00Z"))
                 .isEqualTo(24 * 60 + 2);
-        assertThat(Pod.minute("2027-01-01T00:00:00.123456Z") - Pod.minute("2026-12-31T23:59:59Z"))
+        assertThat(LivePod.minute("2027-01-01T00:00:00.123456Z") - LivePod.minute("2026-12-31T23:59:59Z"))
                 .isEqualTo(1);
-        assertThat(Pod.minute("yesterday")).isZero();
+        assertThat(LivePod.minute("yesterday")).isZero();
     }
 
     @Test

@@ -11,15 +11,15 @@ import static dev.statefulstack.internal.ops.doctor.States.state;
 import static dev.statefulstack.internal.ops.doctor.States.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.internal.model.action.KubectlText;
-import dev.statefulstack.internal.model.health.Fact;
-import dev.statefulstack.internal.model.health.FatalMessage;
-import dev.statefulstack.internal.model.health.HealthCheck;
-import dev.statefulstack.internal.model.health.LogMessage;
-import dev.statefulstack.internal.model.health.Recovery;
-import dev.statefulstack.internal.model.manifest.Workload;
-import dev.statefulstack.internal.systems.system.SystemOps;
-import dev.statefulstack.internal.systems.system.SystemSpec;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.ops.health.Fact;
+import dev.statefulstack.internal.ops.health.FatalMessage;
+import dev.statefulstack.internal.ops.health.HealthCheck;
+import dev.statefulstack.internal.ops.health.LogMessage;
+import dev.statefulstack.internal.ops.health.Recovery;
+import dev.statefulstack.internal.ops.health.SystemOps;
+import dev.statefulstack.internal.plan.action.KubectlText;
+import dev.statefulstack.internal.systems.spec.SystemSpec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,7 @@ package dev.statefulstack.internal.ops.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.internal.model.health.FatalMessage;
+import dev.statefulstack.internal.ops.health.FatalMessage;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import java.io.IOException;
 import java.nio.file.Files;

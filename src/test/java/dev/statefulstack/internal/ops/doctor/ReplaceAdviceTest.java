@@ -3,7 +3,7 @@ package dev.statefulstack.internal.ops.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.stack.ServerBase;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.ops.doctor;
 
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.model.health.Diagnostics;
+import dev.statefulstack.internal.ops.health.Diagnostics;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import java.io.IOException;
 import java.io.UncheckedIOException;

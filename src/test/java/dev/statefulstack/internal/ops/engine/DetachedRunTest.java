@@ -3,13 +3,13 @@ package dev.statefulstack.internal.ops.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.statefulstack.internal.model.action.Action;
-import dev.statefulstack.internal.model.action.Gauge;
-import dev.statefulstack.internal.model.action.Operation;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.ProgressLog;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Waiter;
+import dev.statefulstack.internal.plan.action.Action;
+import dev.statefulstack.internal.plan.action.ActionKind;
+import dev.statefulstack.internal.plan.action.Gauge;
 import dev.statefulstack.script.Processes;
 import dev.statefulstack.sweep.SimulatedCluster;
 import java.io.OutputStream;
@@ -41,8 +41,9 @@ class DetachedRunTest {
                     .map(word -> word.replace("/tmp/", folder + "/"))
                     .toList());
         };
-        Operation.Exec exec = new Operation.Exec("pod", "server", List.of("sh", "-c", script), List.of());
-        return new DetachedRun(local, new Action(exec, null), exec, new Outcomes(text -> text), Duration.ofDays(1))
+        ActionKind.Exec exec = new ActionKind.Exec("pod", "server", List.of("sh", "-c", script), List.of());
+        return new DetachedRun(
+                        local, new Action(exec, null), exec, new OutputPatterns(text -> text), Duration.ofDays(1))
                 .await(waiter(), new Gauge(List.of("true"), text -> text));
     }
 

@@ -3,7 +3,7 @@ package dev.statefulstack.internal.ops.gitops;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.manifest.Document;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.model.health.HealthCheck;
 import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.ops.health.HealthCheck;
 import dev.statefulstack.internal.text.files.Subprocess;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

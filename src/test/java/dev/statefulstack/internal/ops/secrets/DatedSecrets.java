@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.ops.secrets;
 
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.model.credential.SecretNeeds;
+import dev.statefulstack.internal.manifest.credential.SecretNeeds;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.ops.secrets;
 
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import java.util.Collection;
 import java.util.List;

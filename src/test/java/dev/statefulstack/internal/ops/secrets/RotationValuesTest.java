@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.UnusableInputException;
-import dev.statefulstack.internal.model.credential.SecretNeeds;
-import dev.statefulstack.internal.model.manifest.Document;
-import dev.statefulstack.internal.ops.secrets.RotationValues.Progress;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.credential.SecretNeeds;
+import dev.statefulstack.internal.ops.secrets.RotationValues.RotationProgress;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.stack.AnyStack;
@@ -56,17 +56,15 @@ class RotationValuesTest {
                 throw new UnusableInputException("interrupted");
             }
         };
-        int steps =
-                RotationPlan.of(documents, Systems.changes(), name).steps().size();
+        int steps = RotationPlan.of(documents, Systems.changes(), name).steps().size();
         while (true) {
             RotationValues values = values(name);
             values.check();
             try {
-                Progress progress = values.progress();
+                RotationProgress progress = values.progress();
                 for (int step = progress == null ? 0 : progress.step(); step < steps; step++) {
-                    progress = progress != null && progress.step() == step
-                            ? progress
-                            : values.begin(step, Instant.now());
+                    progress =
+                            progress != null && progress.step() == step ? progress : values.begin(step, Instant.now());
                     values.spread(progress, secret -> {});
                 }
                 values.finish();

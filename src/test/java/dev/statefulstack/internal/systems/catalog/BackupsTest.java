@@ -9,7 +9,7 @@ import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.Verdict;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.internal.model.manifest.Document;
+import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.ops.cluster.RestoreTimes;
 import dev.statefulstack.internal.ops.secrets.SecretPlan;
 import dev.statefulstack.internal.ops.secrets.SecretStatus;

@@ -2,7 +2,7 @@ package dev.statefulstack.internal.systems.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.internal.model.stack.CatchUp;
+import dev.statefulstack.internal.model.CatchUp;
 import dev.statefulstack.internal.systems.catalog.Systems.Known;
 import dev.statefulstack.stack.ServerBase;
 import io.fabric8.kubernetes.api.model.Container;

@@ -3,10 +3,10 @@ package dev.statefulstack.internal.systems.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.statefulstack.internal.model.stack.Advisory;
-import dev.statefulstack.internal.model.stack.Releases;
+import dev.statefulstack.internal.model.Advisory;
+import dev.statefulstack.internal.model.Releases;
+import dev.statefulstack.internal.systems.valkey.Valkey;
 import dev.statefulstack.script.Processes;
-import dev.statefulstack.valkey.Valkey;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -3,9 +3,9 @@ package dev.statefulstack.internal.systems.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.internal.model.stack.Releases;
+import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.Releases;
 import dev.statefulstack.internal.text.values.ImageReference;
-import dev.statefulstack.stack.Settings;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;

@@ -7,10 +7,10 @@ import dev.statefulstack.Golden;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.check.Rule;
 import dev.statefulstack.check.Severity;
-import dev.statefulstack.internal.model.manifest.ManifestCheck;
-import dev.statefulstack.internal.systems.adopt.Adoption;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.importer.Adoption;
+import dev.statefulstack.internal.manifest.ManifestCheck;
 import dev.statefulstack.internal.systems.catalog.Systems.Known;
 import dev.statefulstack.lint.Lint;
 import dev.statefulstack.pages.Page;
@@ -110,7 +110,7 @@ class EverySystemTest {
     @Test
     void noOtherPackageKnowsASystemByItsName() throws IOException {
         // redact knows the URL schemes, client programs and user names in which any software writes passwords.
-        List<String> packages = new ArrayList<>(List.of("catalog", "redact", "connect"));
+        List<String> packages = new ArrayList<>(List.of("catalog", "others", "redact", "connect"));
         List<String> names = new ArrayList<>();
         for (Known system : Systems.WITH_STACKS) {
             String type = system.stack().apply("x").getClass().getPackageName();
@@ -125,7 +125,7 @@ class EverySystemTest {
         List<String> found = new ArrayList<>();
         try (Stream<Path> sources = Files.walk(Path.of("src/main/java/dev/statefulstack"))) {
             for (Path source : sources.filter(Files::isRegularFile).toList()) {
-                if (!packages.contains(source.getParent().getFileName().toString())) {
+                if (packages.stream().noneMatch(name -> source.toString().contains("/" + name + "/"))) {
                     for (String line : Files.readAllLines(source)) {
                         // What a new project is where nobody says it.
                         boolean isExample = line.strip().startsWith("*") || line.contains("defaultValue = ");

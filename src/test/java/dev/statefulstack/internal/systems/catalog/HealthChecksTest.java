@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.Golden;
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.model.health.Fact;
-import dev.statefulstack.internal.model.health.HealthCheck;
-import dev.statefulstack.internal.model.manifest.Workload;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.ops.health.Fact;
+import dev.statefulstack.internal.ops.health.HealthCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

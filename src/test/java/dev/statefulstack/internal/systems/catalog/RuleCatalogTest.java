@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import dev.statefulstack.check.Rule;
+import dev.statefulstack.internal.findings.Rule;
 import dev.statefulstack.internal.systems.catalog.RuleEntry.Reporter;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,15 +1,15 @@
 package dev.statefulstack.internal.systems.catalog;
-import dev.statefulstack.change.VersionComparison;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.check.Rule;
-import dev.statefulstack.connect.KafkaConnect;
 import dev.statefulstack.connect.KafkaConnectStack;
 import dev.statefulstack.custom.CustomStack;
-import dev.statefulstack.internal.systems.system.SharedVerdicts;
-import dev.statefulstack.internal.systems.system.SystemPlan;
-import dev.statefulstack.internal.systems.system.SystemSpec;
+import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.plan.VersionComparison;
+import dev.statefulstack.internal.plan.system.SharedVerdicts;
+import dev.statefulstack.internal.plan.system.SystemPlan;
+import dev.statefulstack.internal.systems.connect.KafkaConnect;
+import dev.statefulstack.internal.systems.spec.SystemSpec;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;

@@ -7,7 +7,8 @@ import org.junit.jupiter.api.Test;
 class ExcerptTest {
     @Test
     void itRedactsBeforeItJoinsLines() {
-        assertThat(Excerpt.of(" bad line:\npassword: two words\nignored ")).isEqualTo("bad line: password: *** ignored");
+        assertThat(Excerpt.of(" bad line:\npassword: two words\nignored "))
+                .isEqualTo("bad line: password: *** ignored");
     }
 
     @Test

@@ -2,7 +2,7 @@ package dev.statefulstack.internal.text.yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.internal.model.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.tree.Position;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

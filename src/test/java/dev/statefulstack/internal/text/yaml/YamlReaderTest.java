@@ -2,12 +2,12 @@ package dev.statefulstack.internal.text.yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.tree.ListNode;
-import dev.statefulstack.tree.MapNode;
-import dev.statefulstack.tree.Node;
+import dev.statefulstack.internal.text.tree.ListNode;
+import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.tree.Node;
+import dev.statefulstack.internal.text.tree.ScalarNode;
+import dev.statefulstack.internal.text.tree.ScalarNode.Kind;
 import dev.statefulstack.tree.Position;
-import dev.statefulstack.tree.ScalarNode;
-import dev.statefulstack.tree.ScalarNode.Kind;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.statefulstack.internal.text.yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.tree.ListNode;
-import dev.statefulstack.tree.MapNode;
-import dev.statefulstack.tree.ScalarNode;
+import dev.statefulstack.internal.text.tree.ListNode;
+import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.tree.ScalarNode;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,0 @@
-/** Annotations that all packages may use. */
-@NullMarked
-package dev.statefulstack.annotation;
-
-import org.jspecify.annotations.NullMarked;

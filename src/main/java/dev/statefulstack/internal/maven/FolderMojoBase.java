@@ -1,0 +1,78 @@
+package dev.statefulstack.internal.maven;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.maven.plugin.MojoExecution;
+import org.apache.maven.plugin.MojoExecutionException;
+import org.apache.maven.plugins.annotations.Parameter;
+import org.jspecify.annotations.Nullable;
+
+/** A goal that works on the output directory. */
+@SuppressWarnings("NullAway.Init") // Maven sets the parameters
+public abstract class FolderMojoBase extends StacksMojoBase {
+    /** The directory of the generated manifests. To keep them in version control, use a directory outside target. */
+    @Parameter(
+            property = "statefulstack.outputDirectory",
+            defaultValue = "${project.build.directory}/generated-manifests")
+    private File outputDirectory;
+
+    /**
+     * How manifests are split into files: "stack" writes one file per stack (kafka.yaml), and "resource" one per object
+     * (kafka/kafka.statefulset.yaml). "split" is like "stack", with the library's programs in kafka.programs.yaml.
+     * Each environment has a subdirectory.
+     */
+    @Parameter(property = "statefulstack.layout", defaultValue = "stack")
+    private String layout;
+
+    /** Adds a kustomization.yaml to each environment, which lists its manifests. */
+    @Parameter(property = "statefulstack.kustomization", defaultValue = "false")
+    private boolean kustomization;
+
+    /**
+     * Glob patterns for hand-written manifests that belong in the output directory, such as base/** or kustomization.yaml.
+     */
+    @Parameter(property = "statefulstack.keep")
+    private List<@Nullable String> keep;
+
+    @Parameter(defaultValue = "${mojoExecution}", readonly = true)
+    private MojoExecution execution;
+
+    final MojoExecution execution() {
+        return execution;
+    }
+
+    final File outputDirectory() {
+        return outputDirectory;
+    }
+
+    /** Returns whether the output directory is inside the build directory, such as target. */
+    final boolean isInBuildDirectory() {
+        return outputDirectory
+                .toPath()
+                .normalize()
+                .startsWith(Path.of(project().getBuild().getDirectory()));
+    }
+
+    /** Returns the command with the options for the output directory. */
+    final List<String> folderCommand(String name) throws MojoExecutionException {
+        if (project().getBasedir().toPath().startsWith(outputDirectory.toPath().normalize())) {
+            throw new MojoExecutionException(
+                    "outputDirectory is " + outputDirectory + ", which contains the project itself"
+                            + "\n  why: every YAML file in it would count as a manifest, including those in target and .git"
+                            + "\n  fix: <outputDirectory>${project.basedir}/manifests</outputDirectory>");
+        }
+        new Executions(project(), execution).requireSeparateOutputDirectories();
+        List<String> command = command(name);
+        command.addAll(List.of("--output", outputDirectory.getPath(), "--layout", layout));
+        command.addAll(
+                List.of("--owner", project().getGroupId() + ":" + project().getArtifactId()));
+        if (kustomization) {
+            command.add("--kustomization");
+        }
+        for (String pattern : items("keep", keep, "kustomization.yaml")) {
+            command.addAll(List.of("--keep", pattern));
+        }
+        return command;
+    }
+}

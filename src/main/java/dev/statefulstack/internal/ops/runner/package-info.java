@@ -1,0 +1,8 @@
+/**
+ * The one runner of all commands that change a cluster: preview, confirmation, lock, preflight and suspension. Start with
+ * {@link ProcedureRunner}.
+ */
+@NullMarked
+package dev.statefulstack.internal.ops.runner;
+
+import org.jspecify.annotations.NullMarked;

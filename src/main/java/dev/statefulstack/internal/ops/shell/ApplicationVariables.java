@@ -1,0 +1,138 @@
+package dev.statefulstack.internal.ops.shell;
+
+import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.ExternalPods;
+import dev.statefulstack.internal.manifest.Nodes;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.model.Connection;
+import dev.statefulstack.internal.model.EnvReferences;
+import dev.statefulstack.internal.model.Labels;
+import dev.statefulstack.internal.model.SecurePaths;
+import dev.statefulstack.internal.ops.cluster.Kube;
+import dev.statefulstack.internal.ops.health.Account;
+import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.tree.Node;
+import dev.statefulstack.internal.text.values.Names;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+/** The variables that a deployed application has for one server, and their values on a machine that forwards a port to it. */
+final class ApplicationVariables {
+    private final LiveStack server;
+    private final Account account;
+
+    /** In order, and as a pod template has them: with references, and with {@code $$} for a dollar sign. */
+    private final Map<String, String> texts = new LinkedHashMap<>();
+
+    /** The variables from the login's Secret. No other Secret is read. */
+    private final Map<String, String> credentials = new LinkedHashMap<>();
+
+    private ApplicationVariables(LiveStack server, Account account, Workload application) {
+        this.server = server;
+        this.account = account;
+        Nodes.strings(application.document().root(), "data")
+                .forEach((name, value) -> texts.put(name, value.replace("$", "$$")));
+        for (MapNode variable : Nodes.maps(application.mainContainer(), "env")) {
+            Node secret = Nodes.find(variable, "valueFrom", "secretKeyRef");
+            String key = Nodes.text(secret, "key");
+            if (variable.get("valueFrom") == null) {
+                texts.put(Nodes.text(variable, "name"), Nodes.text(variable, "value"));
+            } else if (Nodes.text(secret, "name").equals(account.key().secret())
+                    && List.of(SecurePaths.USERNAME, account.key().key()).contains(key)) {
+                credentials.put(
+                        Nodes.text(variable, "name"),
+                        key.equals(SecurePaths.USERNAME) ? account.user() : account.proof());
+            }
+        }
+    }
+
+    /**
+     * Reads them from the application's workload, or from the ConfigMap of an external one.
+     *
+     * @param application {@code [NAMESPACE/]NAME}
+     */
+    static ApplicationVariables read(Kube kube, LiveStack server, Account account, String application) {
+        int slash = application.indexOf('/');
+        String namespace = slash < 0 ? server.namespace() : application.substring(0, slash);
+        String name = application.substring(slash + 1);
+        if (!Names.isLabel(namespace) || !Names.isLabel(name)) {
+            throw new UnusableInputException(
+                    "--application: '" + application + "' is not a stack's name\n  fix: use NAME or NAMESPACE/NAME");
+        }
+        List<Document> objects =
+                kube.get(namespace, "deployments,cronjobs,jobs,configmaps", "--selector=" + Labels.MANAGED_BY);
+        return ExternalPods.andWorkloadsIn(objects).stream()
+                .filter(each -> each.document().isGenerated()
+                        && each.document().stack().equals(name)
+                        && each.secrets().contains(account.key().secret()))
+                .map(each -> new ApplicationVariables(server, account, each))
+                .filter(each ->
+                        each.hosts().matcher(each.plain(Connection.ADDRESS)).matches())
+                .findFirst()
+                .orElseThrow(() -> new UnusableInputException(
+                        "--env-file: the cluster has no application " + namespace + "/" + name + " that uses " + server
+                                + " as " + account.login()
+                                + "\n  fix: name it with --application [NAMESPACE/]NAME, or declare it with"
+                                + " StatefulStack.externalApplication(name).uses(...), and run statefulstack apply"));
+    }
+
+    /**
+     * Returns the values for a local client, sorted by name. Those of the application's other servers are left out.
+     *
+     * @param ca the path of the CA's certificate
+     * @param save writes the login's certificate to a file, and returns its path
+     */
+    Map<String, String> at(String host, String port, String ca, UnaryOperator<String> save) {
+        Map<String, String> files = new LinkedHashMap<>();
+        files.put(plain(Connection.CA_FILE), ca);
+        if (!plain(Connection.CERTIFICATE_FILE).isEmpty()) {
+            files.put(plain(Connection.CERTIFICATE_FILE), save.apply(account.proof()));
+        }
+        files.remove("");
+        Map<String, String> values = new TreeMap<>(credentials);
+        Destination.system(server).withoutDiscovery(texts).forEach((name, text) -> {
+            List<String> references = EnvReferences.in(text);
+            if (references.isEmpty() ? isOfServer(name) : values.keySet().containsAll(references)) {
+                String local = name.endsWith("_" + Connection.PORT) && text.equals(plain(Connection.PORT))
+                        ? port
+                        : hosts().matcher(text)
+                                .replaceAll(found -> found.group().contains(":") ? host + ":" + port : host);
+                for (Map.Entry<String, String> file : files.entrySet()) {
+                    local = local.replace("=" + file.getKey(), "=" + PortForward.inUrl(file.getValue()))
+                            .replace(file.getKey(), file.getValue().replace("$", "$$"));
+                }
+                values.put(name, EnvReferences.expand(local, values));
+            }
+        });
+        return values;
+    }
+
+    private String plain(String suffix) {
+        return texts.getOrDefault(Connection.variable(server.name(), suffix), "");
+    }
+
+    /** The prefix of the server {@code db} is also the start of that of {@code db-archive}, so the longest one decides. */
+    private boolean isOfServer(String name) {
+        return texts.keySet().stream()
+                .filter(each -> each.endsWith("_" + Connection.ADDRESS))
+                .map(each -> each.substring(0, each.length() - Connection.ADDRESS.length()))
+                .filter(name::startsWith)
+                .max(Comparator.comparingInt(String::length))
+                .map(Connection.variable(server.name(), "")::equals)
+                .orElseGet(() -> name.matches(Destination.system(server).frameworkVariables()));
+    }
+
+    /** Matches a list of the server's Services or pods, with or without ports. */
+    private Pattern hosts() {
+        String one = "(?:[a-z0-9-]+\\.)?" + Pattern.quote(server.name()) + "(?:-[a-z0-9-]+)?\\."
+                + Pattern.quote(server.namespace()) + "\\.svc[a-z0-9.-]*(?::\\d+)?";
+        return Pattern.compile("(?<![a-z0-9.-])" + one + "(?:," + one + ")*");
+    }
+}

@@ -1,0 +1,42 @@
+package dev.statefulstack.internal.plan.action;
+
+import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.text.tree.ListNode;
+import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.tree.Node;
+import dev.statefulstack.internal.text.tree.ScalarNode;
+
+/**
+ * Replaces a word in StatefulSets while they are applied. Jobs keep it, because no later apply could change their pods. Both words consist
+ * of letters, digits and {@code .=-}.
+ */
+public record Substitution(String word, String replacement) {
+    /** Returns a copy with the replacement in all values, or any other kind as it is. */
+    public Document in(Document document) {
+        if (!document.kind().equals("StatefulSet")) {
+            return document;
+        }
+        return new Document(
+                (MapNode) in(document.root()), document.origin(), document.namespace(), document.kustomized());
+    }
+
+    private Node in(Node node) {
+        if (node instanceof MapNode map) {
+            return new MapNode(
+                    map.entries().stream()
+                            .map(entry -> new MapNode.Entry(entry.key(), in(entry.value())))
+                            .toList(),
+                    map.position());
+        } else if (node instanceof ListNode list) {
+            return new ListNode(list.items().stream().map(this::in).toList(), list.position());
+        }
+        return node instanceof ScalarNode scalar && scalar.text().contains(word)
+                ? ScalarNode.string(scalar.text().replace(word, replacement))
+                : node;
+    }
+
+    /** Returns the shell filter with the same effect. */
+    String filter() {
+        return "sed " + KubectlText.word("/^kind: StatefulSet/,/^---/s/" + word + "/" + replacement + "/g");
+    }
+}

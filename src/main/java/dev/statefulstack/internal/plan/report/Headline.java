@@ -1,0 +1,45 @@
+package dev.statefulstack.internal.plan.report;
+
+import dev.statefulstack.internal.findings.Counts;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Whether a change can be applied, and whether it needs a review first.
+ *
+ * @param isRejected whether the API server rejects an object
+ * @param isIncomplete whether a file changed that was not compared
+ * @param isRoutine whether it has steps, and none of them needs care
+ * @param risks how many no annotation allows
+ */
+public record Headline(
+        boolean isApplicable,
+        boolean isRejected,
+        boolean isIncomplete,
+        boolean isRoutine,
+        int risks,
+        long allowedRisks) {
+    /** @param steps how many there are, with those that {@code apply} adds */
+    String text(int steps) {
+        if (!isApplicable) {
+            return isRejected ? "This change cannot be applied as it is." : "This change is not safe to apply.";
+        }
+        List<String> sentences = new ArrayList<>();
+        sentences.add(
+                steps == 0
+                        ? "There is nothing to apply."
+                        : "This change can be applied in " + Counts.of(steps, "step") + ".");
+        if (risks > 0) {
+            sentences.add("Review " + Counts.of(risks, "risk") + " first.");
+        }
+        if (allowedRisks > 0) {
+            sentences.add(Counts.of(allowedRisks, "risk is", "risks are") + " allowed by annotation.");
+        }
+        if (isIncomplete) {
+            sentences.add("The plan is incomplete: some changed files were not compared.");
+        } else if (isRoutine) {
+            sentences.add("No risks were found.");
+        }
+        return String.join(" ", sentences);
+    }
+}
