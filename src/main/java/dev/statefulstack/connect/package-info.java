@@ -1,6 +1,6 @@
 /**
- * The API for Kafka Connect, and the generation that nothing else needs. Start with
- * {@link dev.statefulstack.connect.KafkaConnectStack}. The rest is in {@code internal.systems.connect}.
+ * The API for Kafka Connect. Start with {@link dev.statefulstack.connect.KafkaConnectStack}. The rest is in
+ * {@code internal.systems.connect}.
  */
 @NullMarked
 package dev.statefulstack.connect;

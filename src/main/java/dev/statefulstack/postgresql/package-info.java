@@ -1,6 +1,6 @@
 /**
- * The API for PostgreSQL, and the generation that nothing else needs. Start with
- * {@link dev.statefulstack.postgresql.PostgreSqlStack}. The rest is in {@code internal.systems.postgresql}.
+ * The API for PostgreSQL. Start with {@link dev.statefulstack.postgresql.PostgreSqlStack}. The rest is in
+ * {@code internal.systems.postgresql}.
  */
 @NullMarked
 package dev.statefulstack.postgresql;

@@ -1,6 +1,6 @@
 /**
- * The API for RabbitMQ, and the generation that nothing else needs. Start with
- * {@link dev.statefulstack.rabbitmq.RabbitMqStack}. The rest is in {@code internal.systems.rabbitmq}.
+ * The API for RabbitMQ. Start with {@link dev.statefulstack.rabbitmq.RabbitMqStack}. The rest is in
+ * {@code internal.systems.rabbitmq}.
  */
 @NullMarked
 package dev.statefulstack.rabbitmq;

@@ -1,6 +1,6 @@
 /**
- * The API for Apache ZooKeeper, and the generation that nothing else needs. Start with
- * {@link dev.statefulstack.zookeeper.ZooKeeperStack}. The rest is in {@code internal.systems.zookeeper}.
+ * The API for Apache ZooKeeper. Start with {@link dev.statefulstack.zookeeper.ZooKeeperStack}. The rest is in
+ * {@code internal.systems.zookeeper}.
  */
 @NullMarked
 package dev.statefulstack.zookeeper;

@@ -1,6 +1,6 @@
 /**
- * The facts and the generation of Apache Cassandra that its stack shares with the folders {@code lint}, {@code plan} and
- * {@code ops}. Start with {@link Cassandra}.
+ * Generates the manifests for Apache Cassandra: its options, validators, configuration, logins, backups and alerts. The folders
+ * below use its facts. Start with {@link Cassandra}.
  */
 @NullMarked
 package dev.statefulstack.internal.systems.cassandra;

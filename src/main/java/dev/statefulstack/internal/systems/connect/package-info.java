@@ -1,6 +1,6 @@
 /**
- * The facts and the generation of Kafka Connect that its stack shares with the folders {@code lint}, {@code plan} and
- * {@code ops}. Start with {@link KafkaConnect}.
+ * Generates the manifests for Kafka Connect: its options, validators, configuration, logins, backups and alerts. The folders
+ * below use its facts. Start with {@link KafkaConnect}.
  */
 @NullMarked
 package dev.statefulstack.internal.systems.connect;

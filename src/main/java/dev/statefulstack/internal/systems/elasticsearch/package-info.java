@@ -1,6 +1,6 @@
 /**
- * The facts and the generation of Elasticsearch that its stack shares with the folders {@code lint}, {@code plan} and
- * {@code ops}. Start with {@link Elasticsearch}.
+ * Generates the manifests for Elasticsearch: its options, validators, configuration, logins, backups and alerts. The folders
+ * below use its facts. Start with {@link Elasticsearch}.
  */
 @NullMarked
 package dev.statefulstack.internal.systems.elasticsearch;

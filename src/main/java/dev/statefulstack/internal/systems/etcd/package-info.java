@@ -1,6 +1,6 @@
 /**
- * The facts and the generation of etcd that its stack shares with the folders {@code lint}, {@code plan} and {@code ops}. Start
- * with {@link Etcd}.
+ * Generates the manifests for etcd: its options, validators, configuration, logins, backups and alerts. The folders below use
+ * its facts. Start with {@link Etcd}.
  */
 @NullMarked
 package dev.statefulstack.internal.systems.etcd;

@@ -1,6 +1,6 @@
 /**
- * The facts and the generation of Apache Kafka that its stack shares with the folders {@code lint}, {@code plan} and
- * {@code ops}. Start with {@link Kafka}.
+ * Generates the manifests for Apache Kafka: its options, validators, configuration, logins, backups and alerts. The folders
+ * below use its facts. Start with {@link Kafka}.
  */
 @NullMarked
 package dev.statefulstack.internal.systems.kafka;

@@ -1,6 +1,6 @@
 /**
- * The facts and the generation of PostgreSQL that its stack shares with the folders {@code lint}, {@code plan} and {@code ops}.
- * Start with {@link PostgreSql}.
+ * Generates the manifests for PostgreSQL: its options, validators, configuration, logins, backups and alerts. The folders below
+ * use its facts. Start with {@link PostgreSql}.
  */
 @NullMarked
 package dev.statefulstack.internal.systems.postgresql;

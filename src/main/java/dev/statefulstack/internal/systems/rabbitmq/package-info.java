@@ -1,6 +1,6 @@
 /**
- * The facts and the generation of RabbitMQ that its stack shares with the folders {@code lint}, {@code plan} and {@code ops}.
- * Start with {@link RabbitMq}.
+ * Generates the manifests for RabbitMQ: its options, validators, configuration, logins, backups and alerts. The folders below
+ * use its facts. Start with {@link RabbitMq}.
  */
 @NullMarked
 package dev.statefulstack.internal.systems.rabbitmq;

@@ -1,6 +1,6 @@
 /**
- * The facts and the generation of Valkey and Redis that its stack shares with the folders {@code lint}, {@code plan} and
- * {@code ops}. Start with {@link Valkey}.
+ * Generates the manifests for Valkey and Redis: its options, validators, configuration, logins, backups and alerts. The folders
+ * below use its facts. Start with {@link Valkey}.
  */
 @NullMarked
 package dev.statefulstack.internal.systems.valkey;

@@ -1,6 +1,6 @@
 /**
- * The facts and the generation of Apache ZooKeeper that its stack shares with the folders {@code lint}, {@code plan} and
- * {@code ops}. Start with {@link ZooKeeper}.
+ * Generates the manifests for Apache ZooKeeper: its options, validators, configuration, logins, backups and alerts. The folders
+ * below use its facts. Start with {@link ZooKeeper}.
  */
 @NullMarked
 package dev.statefulstack.internal.systems.zookeeper;
