@@ -131,6 +131,7 @@ nav:
       - reference/performance.md
   - Contribute:
       - contributing/guide.md
+      - contributing/architecture.md
       - contributing/test-design.md
       - contributing/run-tests.md
       - contributing/add-a-system.md
