@@ -1,5 +1,6 @@
 package dev.statefulstack.change;
 
+import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.internal.Internal;
 import dev.statefulstack.internal.findings.Printable;
 import dev.statefulstack.internal.plan.action.Action;
@@ -10,6 +11,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** One step of a procedure. {@code plan} prints its actions, and {@code apply} runs them. */
+@CheckReturnValue
 public final class Step {
     private final String key;
     private final String title;

@@ -35,4 +35,9 @@ public record Violation(Rule rule, String what, String fix, String fixOfCall, St
     public Violation as(Severity severity) {
         return as(rule.as(severity));
     }
+
+    /** Returns a copy with the fix for a stack's call. */
+    public Violation fixedInCall(String text) {
+        return new Violation(rule, what, fix, text, meant);
+    }
 }

@@ -15,7 +15,11 @@ public final class StorageClassValidator extends ChecksBase {
         super(settings, report);
     }
 
-    /** @param resources the stack's objects, before edits */
+    /**
+     * Reports a storage class that no PVC gets.
+     *
+     * @param resources the stack's objects, before edits
+     */
     public void run(List<HasMetadata> resources) {
         Setting<String> call = settings.options().setting(CommonOptions.STORAGE_CLASS);
         if (call == null || call.isShared()) {

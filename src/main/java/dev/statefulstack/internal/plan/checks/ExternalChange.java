@@ -25,7 +25,11 @@ public final class ExternalChange {
 
     private ExternalChange() {}
 
-    /** @param existing the old version; that of a cluster includes the workloads of other tools */
+    /**
+     * Reports the changed ConfigMaps of external applications.
+     *
+     * @param existing the old version; that of a cluster includes the workloads of other tools
+     */
     public static void check(List<Document> existing, Versions versions, Verdicts verdicts) {
         for (Pair pair : versions.pairs()) {
             Document before = pair.before();

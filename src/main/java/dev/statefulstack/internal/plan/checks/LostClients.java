@@ -43,7 +43,11 @@ public final class LostClients {
 
     private LostClients() {}
 
-    /** @param namespaces those of the known clients that the policy blocks */
+    /**
+     * Returns the calls that admit the blocked clients again.
+     *
+     * @param namespaces those of the known clients that the policy blocks
+     */
     public static String fix(Document policy, List<String> namespaces) {
         String calls = Stream.concat(Stream.of(policy.namespace()), namespaces.stream())
                 .distinct()

@@ -27,7 +27,11 @@ public final class UnparsedImages {
 
     private UnparsedImages() {}
 
-    /** @param applied the objects of the new version that are new or differ */
+    /**
+     * Reports each new image that cannot be parsed.
+     *
+     * @param applied the objects of the new version that are new or differ
+     */
     public static void check(List<Document> applied, Versions versions, Verdicts verdicts) {
         for (Workload after : Workload.in(applied)) {
             Pair pair = versions.pairOf(after.document());

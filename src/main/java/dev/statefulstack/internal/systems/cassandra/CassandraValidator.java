@@ -338,7 +338,10 @@ public final class CassandraValidator extends ChecksBase {
             Violation over =
                     NodeCheck.checkHeap(both, text, shares.direct() + "Mi", memory, String.valueOf(memoryText));
             if (over != null) {
-                add(setting, over);
+                add(
+                        setting,
+                        over.fixedInCall(
+                                "use .heap(\"" + Memory.maxHeap(memory) + "Mi\") or less, or raise .memory(size)"));
                 return;
             }
         }

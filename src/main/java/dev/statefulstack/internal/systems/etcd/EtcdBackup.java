@@ -17,7 +17,11 @@ import java.util.List;
 public final class EtcdBackup {
     private EtcdBackup() {}
 
-    /** @param quota in bytes; the database can exceed it a little before etcd rejects writes */
+    /**
+     * Returns how etcd's snapshots are taken and restored.
+     *
+     * @param quota in bytes; the database can exceed it a little before etcd rejects writes
+     */
     public static BackupMethod method(Settings settings, Group members, long quota) {
         Security security = settings.security();
         EtcdSecurityMode mode = EtcdSecurityMode.of(security);

@@ -76,13 +76,19 @@ public final class KafkaOptions {
     /** Set in a development environment: topics lose what needs several brokers or a large volume. */
     public static final Option<Boolean> SMALL_TOPICS = Option.of("development");
 
-    /** @param factor the replication factor; null for the cluster's default */
+    /**
+     * A declared topic.
+     *
+     * @param factor the replication factor; null for the cluster's default
+     */
     public record Topic(
             String name, int partitions, @Nullable Integer factor) {}
 
     public record TopicConfig(String topic, String key, String value) {}
 
     /**
+     * One quota of a user or a client.
+     *
      * @param type the entity type of {@code kafka-configs}
      * @param name {@link #DEFAULT} for all entities without a quota of their own
      */

@@ -285,7 +285,10 @@ public final class KafkaValidator extends ChecksBase {
                             ? "separate the controllers from the brokers: .dedicatedControllers(3)"
                             : "use .dedicatedControllers(3) or .dedicatedControllers(5)");
         } else {
-            add(setting, QuorumCheck.checkCount(voters, call));
+            Violation even = QuorumCheck.checkCount(voters);
+            String fix =
+                    "use " + call + (voters == 2 ? "3), or " + call + "1) for development" : "3) or " + call + "5)");
+            add(setting, even == null ? null : even.fixedInCall(fix));
         }
         if (controllers != null) {
             brokers();
@@ -384,7 +387,7 @@ public final class KafkaValidator extends ChecksBase {
                     "the heap is " + text + (Quantities.lacksUnit(heap) ? ", which is " + Counts.of(heap, "byte") : ""),
                     "use .heap(\"256Mi\") or more, and 1Gi or more in production");
         } else if (over != null) {
-            add(setting, over);
+            add(setting, over.fixedInCall("use a heap of about half of the memory, or raise .memory(size)"));
         } else if (memory != null && heap > memory / 4 * 3) {
             add(
                     HEAP_LARGE,

@@ -33,7 +33,11 @@ public record Pooler(Settings settings) {
             Option.withOptionalArgument("poolerCpu", cpu -> cpu.limit() == null ? null : "the limit");
     public static final Option<Amount> MEMORY = Option.of("poolerMemory");
 
-    /** @param limit null for the default: none for CPU, and the request for memory */
+    /**
+     * A request and its limit.
+     *
+     * @param limit null for the default: none for CPU, and the request for memory
+     */
     public record Amount(String request, @Nullable String limit) {}
 
     /** The Job disables no role with a colon, so a removed pooler works until its clients have left. The function that it calls is in a schema of the same name. */

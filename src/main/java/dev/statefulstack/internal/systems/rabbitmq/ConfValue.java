@@ -32,7 +32,11 @@ public final class ConfValue {
     /** Why a value cannot be written, and the fix. */
     public record Obstacle(String what, String fix) {}
 
-    /** @param version null for the latest */
+    /**
+     * Returns why RabbitMQ cannot read a value; null if it can.
+     *
+     * @param version null for the latest
+     */
     public static @Nullable Obstacle obstacle(String value, @Nullable Version version) {
         if (value.startsWith("'") && !isQuoted(value)) {
             return new Obstacle("RabbitMQ takes a single quote at the start for an opening quote", "remove it");

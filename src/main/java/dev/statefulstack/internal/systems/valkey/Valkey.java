@@ -131,8 +131,8 @@ public final class Valkey implements StackSpec {
 
     public static boolean isSentinel(Server server) {
         // The name of a stack or a login can contain the word too.
-        return ValkeyFiles.isMounted(server.container(), "lib.sh")
-                        || ValkeyFiles.isMounted(server.container(), ValkeyFiles.USERS)
+        return (ValkeyFiles.isMounted(server.container(), "lib.sh")
+                        || ValkeyFiles.isMounted(server.container(), ValkeyFiles.USERS))
                 ? ValkeyFiles.isMounted(server.container(), "sentinel.sh")
                 : Nodes.contains(server.container(), "sentinel");
     }

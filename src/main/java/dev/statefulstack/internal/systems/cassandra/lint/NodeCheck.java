@@ -195,8 +195,7 @@ public final class NodeCheck implements ManifestCheck {
                 "a heap of " + heap + (direct.isEmpty() ? " is" : " and " + direct + " of direct memory are")
                         + " more than four fifths of " + limitText,
                 "set the memory limit so that " + CassandraConfig.MAX_HEAP + " is half of it and "
-                        + CassandraConfig.MAX_DIRECT + " a quarter",
-                "use .heap(\"" + Memory.maxHeap(limit) + "Mi\") or less, or raise .memory(size)");
+                        + CassandraConfig.MAX_DIRECT + " a quarter");
     }
 
     /** Parses a {@code -Xmx} size into bytes; null if it is malformed. */

@@ -40,7 +40,6 @@ public final class HeapCheck implements ManifestCheck {
         return new Violation(
                 HEAP_OVER_MEMORY,
                 "the heap is " + heapText + " and the memory " + memoryText,
-                "use a heap of about half of the memory, or raise the limit",
-                "use a heap of about half of the memory, or raise .memory(size)");
+                "use a heap of about half of the memory, or raise the limit");
     }
 }

@@ -145,22 +145,21 @@ public final class QuorumCheck implements ManifestCheck {
     }
 
     private static void number(KafkaServer server) {
-        Violation even = checkCount(server.items(ConfigKey.VOTERS).size(), ".replicas(");
+        Violation even = checkCount(server.items(ConfigKey.VOTERS).size());
         if (even != null && !server.set().document().isReported(even.rule())) {
             server.reportSetting(even.rule(), ConfigKey.VOTERS, even.what(), even.fix());
         }
     }
 
-    /** Checks the number of voters, which a stack sets with the call that begins with this string. */
-    public static @Nullable Violation checkCount(int voters, String call) {
+    /** Checks the number of voters. */
+    public static @Nullable Violation checkCount(int voters) {
         if (voters <= 0 || voters % 2 != 0) {
             return null;
         }
         return new Violation(
                 voters == 2 ? TWO_VOTERS : EVEN_VOTERS,
                 "the KRaft quorum has " + (voters == 2 ? "two" : Integer.toString(voters)) + " voters",
-                "use " + (voters + 1) + " or " + (voters - 1),
-                "use " + call + (voters == 2 ? "3), or " + call + "1) for development" : "3) or " + call + "5)"));
+                "use " + (voters + 1) + " or " + (voters - 1));
     }
 
     private static void voters(KafkaServer server, List<KafkaServer> servers) {
