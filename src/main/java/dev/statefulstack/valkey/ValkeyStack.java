@@ -124,7 +124,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack>
     }
 
     /**
-     * Enables TLS for client, replication and Sentinel traffic. {@code certificateNames} lists the DNS names that the certificate
+     * Enables TLS for client, replication and Sentinel traffic. {@link #certificateNames} lists the DNS names that the certificate
      * must cover.
      *
      * @param secret an existing Secret of type {@code kubernetes.io/tls} with the keys {@code tls.crt}, {@code tls.key}

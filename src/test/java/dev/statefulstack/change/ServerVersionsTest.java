@@ -109,6 +109,14 @@ class ServerVersionsTest {
     }
 
     @Test
+    void stacksWithTheirOwnVerdictsCanAllowARefusedVersion() {
+        for (var stack : List.of(StatefulStack.kafka("db"), StatefulStack.cassandra("db"))) {
+            assertThat(stack.allow("members-version-refused", "it is empty").yaml())
+                    .contains("allow.members-version-refused");
+        }
+    }
+
+    @Test
     void theSummaryHasTheVersionsOfDigests() {
         String image = "example.com/broker";
         assertThat(between(yaml("kafka", "4.3.1", image + digest(1)), yaml("kafka", "4.4.0", image + digest(2)))

@@ -132,6 +132,15 @@ class DroppedCallsTest {
     }
 
     @Test
+    void aVariableWithAnAllowedReferenceIsKept() {
+        KafkaStack kafka = StatefulStack.kafka("kafka")
+                .env("REGION", "$(INJECTED_REGION)")
+                .allow("env-ref-undefined", "a webhook adds it");
+
+        assertThat(kafka.yaml()).contains("name: REGION\n");
+    }
+
+    @Test
     void aServerThatIsBuiltTwiceIsTheSame() {
         assertThat(findings(Environment.only(
                         edited("one"),

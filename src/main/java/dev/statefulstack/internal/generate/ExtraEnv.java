@@ -122,14 +122,16 @@ public final class ExtraEnv {
         return variable;
     }
 
+    /** Reports the references that Kubernetes does not expand, and returns whether the user allows them all. */
     private boolean hasValidReferences(Setting<Env> setting, Env variable, Set<String> defined, Set<String> all) {
         List<Violation> unresolved = variable.source() instanceof Env.Text text
                 ? EnvRules.checkReferences(variable.name(), text.text(), defined, all)
                 : List.of();
-        for (Violation violation : unresolved) {
-            report.add(settings.finding(setting, violation));
-        }
-        return unresolved.isEmpty();
+        List<Finding> findings = unresolved.stream()
+                .map(violation -> settings.finding(setting, violation))
+                .toList();
+        findings.forEach(report::add);
+        return Allow.filter(settings, findings).isEmpty();
     }
 
     private Finding duplicate(Setting<Env> setting, String name, boolean computed) {

@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.generate;
 
-import dev.statefulstack.internal.Internal;
 import dev.statefulstack.internal.findings.Rule;
 import dev.statefulstack.internal.generate.options.Settings;
 import java.util.List;
@@ -34,7 +33,6 @@ public interface Sizing {
     }
 
     /** For a program of which only the heap in its variables is known. */
-    @Internal
     record OfVariables(Settings settings) implements Sizing {
         @Override
         public MemoryUse resident() {

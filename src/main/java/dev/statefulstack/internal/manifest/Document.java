@@ -328,4 +328,9 @@ public final class Document {
     public String uid() {
         return Nodes.text(root(), "metadata", "uid");
     }
+
+    /** Whether a stack has reported the rule at the user's line. Files have no such line, so each of their mistakes is reported. */
+    public boolean isReportedByStack(Rule rule) {
+        return !isFromFile() && isReported(rule);
+    }
 }

@@ -61,10 +61,7 @@ final class Amounts implements ManifestCheck {
     private static void amount(Document document, String path, MapNode.Entry resource, boolean isRequest) {
         Violation violation = AmountRules.checkQuantity(resource.key().text(), Nodes.text(resource.value()), isRequest);
         // A stack may have reported it at the user's line. After a fatal finding there would be no manifest.
-        if (violation != null
-                && (document.isFromFile()
-                        || !violation.rule().canBeSilenced()
-                        || !document.isReported(violation.rule()))) {
+        if (violation != null && (!violation.rule().canBeSilenced() || !document.isReportedByStack(violation.rule()))) {
             document.report(resource.value(), path, violation);
         }
     }

@@ -50,7 +50,7 @@ final class ConfigSecrets implements ManifestCheck {
             // A stack that knows its server's secret settings has reported them at the user's call.
             if (document.kind().equals("ConfigMap")
                     && document.root().get("data") instanceof MapNode data
-                    && (document.isFromFile() || !document.isGenerated() || !document.isReported(AS_TEXT))) {
+                    && (!document.isGenerated() || !document.isReportedByStack(AS_TEXT))) {
                 for (MapNode.Entry entry : data.entries()) {
                     if (entry.value() instanceof ScalarNode value) {
                         String key = entry.key().text();

@@ -144,6 +144,18 @@ class OneServerTest {
     }
 
     @Test
+    void lintReportsEachClusterWithTheSameMistake() {
+        String one = KAFKA.replicas(4).yaml().replaceAll("value: -XX:InitialRAMPercentage=50.*", "value: -Xmx3072m");
+
+        assertThat(ids(lint(one + "---\n" + one.replace(KAFKA.namespace(), "other"))))
+                .containsExactlyInAnyOrder(
+                        "error kafka-heap-over-memory",
+                        "error kafka-heap-over-memory",
+                        "warning kafka-even-voters",
+                        "warning kafka-even-voters");
+    }
+
+    @Test
     void aHeapOverTheMemoryIsFoundWhoeverWroteIt() {
         String rule = "error kafka-heap-over-memory";
         assertThat(ids(KAFKA.heap("3Gi").findings())).containsExactly(rule);

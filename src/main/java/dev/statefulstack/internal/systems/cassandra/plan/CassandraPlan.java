@@ -20,6 +20,7 @@ import dev.statefulstack.internal.plan.action.Preconditions;
 import dev.statefulstack.internal.plan.checks.WriteLossChange;
 import dev.statefulstack.internal.plan.steps.Fix;
 import dev.statefulstack.internal.plan.steps.ProcedureKind;
+import dev.statefulstack.internal.plan.system.SharedVerdicts;
 import dev.statefulstack.internal.plan.system.SystemPlan;
 import dev.statefulstack.internal.systems.cassandra.Cassandra;
 import dev.statefulstack.internal.systems.cassandra.CassandraConfig;
@@ -30,6 +31,7 @@ import dev.statefulstack.internal.systems.cassandra.CommitLog;
 import dev.statefulstack.internal.systems.cassandra.Seed;
 import dev.statefulstack.internal.systems.cassandra.TopologyValidator;
 import dev.statefulstack.internal.systems.spec.SystemSpec;
+import dev.statefulstack.internal.text.values.Lists;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -80,7 +82,9 @@ public record CassandraPlan(SystemSpec spec) implements SystemPlan {
 
     @Override
     public List<Rule> rules() {
-        return Rule.in(CassandraPlan.class, CassandraUpgrade.class, AutoRepairRollout.class, AccessChange.class);
+        return Lists.concat(
+                List.of(SharedVerdicts.VERSION_REFUSED),
+                Rule.in(CassandraPlan.class, CassandraUpgrade.class, AutoRepairRollout.class, AccessChange.class));
     }
 
     @Override

@@ -72,7 +72,7 @@ final class HeapCheck implements ManifestCheck {
         }
         Heap heap = Heap.of(most);
         Violation over = ElasticsearchRules.checkHeap(heap, heap.mebibytes() + " MiB", limit, memory);
-        if (over != null && !server.set().document().isReported(over.rule())) {
+        if (over != null && !server.set().document().isReportedByStack(over.rule())) {
             server.reportEnv(
                     name, over.as(most >= limit ? server.fatalVariantOf(over.rule()) : server.variantOf(over.rule())));
         }

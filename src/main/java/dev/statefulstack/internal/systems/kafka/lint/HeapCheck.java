@@ -26,7 +26,7 @@ public final class HeapCheck implements ManifestCheck {
             long heap = JvmSizes.maxHeap(server.env(OPTIONS));
             String memory = server.text("resources", "limits", "memory");
             Long limit = Quantities.parseBytes(memory);
-            if (limit != null && !server.set().document().isReported(HEAP_OVER_MEMORY)) {
+            if (limit != null && !server.set().document().isReportedByStack(HEAP_OVER_MEMORY)) {
                 server.reportEnv(OPTIONS, checkFit(heap, (heap >> 20) + " MiB", limit, memory));
             }
         }

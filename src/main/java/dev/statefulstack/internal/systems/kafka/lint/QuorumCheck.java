@@ -146,7 +146,7 @@ public final class QuorumCheck implements ManifestCheck {
 
     private static void number(KafkaServer server) {
         Violation even = checkCount(server.items(ConfigKey.VOTERS).size());
-        if (even != null && !server.set().document().isReported(even.rule())) {
+        if (even != null && !server.set().document().isReportedByStack(even.rule())) {
             server.reportSetting(even.rule(), ConfigKey.VOTERS, even.what(), even.fix());
         }
     }

@@ -28,6 +28,7 @@ import dev.statefulstack.internal.systems.kafka.KafkaServer;
 import dev.statefulstack.internal.systems.kafka.ListenerAddress;
 import dev.statefulstack.internal.systems.spec.SystemSpec;
 import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.internal.text.values.Version;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,13 +89,15 @@ public record KafkaPlan(SystemSpec spec) implements SystemPlan {
 
     @Override
     public List<Rule> rules() {
-        return Rule.in(
-                KafkaPlan.class,
-                BrokerChange.class,
-                RemovedUsers.class,
-                TopicChange.class,
-                FirstDeclarations.class,
-                FactorChange.class);
+        return Lists.concat(
+                List.of(SharedVerdicts.VERSION_REFUSED),
+                Rule.in(
+                        KafkaPlan.class,
+                        BrokerChange.class,
+                        RemovedUsers.class,
+                        TopicChange.class,
+                        FirstDeclarations.class,
+                        FactorChange.class));
     }
 
     @Override
