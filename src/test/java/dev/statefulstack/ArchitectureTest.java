@@ -320,6 +320,9 @@ class ArchitectureTest {
                     ROOT + ".internal.lint.*",
                     ROOT + ".check",
                     "..findings")
+            // Only the calls that take YAML or JSON load these two.
+            .and()
+            .haveNameNotMatching(".*\\.(ObjectText|EmbeddedJson)")
             .or()
             .haveSimpleName("YamlWriter")
             .should()
