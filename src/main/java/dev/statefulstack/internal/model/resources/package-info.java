@@ -1,5 +1,6 @@
 /**
- * Converts a stack's model to Kubernetes objects, and those objects to trees. It knows no system. Start with
+ * Converts a stack's model to Kubernetes objects, and those objects to trees. {@link SafeguardObjects} has the NetworkPolicies and
+ * PodDisruptionBudgets. Start with
  * {@link ResourceFactory}.
  */
 @NullMarked

@@ -1,7 +1,4 @@
-/**
- * Rotates credentials and renews certificates in running servers, for {@code secrets --rotate} and {@code --renew}. Start with
- * {@link Rotate}.
- */
+/** Rotates credentials, and brings renewed certificates into running servers. Start with {@link Rotate}. */
 @NullMarked
 package dev.statefulstack.internal.ops.rotate;
 

@@ -1,5 +1,5 @@
 /**
- * The one runner of all commands that change a cluster: preview, confirmation, lock, preflight and suspension. Start with
+ * The one runner of all commands that change a running stack: preview, confirmation, lock, preflight and suspension. Start with
  * {@link ProcedureRunner}.
  */
 @NullMarked
