@@ -27,6 +27,6 @@ String pods = Stream.of("kafka", "postgresql", "valkey", "rabbitmq", "elasticsea
     .collect(Collectors.joining());
 Kube kube = (timeout, input, words) ->
     new Kube.Result(0, words.contains("pods") ? pods : words.toString().contains("statefulsets") ? yaml : "", "");
-System.out.print(Status.read(kube, LiveStacks.readWithoutPods(kube, "production", Systems.administrations()), List.of(),
-    new Status.Knowledge(Systems.diagnostics(), Systems.changes()), Kube.QUICK, java.time.Instant.EPOCH).text(true, ""));
+System.out.print(Status.read(kube, LiveStacks.readWithoutPods(kube, "production", Systems.stackOps()), List.of(),
+    new Status.Knowledge(Systems.operations(), Systems.changes()), Kube.QUICK, java.time.Instant.EPOCH).text(true, ""));
 /exit

@@ -119,6 +119,6 @@ public class DoctorBenchmark {
 
     @Benchmark
     public Doctor.Report doctor() {
-        return new Doctor(Snapshot.ofText("kubectl", text).documents(), List.of(), Systems.diagnostics()).report(List.of(), List.of());
+        return new Doctor(Snapshot.ofText("kubectl", text).documents(), List.of(), Systems.operations()).report(List.of(), List.of());
     }
 }

@@ -246,7 +246,7 @@ class EveryServerTest {
         LintResult shop = lint(shop(server).secure());
         assertThat(Adoption.script(shop.documents(), List.of(), Systems.imports()))
                 .contains("(\"" + server.name());
-        assertThat(new Doctor(shop.documents(), List.of(), Systems.diagnostics())
+        assertThat(new Doctor(shop.documents(), List.of(), Systems.operations())
                         .report(List.of(), List.of())
                         .text())
                 .contains(server.name());

@@ -79,7 +79,7 @@ class DecorationPropertyTest {
     /** Returns the members that {@code status} lists, and how it asks each one for its role and its health. */
     private static List<String> members(List<Document> manifests) {
         List<String> facts = new ArrayList<>();
-        for (LiveStack stack : LiveStacks.in(manifests, Systems.administrations())) {
+        for (LiveStack stack : LiveStacks.in(manifests, Systems.stackOps())) {
             for (LiveStack.Member member : stack.members()) {
                 Workload set = member.set();
                 facts.add(String.join(
@@ -90,13 +90,13 @@ class DecorationPropertyTest {
                         member.container(),
                         set.dataVolume()));
                 List<HealthCheck> checks = new ArrayList<>();
-                if (stack.administration() != null) {
-                    Optional.ofNullable(stack.administration().roles(set, member.name(), stack.sets()))
+                if (stack.ops() != null) {
+                    Optional.ofNullable(stack.ops().roles(set, member.name(), stack.sets()))
                             .ifPresent(roles -> checks.add(roles.command()));
                 }
-                Systems.diagnostics().stream()
-                        .filter(system -> system.owns().test(set))
-                        .forEach(system -> checks.addAll(system.healthChecks().apply(set, member.name())));
+                Systems.operations().stream()
+                        .filter(system -> system.owns(set))
+                        .forEach(system -> checks.addAll(system.allHealthChecks(set, member.name())));
                 checks.forEach(check -> facts.add(check.container() + " " + check.program()));
             }
         }

@@ -90,7 +90,7 @@ class SegmentsTest {
                 .yaml();
         RotationPlan plan =
                 RotationPlan.of(Snapshot.ofText("shop.yaml", yaml).documents(), Systems.changes(), "db-login-orders");
-        assertThat(Systems.administrations().get(system.script()).users() != null)
+        assertThat(Systems.stackOps().get(system.script()).users() != null)
                 .isEqualTo(plan.subject() == RotationPlan.Subject.LOGIN);
     }
 

@@ -3,7 +3,6 @@ package dev.statefulstack.sweep;
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.health.Account;
-import dev.statefulstack.internal.ops.health.Administration;
 import dev.statefulstack.internal.ops.health.ClientShell;
 import dev.statefulstack.internal.ops.health.Forwarding;
 import dev.statefulstack.internal.ops.health.Handover;
@@ -13,10 +12,12 @@ import dev.statefulstack.internal.ops.health.Promotion;
 import dev.statefulstack.internal.ops.health.ReplacementSteps;
 import dev.statefulstack.internal.ops.health.Role;
 import dev.statefulstack.internal.ops.health.RoleCheck;
+import dev.statefulstack.internal.ops.health.StackOps;
 import dev.statefulstack.internal.ops.health.UserComparison;
 import dev.statefulstack.internal.plan.action.Action;
 import dev.statefulstack.internal.plan.action.Console;
 import dev.statefulstack.internal.systems.catalog.Systems;
+import dev.statefulstack.internal.systems.spec.StackSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** Which member leads in each stack of a simulated cluster. At first, it is the one with the ordinal 1. */
 final class Leaders {
     /** The real systems and their switchovers, with one role check for all. The real ones have their own tests. */
-    static final Map<String, Administration> SYSTEMS = new TreeMap<>();
+    static final Map<String, StackOps> SYSTEMS = new TreeMap<>();
 
     static final String QUESTION = "role";
     private static final Pattern HANDOVER = Pattern.compile("(?:switchover .*--leader .*-|move-leader id)([0-9])$");
@@ -36,7 +37,7 @@ final class Leaders {
     private static final Pattern STAYING = Pattern.compile(" -e (\\w+-[0-9]+)");
 
     static {
-        Systems.administrations().forEach((name, real) -> SYSTEMS.put(name, new Simulated(real)));
+        Systems.stackOps().forEach((name, real) -> SYSTEMS.put(name, new Simulated(real)));
     }
 
     /** How the leader has moved each time: {@code by command} or {@code by deletion}. */
@@ -97,10 +98,10 @@ final class Leaders {
         }
     }
 
-    private record Simulated(Administration real) implements Administration {
+    private record Simulated(StackOps real) implements StackOps {
         @Override
-        public boolean isMember(Workload set) {
-            return real.isMember(set);
+        public StackSpec spec() {
+ return real.spec();
         }
 
         @Override

@@ -1,13 +1,11 @@
 package dev.statefulstack.sweep;
 
-import static dev.statefulstack.sweep.Store.name;
-import static dev.statefulstack.sweep.Store.text;
-
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
-import dev.statefulstack.internal.ops.health.Diagnostics;
 import dev.statefulstack.internal.ops.health.Fact;
 import dev.statefulstack.internal.ops.health.HealthCheck;
+import dev.statefulstack.internal.ops.health.SystemOps;
+import dev.statefulstack.internal.systems.spec.SystemSpec;
 import dev.statefulstack.sequence.Declaration;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -21,27 +19,43 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
+import static dev.statefulstack.sweep.Store.name;
+import static dev.statefulstack.sweep.Store.text;
+
 
 /** What happens inside the pods of a simulated cluster: the servers' commands, their health, and what their Jobs achieve. */
 final class Servers {
     /** One health check for all systems. The real ones have their own tests. */
-    static final List<Diagnostics> DIAGNOSTICS = List.of(new Diagnostics(
-            Workload::isStatefulSet,
-            (set, pod) -> List.of(HealthCheck.of(
+    static final List<SystemOps> DIAGNOSTICS = List.of(new SystemOps() {
+        @Override
+        public SystemSpec spec() {
+            return () -> "simulated";
+        }
+
+        @Override
+        public boolean owns(Workload set) {
+            return set.isStatefulSet();
+        }
+
+        @Override
+        public List<HealthCheck> allHealthChecks(Workload set, String pod) {
+            return List.of(HealthCheck.of(
                     "server",
                     List.of("health", String.valueOf(set.replicas())),
                     "^(fine|degraded|sole copy)",
-                    Servers::facts)),
-            set -> List.of(),
-            List.of(),
-            List.of(),
-            set -> true,
-            null,
-            set -> "",
-            set -> List.of(),
-            set -> true,
-            null,
-            set -> null));
+                    Servers::facts));
+        }
+
+        @Override
+        public boolean isReplicated(Workload set) {
+            return true;
+        }
+
+        @Override
+        public boolean isReplaceable(Workload set) {
+            return true;
+        }
+    });
 
     private static final Pattern LEAVES = Pattern.compile("decommission|stop_app");
     private static final Pattern EXCLUDES = Pattern.compile("voting_config_exclusions\\?node_names=([\\w-]+)");

@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.plan;
 
 import dev.statefulstack.internal.manifest.Workload;
-import dev.statefulstack.internal.ops.health.Administration;
+import dev.statefulstack.internal.ops.health.StackOps;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -13,16 +13,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param byLabel the systems by their name in the labels
  */
-public record StackSystems(Map<String, Administration> byLabel) implements SystemComparison {
+public record StackSystems(Map<String, StackOps> byLabel) implements SystemComparison {
     /** Returns the system of a stack's members; null for any other StatefulSet. */
-    public static @Nullable Administration of(Workload set, List<SystemComparison> systems) {
-        Administration system =
+    public static @Nullable StackOps of(Workload set, List<SystemComparison> systems) {
+        StackOps system =
                 set.document().isGenerated() ? among(systems).get(set.document().system()) : null;
         return system != null && system.isMember(set) ? system : null;
     }
 
     /** Returns the systems by their name in the labels; empty if the list has none. */
-    public static Map<String, Administration> among(List<SystemComparison> systems) {
+    public static Map<String, StackOps> among(List<SystemComparison> systems) {
         for (SystemComparison each : systems) {
             if (each instanceof StackSystems stacks) {
                 return stacks.byLabel;
@@ -33,7 +33,7 @@ public record StackSystems(Map<String, Administration> byLabel) implements Syste
 
     /** Returns whether the pods are known to store data. */
     public static boolean storesData(Workload set, List<SystemComparison> systems) {
-        Administration stack = of(set, systems);
+        StackOps stack = of(set, systems);
         return (stack == null || stack.storesData()) && systems.stream().anyMatch(system -> system.owns(set));
     }
 

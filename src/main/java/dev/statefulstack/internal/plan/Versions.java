@@ -4,7 +4,7 @@ import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.manifest.Documents;
 import dev.statefulstack.internal.manifest.Groups;
 import dev.statefulstack.internal.manifest.Workload;
-import dev.statefulstack.internal.ops.health.Administration;
+import dev.statefulstack.internal.ops.health.StackOps;
 import dev.statefulstack.internal.plan.checks.StorageChange;
 import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Version;
@@ -63,7 +63,7 @@ public final class Versions {
     }
 
     /** Null unless {@code replace} and {@code rebalance} work on this StatefulSet, so that steps can use them. */
-    public @Nullable Administration administration(Workload set) {
+    public @Nullable StackOps ops(Workload set) {
         return StackSystems.of(set, systems);
     }
 

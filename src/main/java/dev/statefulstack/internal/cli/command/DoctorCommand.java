@@ -147,7 +147,7 @@ final class DoctorCommand implements Callable<Integer> {
                     ? UnfinishedOperations.read(
                             cluster.kube(),
                             namespace == null ? "" : namespace,
-                            LiveStacks.in(objects, Systems.administrations()))
+                            LiveStacks.in(objects, Systems.stackOps()))
                     : UnfinishedOperations.NONE;
             commands.out.print(doctor.printable(operations.report()));
             String deployments =
@@ -169,7 +169,7 @@ final class DoctorCommand implements Callable<Integer> {
                 Denials.diagnose(
                                 cluster.kube(),
                                 Duration.ofSeconds(timeout),
-                                LiveStacks.in(objects, Systems.administrations()),
+                                LiveStacks.in(objects, Systems.stackOps()),
                                 problems)
                         .forEach(commands.out::println);
             }
@@ -242,7 +242,7 @@ final class DoctorCommand implements Callable<Integer> {
             problems.add("the file contains no " + String.join(", ", unseen));
         }
         unseen.add(Doctor.DNS);
-        Doctor doctor = new Doctor(objects, unseen, Systems.diagnostics());
+        Doctor doctor = new Doctor(objects, unseen, Systems.operations());
         if (!doctor.hasStatus()) {
             throw new UnusableInputException(
                     file + " contains manifests, not the live state of a cluster\n  fix: kubectl get " + KINDS
@@ -255,6 +255,6 @@ final class DoctorCommand implements Callable<Integer> {
         String readAt = Instant.now().toString();
         ClusterReader.Found found = reader.objects(namespace == null ? "" : namespace);
         objects.addAll(StackFilter.only(stacks, found.objects()));
-        return new Doctor(objects, found.unseen(), Systems.diagnostics(), readAt);
+        return new Doctor(objects, found.unseen(), Systems.operations(), readAt);
     }
 }

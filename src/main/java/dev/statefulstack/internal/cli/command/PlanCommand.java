@@ -168,7 +168,7 @@ final class PlanCommand implements Callable<Integer> {
                             comparison.cluster().kube(),
                             change,
                             new Documents(comparison.now().documents()),
-                            Systems.administrations()));
+                            Systems.stackOps()));
                 }
                 String differences = comparison.cluster() == null
                         ? ""

@@ -71,6 +71,6 @@ class SessionOptions {
     /** Runs a procedure for the person at the terminal. */
     void run(Commands commands, Cluster cluster, ProcedureFlags options, ClusterProcedure procedure) {
         Terminal user = new Terminal(commands, cluster.context(), yes);
-        new ProcedureRunner(cluster, Systems.diagnostics(), options, user, commands.out).run(procedure);
+        new ProcedureRunner(cluster, Systems.operations(), options, user, commands.out).run(procedure);
     }
 }

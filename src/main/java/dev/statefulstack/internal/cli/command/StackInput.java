@@ -5,7 +5,7 @@ import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.engine.RunningStack;
-import dev.statefulstack.internal.ops.health.Administration;
+import dev.statefulstack.internal.ops.health.StackOps;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.ops.status.Status;
@@ -89,14 +89,14 @@ final class StackInput {
     }
 
     private interface Lookup {
-        List<LiveStack> read(Kube kube, String namespace, Map<String, Administration> systems);
+        List<LiveStack> read(Kube kube, String namespace, Map<String, StackOps> systems);
     }
 
     private Found find(PrintStream err, boolean isByName, Lookup lookup) throws UserError {
         if (name != null && !hasName()) {
             input.name(name);
         }
-        Map<String, Administration> systems = Systems.administrations();
+        Map<String, StackOps> systems = Systems.stackOps();
         String chosen = namespace == null ? "" : namespace;
         if (!input.isGiven()) {
             Cluster cluster = input.clusterWithoutManifests(err);

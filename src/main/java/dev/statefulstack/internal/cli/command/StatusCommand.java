@@ -55,7 +55,7 @@ final class StatusCommand implements Callable<Integer> {
                             found.cluster().kube(),
                             found.stacks(),
                             found.absent(),
-                            new Status.Knowledge(Systems.diagnostics(), Systems.changes()),
+                            new Status.Knowledge(Systems.operations(), Systems.changes()),
                             limit,
                             Instant.now())
                     .comparedWith(found.declared());

@@ -106,7 +106,7 @@ public record Apply(Snapshot manifests, List<SystemComparison> systems, boolean 
     /** Plans the drift check of an apply that changes no manifest. Without an approval, it shows the last reports. */
     private Optional<PlannedSteps> planDriftCheck(ProcedureRunner runner) {
         DriftCheck check = new DriftCheck(runner.cluster(), manifests.documents(), runner.out());
-        Drift drift = check.read(new ServerHealth(runner.cluster().kube(), runner.diagnostics()));
+        Drift drift = check.read(new ServerHealth(runner.cluster().kube(), runner.operations()));
         List<LiveStack> stacks =
                 drift.outdated().stream().map(StackDrift::stack).toList();
         if (stacks.isEmpty()) {

@@ -53,7 +53,7 @@ record Cleanup(ClusterSession session, StackName stack, List<SystemComparison> s
         }
         owing(Section.REBALANCE).map(RunningStack::found).ifPresent(found -> {
             session.log.heading("cleaning up the reassignment of " + stack);
-            Objects.requireNonNull(found.administration())
+            Objects.requireNonNull(found.ops())
                     .abandon(found.sets(), new SessionConsole(session, stack, Section.REBALANCE));
             session.records.clear(List.of(stack), Section.REBALANCE);
         });
@@ -68,7 +68,7 @@ record Cleanup(ClusterSession session, StackName stack, List<SystemComparison> s
         return session.records.of(stack).has(section)
                 ? running()
                         .filter(each ->
-                                !each.found().isStopped() && each.found().administration() != null)
+                                !each.found().isStopped() && each.found().ops() != null)
                 : Optional.empty();
     }
 

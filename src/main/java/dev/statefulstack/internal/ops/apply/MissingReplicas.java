@@ -8,9 +8,9 @@ import dev.statefulstack.internal.ops.engine.ClusterSession;
 import dev.statefulstack.internal.ops.engine.Premises;
 import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.internal.ops.engine.SessionConsole;
-import dev.statefulstack.internal.ops.health.Administration;
 import dev.statefulstack.internal.ops.health.Fact;
 import dev.statefulstack.internal.ops.health.HealthCheck;
+import dev.statefulstack.internal.ops.health.StackOps;
 import dev.statefulstack.internal.ops.live.Answers;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
@@ -72,9 +72,9 @@ record MissingReplicas(List<Document> manifests, List<SystemComparison> systems)
     /** Prints what is missing, and returns the stacks. It skips one with an unready member, which cannot take a replica. */
     private List<LiveStack> find(ProcedureRunner runner) {
         Kube kube = runner.cluster().kube();
-        Map<String, Administration> known = StackSystems.among(systems);
+        Map<String, StackOps> known = StackSystems.among(systems);
         List<LiveStack> declared = LiveStacks.in(manifests, known).stream()
-                .filter(stack -> stack.administration() != null && !stack.isStopped() && question(stack) != null)
+                .filter(stack -> stack.ops() != null && !stack.isStopped() && question(stack) != null)
                 .toList();
         List<LiveStack> found = new ArrayList<>();
         for (LiveStack manifest : runner.options().skipsHealthChecks() ? List.<LiveStack>of() : declared) {
@@ -104,7 +104,7 @@ record MissingReplicas(List<Document> manifests, List<SystemComparison> systems)
         return system(stack).missingReplicas(set);
     }
 
-    private static Administration system(LiveStack stack) {
-        return Objects.requireNonNull(stack.administration());
+    private static StackOps system(LiveStack stack) {
+        return Objects.requireNonNull(stack.ops());
     }
 }

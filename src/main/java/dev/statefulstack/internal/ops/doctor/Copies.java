@@ -32,7 +32,7 @@ final class Copies {
         }
         survivors = findSurvivors();
         boolean isReplicated = members.systems().stream()
-                .anyMatch(system -> system.isReplicated().test(members.set()));
+                .anyMatch(system -> system.isReplicated(members.set()));
         // A member stays ready when it falls behind.
         Set<String> degraded = observations.stream()
                 .filter(each -> each.fact().kind() == Fact.Kind.DEGRADED)

@@ -1,8 +1,8 @@
 package dev.statefulstack.internal.ops.doctor;
 
 import dev.statefulstack.internal.ops.doctor.DiagnosedProblem.Kind;
-import dev.statefulstack.internal.ops.health.Diagnostics;
 import dev.statefulstack.internal.ops.health.Recovery;
+import dev.statefulstack.internal.ops.health.SystemOps;
 import java.util.List;
 import java.util.Objects;
 
@@ -25,7 +25,7 @@ final class DataLossProblems {
                 + (note.isEmpty() ? "" : ": " + note);
         String keep = "keep the volume of " + Diagnosis.abbreviate(survivors) + ": no other copy of the data was seen";
         Recovery recovery = members.systems().stream()
-                .map(Diagnostics::recovery)
+                .map(SystemOps::recovery)
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);

@@ -4,8 +4,9 @@ import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.doctor.DiagnosedProblem.Kind;
-import dev.statefulstack.internal.ops.health.Diagnostics;
 import dev.statefulstack.internal.ops.health.ReplacementSteps;
+import dev.statefulstack.internal.ops.health.StackOps;
+import dev.statefulstack.internal.ops.health.SystemOps;
 import dev.statefulstack.internal.plan.action.KubectlText;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,10 +26,10 @@ record DiagnosedSet(
         Workload set,
         List<LivePod> pods,
         long ready,
-        List<Diagnostics> systems,
+        List<SystemOps> systems,
         List<Selections.Backends> services,
         List<Document> budgets) {
-    static DiagnosedSet of(LiveObjects live, Selections selections, List<Diagnostics> systems, Workload set) {
+    static DiagnosedSet of(LiveObjects live, Selections selections, List<SystemOps> systems, Workload set) {
         List<LivePod> pods = new ArrayList<>();
         for (int i = 0; i < set.replicas(); i++) {
             Document pod = live.find("Pod", set.namespace(), set.name() + "-" + (set.firstOrdinal() + i));
@@ -39,8 +40,8 @@ record DiagnosedSet(
         long ready = live.isReadable("Pod")
                 ? pods.stream().filter(LivePod::isReady).count()
                 : Nodes.integer(set.document().root(), 0, "status", "readyReplicas");
-        List<Diagnostics> owners =
-                systems.stream().filter(system -> system.owns().test(set)).toList();
+        List<SystemOps> owners =
+                systems.stream().filter(system -> system.owns(set)).toList();
         return new DiagnosedSet(live, set, pods, ready, owners, selections.services(set), selections.budgets(set));
     }
 
@@ -74,7 +75,7 @@ record DiagnosedSet(
     /** Returns the command that rebuilds a member after its own checks; empty if it cannot help a member that is down. */
     String replacement(String pod) {
         boolean isKnown =
-                systems.stream().anyMatch(system -> system.isReplaceable().test(set));
+                systems.stream().anyMatch(system -> system.isReplaceable(set));
         ReplacementSteps.ReplacementObstacle obstacle = obstacle();
         return isKnown && (obstacle == null || obstacle.canFixWhileDown())
                 ? KubectlText.statefulstack(set.namespace(), "replace", pod) + " --delete-data"
@@ -97,13 +98,12 @@ record DiagnosedSet(
 
     /** Returns null if nothing in the manifests prevents a rebuild. */
     private ReplacementSteps.@Nullable ReplacementObstacle obstacle() {
-        for (Diagnostics system : systems) {
-            ReplacementSteps rebuild = system.replacementSteps();
-            if (rebuild != null && system.isReplaceable().test(set)) {
-                return rebuild.obstacle(
+        for (SystemOps system : systems) {
+            if (system instanceof StackOps stack && system.isReplaceable(set)) {
+ return stack.replacementSteps().obstacle(
                         set,
                         live.stackOf(set).stream()
-                                .filter(system.isReplaceable())
+                                .filter(system::isReplaceable)
                                 .toList());
             }
         }

@@ -4,7 +4,7 @@ import dev.statefulstack.internal.manifest.BackupJobs;
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.internal.ops.doctor.DiagnosedProblem.Kind;
-import dev.statefulstack.internal.ops.health.Diagnostics;
+import dev.statefulstack.internal.ops.health.SystemOps;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -96,8 +96,8 @@ record Diagnosis(DiagnosedSet members, List<DiagnosedProblem> problems) {
     /** Notes would distract from a cause, so only a healthy StatefulSet gets them. */
     private String notes() {
         StringBuilder text = new StringBuilder();
-        for (Diagnostics system : members.systems()) {
-            String note = system.onceRunning().apply(members.set());
+        for (SystemOps system : members.systems()) {
+            String note = system.spec().onceRunning(members.set());
             text.append(note.isEmpty() ? "" : "  note:  " + note + "\n");
         }
         String restore = BackupJobs.onceRestored(members.set());

@@ -8,9 +8,9 @@ import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.doctor.DiagnosedProblem.Kind;
 import dev.statefulstack.internal.ops.doctor.Question.Answer;
-import dev.statefulstack.internal.ops.health.Diagnostics;
 import dev.statefulstack.internal.ops.health.Fact;
 import dev.statefulstack.internal.ops.health.FatalMessage;
+import dev.statefulstack.internal.ops.health.SystemOps;
 import dev.statefulstack.internal.ops.health.Usage;
 import dev.statefulstack.internal.text.redact.Redactor;
 import java.util.ArrayList;
@@ -44,14 +44,14 @@ public final class Doctor {
      * @param objects with their status: StatefulSets, pods, Services, EndpointSlices, PVCs, PodDisruptionBudgets, events, and the
      *     cluster DNS pods
      * @param unseen the resources that could not be read, as kubectl names them: {@code services}
-     * @param systems the diagnostics of all known systems
+     * @param systems the operations of all known systems
      */
-    public Doctor(List<Document> objects, List<String> unseen, List<Diagnostics> systems) {
+    public Doctor(List<Document> objects, List<String> unseen, List<SystemOps> systems) {
         this(objects, unseen, systems, "");
     }
 
     /** The same for objects that were read at a known time, such as {@code 2026-12-21T10:00:00Z}. */
-    public Doctor(List<Document> objects, List<String> unseen, List<Diagnostics> systems, String readAt) {
+    public Doctor(List<Document> objects, List<String> unseen, List<SystemOps> systems, String readAt) {
         redactor = Document.redactor(objects);
         List<FatalMessage> endings = new ArrayList<>();
         systems.forEach(system -> endings.addAll(system.fatalMessages()));

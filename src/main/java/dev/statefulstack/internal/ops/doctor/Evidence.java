@@ -2,9 +2,9 @@ package dev.statefulstack.internal.ops.doctor;
 
 import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.ops.doctor.Question.Answer;
-import dev.statefulstack.internal.ops.health.Diagnostics;
 import dev.statefulstack.internal.ops.health.Fact;
 import dev.statefulstack.internal.ops.health.LogMessage;
+import dev.statefulstack.internal.ops.health.SystemOps;
 import dev.statefulstack.internal.plan.action.KubectlText;
 import dev.statefulstack.internal.text.tree.MapNode;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ final class Evidence {
         List<String> running = ExitMessages.lines(running(pod, container));
         List<String> lines = new ArrayList<>(exited);
         lines.addAll(running);
-        for (Diagnostics system : members.systems()) {
+        for (SystemOps system : members.systems()) {
             for (LogMessage message : system.logMessages()) {
                 int found = lastIndex(lines, message.pattern());
                 Pattern over = message.resolvedBy();

@@ -4,8 +4,8 @@ import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.doctor.Question.Topic;
-import dev.statefulstack.internal.ops.health.Diagnostics;
 import dev.statefulstack.internal.ops.health.HealthCheck;
+import dev.statefulstack.internal.ops.health.SystemOps;
 import dev.statefulstack.internal.ops.health.UsageCheck;
 import dev.statefulstack.internal.text.tree.MapNode;
 import java.util.ArrayList;
@@ -53,10 +53,10 @@ final class Questions {
                             Topic.DISK_SPACE));
                 }
             }
-            for (Diagnostics system : members.systems()) {
+            for (SystemOps system : members.systems()) {
                 Workload started = set.asStartedIn(pod.document());
-                List<HealthCheck> checks = system.healthChecks().apply(started, pod.name());
-                List<UsageCheck> usage = system.usage().apply(started);
+                List<HealthCheck> checks = system.allHealthChecks(started, pod.name());
+                List<UsageCheck> usage = system.usageOf(started);
                 checks.forEach(health -> questions.add(new Question(set, pod.name(), health, Topic.SYSTEM, usage)));
                 usage.stream()
                         .filter(each -> checks.stream().noneMatch(each::isAnsweredWith))

@@ -57,7 +57,7 @@ final class ServiceProblems {
             return;
         }
         members.systems().stream()
-                .flatMap(system -> system.clientServices().apply(members.set()).stream())
+                .flatMap(system -> system.clientServicesOf(members.set()).stream())
                 .distinct()
                 .filter(name -> members.live().find("Service", members.set().namespace(), name) == null)
                 .forEach(name -> reasons.add(members.problem(

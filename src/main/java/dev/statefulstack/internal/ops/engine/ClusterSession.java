@@ -5,7 +5,7 @@ import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.ProgressLog;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Waiter;
-import dev.statefulstack.internal.ops.health.Diagnostics;
+import dev.statefulstack.internal.ops.health.SystemOps;
 import dev.statefulstack.internal.ops.live.StackName;
 import dev.statefulstack.internal.ops.record.Lock;
 import dev.statefulstack.internal.ops.record.RecordStore;
@@ -33,7 +33,7 @@ public final class ClusterSession {
     private volatile Runnable reminder = () -> {};
 
     public ClusterSession(
-            Cluster cluster, List<Diagnostics> diagnostics, ProcedureFlags options, CommandUser user, PrintStream out) {
+            Cluster cluster, List<SystemOps> operations, ProcedureFlags options, CommandUser user, PrintStream out) {
         this.cluster = cluster;
         kube = cluster.kube();
         this.options = options;
@@ -43,8 +43,8 @@ public final class ClusterSession {
         records = new RecordStore(kube, lock);
         waiter = new Waiter(kube, cluster.timer(), log, this::diagnose);
         waiter.explainWith(new StartObstacles(kube)::newIn);
-        servers = new ServerHealth(kube, diagnostics);
-        gate = new HealthGate(cluster, waiter, log, options, diagnostics);
+        servers = new ServerHealth(kube, operations);
+        gate = new HealthGate(cluster, waiter, log, options, operations);
     }
 
     /** Runs the work while it holds the locks of these stacks. */

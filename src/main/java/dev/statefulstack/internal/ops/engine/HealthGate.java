@@ -11,7 +11,7 @@ import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Timer;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
-import dev.statefulstack.internal.ops.health.Diagnostics;
+import dev.statefulstack.internal.ops.health.SystemOps;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import java.time.Duration;
 import java.util.HashSet;
@@ -40,7 +40,7 @@ public final class HealthGate {
     private final Set<String> starved = new HashSet<>();
 
     public HealthGate(
-            Cluster cluster, Waiter waiter, ProgressLog log, ProcedureFlags options, List<Diagnostics> systems) {
+            Cluster cluster, Waiter waiter, ProgressLog log, ProcedureFlags options, List<SystemOps> systems) {
         kube = cluster.kube();
         timer = cluster.timer();
         this.waiter = waiter;

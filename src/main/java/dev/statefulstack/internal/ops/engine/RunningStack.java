@@ -7,8 +7,8 @@ import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
-import dev.statefulstack.internal.ops.health.Administration;
 import dev.statefulstack.internal.ops.health.Handover;
+import dev.statefulstack.internal.ops.health.StackOps;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.ops.live.OperationRecord;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public record RunningStack(Kube kube, LiveStack found) {
     /** Reads the stack again. */
     public LiveStack now() {
-        Administration system = found.administration();
+        StackOps system = found.ops();
         return LiveStacks.read(
                         kube,
                         found.namespace(),
@@ -48,14 +48,14 @@ public record RunningStack(Kube kube, LiveStack found) {
     /** Null if the system cannot move its leader. */
     @Nullable
     public Handover handover() {
-        Administration system = found.administration();
+        StackOps system = found.ops();
         return system == null ? null : system.handover();
     }
 
     /** Returns {@code primary} or {@code leader}; empty if all members are equal. */
     public String leaderTerm() {
-        Administration system = found.administration();
-        return switch (system == null ? Administration.Leader.NONE : system.leader()) {
+        StackOps system = found.ops();
+        return switch (system == null ? StackOps.Leader.NONE : system.leader()) {
             case NONE -> "";
             case ELECTED -> "leader";
             case PRIMARY -> "primary";

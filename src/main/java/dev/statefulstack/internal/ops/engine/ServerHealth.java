@@ -5,9 +5,10 @@ import dev.statefulstack.internal.ops.cluster.DriftItem;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.ParallelCalls;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
-import dev.statefulstack.internal.ops.health.Diagnostics;
 import dev.statefulstack.internal.ops.health.Fact;
 import dev.statefulstack.internal.ops.health.HealthCheck;
+import dev.statefulstack.internal.ops.health.StackOps;
+import dev.statefulstack.internal.ops.health.SystemOps;
 import dev.statefulstack.internal.ops.health.Usage;
 import dev.statefulstack.internal.ops.health.UsageCheck;
 import dev.statefulstack.internal.text.redact.Excerpt;
@@ -51,9 +52,9 @@ public final class ServerHealth {
     private record HealthQuery(Workload set, String pod, HealthCheck check, List<UsageCheck> usage) {}
 
     private final Kube kube;
-    private final List<Diagnostics> systems;
+    private final List<SystemOps> systems;
 
-    public ServerHealth(Kube kube, List<Diagnostics> systems) {
+    public ServerHealth(Kube kube, List<SystemOps> systems) {
         this.kube = kube;
         this.systems = systems;
     }
@@ -135,8 +136,8 @@ public final class ServerHealth {
 
     /** Asks the members of a StatefulSet for declared work that has failed, until one answers. */
     public List<DriftItem> failedWork(Workload set) {
-        for (Diagnostics system : systems) {
-            HealthCheck check = system.failedWork().apply(set);
+        for (SystemOps system : systems) {
+            HealthCheck check = system instanceof StackOps stack && stack.isMember(set) ? stack.failedWork() : null;
             if (check == null) {
                 continue;
             }
@@ -161,13 +162,12 @@ public final class ServerHealth {
         List<HealthQuery> queries = new ArrayList<>();
         for (SetPods members : sets) {
 
-            for (Diagnostics system : systems) {
-                for (String pod : system.owns().test(members.set()) ? members.names() : List.<String>of()) {
+            for (SystemOps system : systems) {
+                for (String pod : system.owns(members.set()) ? members.names() : List.<String>of()) {
                     Workload set = members.expectedBy(pod);
-                    system.healthChecks()
-                            .apply(set, pod)
+                    system.allHealthChecks(set, pod)
                             .forEach(check -> queries.add(new HealthQuery(
-                                    set, pod, check, system.usage().apply(set))));
+                                    set, pod, check, system.usageOf(set))));
                 }
             }
         }

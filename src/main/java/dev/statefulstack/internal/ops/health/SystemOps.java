@@ -2,19 +2,18 @@ package dev.statefulstack.internal.ops.health;
 
 import dev.statefulstack.internal.manifest.Server;
 import dev.statefulstack.internal.manifest.Workload;
-import dev.statefulstack.internal.systems.spec.StackSpec;
 import dev.statefulstack.internal.systems.spec.SystemSpec;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How {@code doctor}, the health gate and the commands for running stacks work with a system. */
+/** How {@code doctor} and the health gate check a system. One that has its own stack implements {@link StackOps}. */
 public interface SystemOps {
     SystemSpec spec();
 
-    /** Returns how to ask a stack for its roles, and open its client; null for a system without a stack. */
-    default @Nullable Administration administration() {
-        return null;
+    /** Whether the StatefulSet's pods are members of the system. */
+    default boolean owns(Workload set) {
+        return spec().owns(set);
     }
 
     /** Returns the main health check of a running member; null if there is none. */
@@ -53,35 +52,30 @@ public interface SystemOps {
      * @param group the name of the headless Service, without {@code -headless}
      */
     default List<String> clientServices(Workload set, String group) {
-        return spec() instanceof StackSpec ? List.of(group) : List.of();
+        return List.of();
     }
 
-    /** Returns all of this in the form that the commands read. */
-    default Diagnostics diagnostics() {
-        SystemSpec spec = spec();
-        Administration stack = administration();
-        return new Diagnostics(
-                spec::owns,
-                this::allHealthChecks,
-                set -> stack != null && spec.isStackMember(set) ? stack.usage(set) : List.of(),
-                fatalMessages(),
-                logMessages(),
-                this::isReplicated,
-                recovery(),
-                spec::onceRunning,
-                this::clientServicesOf,
-                set -> spec.isStackMember(set) && !set.claimTemplates().isEmpty(),
-                stack == null ? null : stack.replacementSteps(),
-                set -> stack != null && stack.isMember(set) ? stack.failedWork() : null);
+    /** Returns how to ask the pods of any StatefulSet how full they are; empty unless they are members of a stack. */
+    default List<UsageCheck> usageOf(Workload set) {
+        return List.of();
     }
 
-    /** Third-party manifests, custom stacks and overlays that add a name suffix have other names, or no such Service. */
-    private List<String> clientServicesOf(Workload set) {
+    /** Whether {@code replace} works on the StatefulSet. */
+    default boolean isReplaceable(Workload set) {
+        return spec().isStackMember(set) && !set.claimTemplates().isEmpty();
+    }
+
+    /**
+     * Returns the {@link #clientServices} of any StatefulSet. Third-party manifests, custom stacks and overlays that add a name suffix
+     * have other names, or no such Service.
+     */
+    default List<String> clientServicesOf(Workload set) {
         String group = set.serviceName().replaceFirst("-headless$", "");
         return spec().isOfStack(set) && !group.equals(set.serviceName()) ? clientServices(set, group) : List.of();
     }
 
-    private List<HealthCheck> allHealthChecks(Workload set, String pod) {
+    /** Returns the main health check of a pod, and then the further ones. */
+    default List<HealthCheck> allHealthChecks(Workload set, String pod) {
         List<Server> servers = spec().servers(set);
         HealthCheck first = servers.isEmpty() ? null : health(servers.getFirst());
         List<HealthCheck> all = new ArrayList<>(first == null ? List.of() : List.of(first));

@@ -16,7 +16,7 @@ public interface UserComparison {
         String name();
 
         /**
-         * Runs a command in the administrator's {@linkplain Administration#shell shell}, and returns its standard output.
+         * Runs a command in the administrator's {@linkplain StackOps#shell shell}, and returns its standard output.
          *
          * @param complete is found only in a whole answer
          */

@@ -5,7 +5,7 @@ import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.manifest.Server;
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
-import dev.statefulstack.internal.ops.health.Administration;
+import dev.statefulstack.internal.ops.health.StackOps;
 import dev.statefulstack.internal.plan.RolloutHold;
 import dev.statefulstack.internal.text.tree.MapNode;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * A stack as it runs in a cluster. {@link LiveStacks} finds it.
  *
  * @param system the name in its labels, such as {@code postgresql}; {@code custom} or {@code deployment} for an unknown one
- * @param administration null for an unknown system
+ * @param ops null for an unknown system
  * @param sets the StatefulSets of its members
  * @param others its other workloads: proxies, exporters, or the Deployment of an application
  * @param members one for each pod that the {@code sets} should have
@@ -25,7 +25,7 @@ public record LiveStack(
         String namespace,
         String name,
         String system,
-        @Nullable Administration administration,
+        @Nullable StackOps ops,
         List<Workload> sets,
         List<Workload> others,
         List<Member> members) {
@@ -124,7 +124,7 @@ public record LiveStack(
     }
 
     LiveStack withMembers(List<Member> present) {
-        return new LiveStack(namespace, name, system, administration, sets, others, present);
+        return new LiveStack(namespace, name, system, ops, sets, others, present);
     }
 
     /** Returns the workloads that are the stack itself: its {@link #sets}, or the Deployment of an application. */

@@ -7,7 +7,7 @@ import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.internal.ops.cluster.Kube;
-import dev.statefulstack.internal.ops.health.Administration;
+import dev.statefulstack.internal.ops.health.StackOps;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -32,12 +32,12 @@ public final class LiveStacks {
      * @param namespace empty for that of the context
      * @throws UnusableInputException if they are unknown
      */
-    public static List<LiveStack> read(Kube kube, String namespace, Map<String, Administration> systems) {
+    public static List<LiveStack> read(Kube kube, String namespace, Map<String, StackOps> systems) {
         return in(objects(kube, namespace, WORKLOADS + ",pods"), systems);
     }
 
     /** The same without pods, which take most of the time. Every member is missing until {@link #withPods}. */
-    public static List<LiveStack> readWithoutPods(Kube kube, String namespace, Map<String, Administration> systems) {
+    public static List<LiveStack> readWithoutPods(Kube kube, String namespace, Map<String, StackOps> systems) {
         return in(objects(kube, namespace, WORKLOADS), systems);
     }
 
@@ -114,8 +114,8 @@ public final class LiveStacks {
      * @throws UnusableInputException if it is unknown, or the stack is gone
      */
     public static LiveStack again(Kube kube, LiveStack stack) {
-        Map<String, Administration> system = new HashMap<>();
-        Optional.ofNullable(stack.administration()).ifPresent(known -> system.put(stack.system(), known));
+        Map<String, StackOps> system = new HashMap<>();
+        Optional.ofNullable(stack.ops()).ifPresent(known -> system.put(stack.system(), known));
         return read(kube, stack.namespace(), system).stream()
                 .filter(each -> each.id().equals(stack.id()))
                 .findFirst()
@@ -123,7 +123,7 @@ public final class LiveStacks {
     }
 
     /** Returns the stacks of these objects or manifests, sorted by namespace and name. */
-    public static List<LiveStack> in(List<Document> objects, Map<String, Administration> systems) {
+    public static List<LiveStack> in(List<Document> objects, Map<String, StackOps> systems) {
         Map<String, List<Workload>> byStack = new LinkedHashMap<>();
         Map<String, Document> pods = pods(objects);
         for (Document object : objects) {
@@ -157,13 +157,13 @@ public final class LiveStacks {
     }
 
     private static LiveStack stack(
-            List<Workload> workloads, Map<String, Document> pods, Map<String, Administration> systems) {
+            List<Workload> workloads, Map<String, Document> pods, Map<String, StackOps> systems) {
         Workload first = workloads.getFirst();
         List<Workload> all = workloads.stream()
                 .filter(Workload::isStatefulSet)
                 .sorted(Comparator.comparing(Workload::name))
                 .toList();
-        Administration known = systems.get(system(first));
+        StackOps known = systems.get(system(first));
         List<Workload> ofSystem =
                 known == null ? List.of() : all.stream().filter(known::isMember).toList();
         List<Workload> sets = ofSystem.isEmpty() ? all : ofSystem;

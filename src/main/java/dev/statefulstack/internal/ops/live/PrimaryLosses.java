@@ -7,8 +7,8 @@ import dev.statefulstack.internal.findings.Printable;
 import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.manifest.Documents;
 import dev.statefulstack.internal.ops.cluster.Kube;
-import dev.statefulstack.internal.ops.health.Administration;
 import dev.statefulstack.internal.ops.health.HealthCheck;
+import dev.statefulstack.internal.ops.health.StackOps;
 import dev.statefulstack.internal.plan.steps.ProcedureKind;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ public final class PrimaryLosses {
     private PrimaryLosses() {}
 
     /** Returns the warnings about the stacks whose members a change restarts. */
-    public static String warnings(Kube kube, Change change, Documents manifests, Map<String, Administration> systems) {
+    public static String warnings(Kube kube, Change change, Documents manifests, Map<String, StackOps> systems) {
         List<Document> rolling = change.verdicts().stream()
                 .filter(verdict -> verdict.effect() == Effect.ROLLS
                         || verdict.procedure().equals(Optional.of(ProcedureKind.VOLUME_MOVE)))
@@ -32,8 +32,8 @@ public final class PrimaryLosses {
                 .distinct()
                 .toList();
         List<LiveStack> stacks = LiveStacks.in(rolling, systems).stream()
-                .filter(stack -> stack.administration() != null
-                        && stack.administration()
+                .filter(stack -> stack.ops() != null
+                        && stack.ops()
                                 .mayLoseWithPrimary(stack.sets().getFirst(), manifests))
                 .toList();
         try {
@@ -80,7 +80,7 @@ public final class PrimaryLosses {
     }
 
     private static @Nullable HealthCheck question(LiveStack stack) {
-        Administration system = stack.administration();
+        StackOps system = stack.ops();
         return system == null || stack.members().size() < 2
                 ? null
                 : system.lostWithPrimary(stack.sets().getFirst());

@@ -1,9 +1,9 @@
 package dev.statefulstack.internal.ops.live;
 
 import dev.statefulstack.internal.ops.cluster.Kube;
-import dev.statefulstack.internal.ops.health.Administration;
 import dev.statefulstack.internal.ops.health.Role;
 import dev.statefulstack.internal.ops.health.RoleCheck;
+import dev.statefulstack.internal.ops.health.StackOps;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,8 +47,8 @@ public final class Roles {
             questions.forEach(question -> roles.read(question, answers));
         }
         roles.byPod.keySet().removeIf(pod -> stack.member(pod).isEmpty());
-        if (stack.administration() != null) {
-            roles.comparePositions(stack.administration());
+        if (stack.ops() != null) {
+            roles.comparePositions(stack.ops());
         }
         return roles;
     }
@@ -76,7 +76,7 @@ public final class Roles {
 
     /** Ready members come first, and of those the last, because the first pod has the most health checks. */
     private static List<RoleQuery> questions(LiveStack stack, Predicate<LiveStack.Member> runs) {
-        Administration system = stack.administration();
+        StackOps system = stack.ops();
         List<RoleQuery> questions = new ArrayList<>();
         for (LiveStack.Member member : stack.members()) {
             RoleCheck check = system == null || !runs.test(member)
@@ -109,7 +109,7 @@ public final class Roles {
         return true;
     }
 
-    private void comparePositions(Administration system) {
+    private void comparePositions(StackOps system) {
         long head = leader().flatMap(this::role).map(Role::position).orElse(Role.UNKNOWN);
         for (Role role : byPod.values()) {
             if (head != Role.UNKNOWN && role.position() != Role.UNKNOWN) {
@@ -138,7 +138,7 @@ public final class Roles {
         return Optional.ofNullable(byPod.get(pod));
     }
 
-    /** Returns a follower's lag in the {@linkplain Administration#lagUnit system's unit}; empty if it is unknown, and for others. */
+    /** Returns a follower's lag in the {@linkplain StackOps#lagUnit system's unit}; empty if it is unknown, and for others. */
     public Optional<Long> lag(String pod) {
         return role(pod).filter(role -> role.kind() == Role.Kind.FOLLOWER).map(role -> lags.get(pod));
     }

@@ -6,7 +6,7 @@ import dev.statefulstack.internal.ops.engine.Premises;
 import dev.statefulstack.internal.ops.engine.ProcedureFlags;
 import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.internal.ops.engine.SessionConsole;
-import dev.statefulstack.internal.ops.health.Administration;
+import dev.statefulstack.internal.ops.health.StackOps;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.OperationRecord.Section;
 import dev.statefulstack.internal.ops.runner.ClusterProcedure;
@@ -52,7 +52,7 @@ public record Rebalance(RunningStack running, List<String> leaving, Map<String, 
     private Action action() {
         LiveStack stack = running.found();
         RunningStack.checkNotStopped(stack);
-        Administration system = stack.administration();
+        StackOps system = stack.ops();
         List<String> pods = stack.members().stream()
                 .filter(member -> system == null || system.servesClients(member.set()))
                 .map(LiveStack.Member::name)

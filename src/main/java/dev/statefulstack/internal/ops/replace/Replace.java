@@ -9,8 +9,8 @@ import dev.statefulstack.internal.ops.engine.MemberVolumes;
 import dev.statefulstack.internal.ops.engine.Premises;
 import dev.statefulstack.internal.ops.engine.ProcedureFlags;
 import dev.statefulstack.internal.ops.engine.RunningStack;
-import dev.statefulstack.internal.ops.health.Administration;
 import dev.statefulstack.internal.ops.health.ReplacementSteps;
+import dev.statefulstack.internal.ops.health.StackOps;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.OperationRecord;
 import dev.statefulstack.internal.ops.runner.ClusterProcedure;
@@ -96,7 +96,7 @@ public record Replace(RunningStack stack, String pod, boolean onlyFinishes) impl
     public void checkArguments(ProcedureFlags options) {
         LiveStack found = stack.found();
         Workload set = found.member(pod).orElseThrow().set();
-        Administration system = found.administration();
+        StackOps system = found.ops();
         if (system == null) {
             throw new UnusableInputException(
                     found

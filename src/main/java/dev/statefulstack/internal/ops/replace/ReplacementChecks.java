@@ -15,9 +15,9 @@ import dev.statefulstack.internal.ops.engine.MemberVolumes;
 import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.internal.ops.engine.SessionConsole;
 import dev.statefulstack.internal.ops.engine.SetPods;
-import dev.statefulstack.internal.ops.health.Administration;
 import dev.statefulstack.internal.ops.health.ReplacementSteps;
 import dev.statefulstack.internal.ops.health.Role;
+import dev.statefulstack.internal.ops.health.StackOps;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.OperationRecord.Section;
 import dev.statefulstack.internal.ops.live.Roles;
@@ -43,8 +43,8 @@ record ReplacementChecks(ClusterSession session, RunningStack stack, String pod)
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final int SHOWN = 20;
 
-    Administration system() {
-        return Objects.requireNonNull(stack.found().administration());
+    StackOps system() {
+        return Objects.requireNonNull(stack.found().ops());
     }
 
     Console console() {

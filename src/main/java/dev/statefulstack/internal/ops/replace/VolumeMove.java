@@ -5,7 +5,7 @@ import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.engine.ClusterSession;
 import dev.statefulstack.internal.ops.engine.MemberVolumes;
 import dev.statefulstack.internal.ops.engine.RunningStack;
-import dev.statefulstack.internal.ops.health.Administration;
+import dev.statefulstack.internal.ops.health.StackOps;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
 import java.util.Collections;
@@ -21,7 +21,7 @@ public final class VolumeMove {
 
     private final Workload wanted;
 
-    public VolumeMove(ClusterSession session, Workload manifest, Administration system) {
+    public VolumeMove(ClusterSession session, Workload manifest, StackOps system) {
         this.session = session;
         String label = manifest.document().system();
         LiveStack found =

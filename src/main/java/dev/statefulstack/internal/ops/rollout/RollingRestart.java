@@ -6,7 +6,7 @@ import dev.statefulstack.internal.ops.engine.Guard;
 import dev.statefulstack.internal.ops.engine.Premises;
 import dev.statefulstack.internal.ops.engine.ProcedureFlags;
 import dev.statefulstack.internal.ops.engine.RunningStack;
-import dev.statefulstack.internal.ops.health.Administration;
+import dev.statefulstack.internal.ops.health.StackOps;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStack.Member;
 import dev.statefulstack.internal.ops.live.OperationRecord;
@@ -112,7 +112,7 @@ public record RollingRestart(RunningStack stack) implements ClusterProcedure {
             runner.preview("The " + stack.leaderTerm() + " is last"
                     + (stack.handover() == null ? "." : ", and hands over first."));
         }
-        Administration system = stack.found().administration();
+        StackOps system = stack.found().ops();
         pods.stream()
                 .map(Member::set)
                 .distinct()

@@ -3,7 +3,7 @@ package dev.statefulstack.internal.ops.rotate;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
-import dev.statefulstack.internal.ops.health.Administration;
+import dev.statefulstack.internal.ops.health.StackOps;
 import dev.statefulstack.internal.ops.health.UserComparison;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.plan.action.ActionKind;
@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Runs the questions of a {@link UserComparison} in a member. */
-record AskedMember(Kube kube, Duration timeout, Administration system, LiveStack.Member member)
+record AskedMember(Kube kube, Duration timeout, StackOps system, LiveStack.Member member)
         implements UserComparison.Member {
     @Override
     public Workload set() {

@@ -8,7 +8,7 @@ import dev.statefulstack.internal.manifest.credential.ConfigReader;
 import dev.statefulstack.internal.model.SecurePaths;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.engine.ProcedureFlags;
-import dev.statefulstack.internal.ops.health.Administration;
+import dev.statefulstack.internal.ops.health.StackOps;
 import dev.statefulstack.internal.ops.health.UserComparison;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
@@ -40,7 +40,7 @@ record UserChange(
         ProcedureFlags options,
         RotationPlan plan,
         Set<StackName> stacks,
-        Map<String, Administration> systems) {
+        Map<String, StackOps> systems) {
     static final String PERMISSIONS_LOST = "permissions-lost";
     static final String USERNAME_NOT_READ = "username-not-read";
 
@@ -128,7 +128,7 @@ record UserChange(
                 .filter(each -> StackName.of(each).equals(name))
                 .findFirst()
                 .orElseThrow(() -> new UnusableInputException("the cluster has no such stack"));
-        Administration system = stack.administration();
+        StackOps system = stack.ops();
         UserComparison comparison = system == null ? null : system.users();
         if (system == null || comparison == null) {
             throw new UnusableInputException("its system is not known");

@@ -7,7 +7,7 @@ import dev.statefulstack.internal.ops.engine.ClusterSession;
 import dev.statefulstack.internal.ops.engine.CommandUser;
 import dev.statefulstack.internal.ops.engine.ProcedureFlags;
 import dev.statefulstack.internal.ops.engine.RunningStack;
-import dev.statefulstack.internal.ops.health.Diagnostics;
+import dev.statefulstack.internal.ops.health.SystemOps;
 import dev.statefulstack.internal.ops.preflight.Preflight;
 import dev.statefulstack.internal.plan.action.Action;
 import java.io.PrintStream;
@@ -31,7 +31,7 @@ import java.util.function.Function;
  * <p>After a failure, the records and the suspensions stay, and the runner prints a diagnosis.
  */
 public record ProcedureRunner(
-        Cluster cluster, List<Diagnostics> diagnostics, ProcedureFlags options, CommandUser user, PrintStream out) {
+        Cluster cluster, List<SystemOps> operations, ProcedureFlags options, CommandUser user, PrintStream out) {
     /** The usual advice after a failure. */
     public static final String RUN_AGAIN = "\nRun the same command to continue.";
 
@@ -57,7 +57,7 @@ public record ProcedureRunner(
             plan.declined.run();
             return;
         }
-        ClusterSession session = new ClusterSession(cluster, diagnostics, options, user, out);
+        ClusterSession session = new ClusterSession(cluster, operations, options, user, out);
         plan.preparation.accept(session);
         session.locked(plan.stacks, () -> {
             plan.premises.check();

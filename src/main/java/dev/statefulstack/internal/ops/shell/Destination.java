@@ -4,7 +4,7 @@ import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
-import dev.statefulstack.internal.ops.health.Administration;
+import dev.statefulstack.internal.ops.health.StackOps;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.Roles;
 import java.time.Duration;
@@ -23,7 +23,7 @@ public final class Destination {
      * @param timeout for each command that asks for the primary
      */
     public static LiveStack.Member of(Kube kube, LiveStack stack, @Nullable String pod, Duration timeout) {
-        Administration system = system(stack);
+        StackOps system = system(stack);
         if (stack.isStopped()) {
             throw StoppedException.failed(stack + " is stopped\n  fix: start it, and run statefulstack apply");
         }
@@ -42,7 +42,7 @@ public final class Destination {
                     .orElseThrow(() -> new UnusableInputException("--pod: '" + pod + "' is not a running member of "
                             + stack + " that serves clients\n  fix: name one of " + names));
         }
-        if (system.leader() != Administration.Leader.PRIMARY) {
+        if (system.leader() != StackOps.Leader.PRIMARY) {
             // A member that is not ready is still better than none: a repair may need the client.
             return running.stream()
                     .filter(LiveStack.Member::isReady)
@@ -60,12 +60,12 @@ public final class Destination {
                         why + "\n  fix: wait for the failover, or choose a member with --pod: " + names));
     }
 
-    static Administration system(LiveStack stack) {
-        if (stack.administration() == null) {
+    static StackOps system(LiveStack stack) {
+        if (stack.ops() == null) {
             throw new UnusableInputException("the client and ports of " + stack
                     + " are unknown, because it is not a built-in system\n  fix: use kubectl exec or kubectl port-forward with "
                     + WorkloadStatus.resource(stack.main().getFirst().document()));
         }
-        return stack.administration();
+        return stack.ops();
     }
 }

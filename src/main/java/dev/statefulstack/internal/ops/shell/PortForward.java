@@ -9,9 +9,9 @@ import dev.statefulstack.internal.ops.cluster.Foreground;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.health.Account;
-import dev.statefulstack.internal.ops.health.Administration;
 import dev.statefulstack.internal.ops.health.ClientShell;
 import dev.statefulstack.internal.ops.health.Forwarding;
+import dev.statefulstack.internal.ops.health.StackOps;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.secrets.PublicCertificates;
 import dev.statefulstack.internal.plan.action.KubectlText;
@@ -73,7 +73,7 @@ public final class PortForward {
         this.stack = stack;
         this.account = account;
         this.out = out;
-        Administration system = Destination.system(stack);
+        StackOps system = Destination.system(stack);
         Workload set = stack.sets().stream()
                 .filter(system::servesClients)
                 .findFirst()

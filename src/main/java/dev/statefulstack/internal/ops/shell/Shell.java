@@ -4,9 +4,9 @@ import dev.statefulstack.internal.findings.Printable;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.Foreground;
 import dev.statefulstack.internal.ops.health.Account;
-import dev.statefulstack.internal.ops.health.Administration;
 import dev.statefulstack.internal.ops.health.ClientShell;
 import dev.statefulstack.internal.ops.health.LoginShell;
+import dev.statefulstack.internal.ops.health.StackOps;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.plan.action.KubectlText;
 import java.io.BufferedReader;
@@ -41,7 +41,7 @@ public final class Shell {
             @Nullable Account account,
             boolean isTerminal,
             PrintStream err) {
-        Administration system = Destination.system(stack);
+        StackOps system = Destination.system(stack);
         LoginShell shell = account == null
                 ? LoginShell.inPod(system.shell(member.set(), member.name()))
                 : system.shellAs(member.set(), member.name(), account);

@@ -1,8 +1,8 @@
 package dev.statefulstack.internal.ops.status;
 
 import dev.statefulstack.internal.findings.Printable;
-import dev.statefulstack.internal.ops.health.Administration;
 import dev.statefulstack.internal.ops.health.ConsumerCheck;
+import dev.statefulstack.internal.ops.health.StackOps;
 import dev.statefulstack.internal.ops.live.Answers;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.text.redact.Redactor;
@@ -25,7 +25,7 @@ record Consumers(StatusCell<List<ConsumerCheck.Lag>> lags, String failure) {
 
     /** Asks one member. */
     static Consumers read(LiveStack stack, Answers answers) {
-        Administration system = stack.administration();
+        StackOps system = stack.ops();
         Consumers found = NONE;
         for (LiveStack.Member member : stack.members()) {
             ConsumerCheck check = system == null ? null : system.consumers(member.set(), member.name());

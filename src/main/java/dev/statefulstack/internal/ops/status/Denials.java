@@ -4,9 +4,9 @@ import dev.statefulstack.internal.findings.Printable;
 import dev.statefulstack.internal.model.Security;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.ParallelCalls;
-import dev.statefulstack.internal.ops.health.Administration;
 import dev.statefulstack.internal.ops.health.Denial;
 import dev.statefulstack.internal.ops.health.DenialCheck;
+import dev.statefulstack.internal.ops.health.StackOps;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.text.values.Names;
 import java.time.Duration;
@@ -80,7 +80,7 @@ public final class Denials {
     }
 
     private static Stream<Source> sources(LiveStack stack) {
-        Administration system = stack.administration();
+        StackOps system = stack.ops();
         return system == null
                 ? Stream.empty()
                 : stack.members().stream()

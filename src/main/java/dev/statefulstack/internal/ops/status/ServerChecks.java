@@ -4,10 +4,10 @@ import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.manifest.Server;
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.doctor.DiskSpace;
-import dev.statefulstack.internal.ops.health.Administration;
-import dev.statefulstack.internal.ops.health.Diagnostics;
 import dev.statefulstack.internal.ops.health.Fact;
 import dev.statefulstack.internal.ops.health.Role;
+import dev.statefulstack.internal.ops.health.StackOps;
+import dev.statefulstack.internal.ops.health.SystemOps;
 import dev.statefulstack.internal.ops.health.Usage;
 import dev.statefulstack.internal.ops.health.UsageCheck;
 import dev.statefulstack.internal.ops.live.Answers;
@@ -31,19 +31,18 @@ final class ServerChecks {
     private final List<Answers.Query> health = new ArrayList<>();
     private final Map<String, Answers.Query> disks = new HashMap<>();
 
-    ServerChecks(LiveStack stack, Predicate<LiveStack.Member> runs, List<Diagnostics> systems) {
+    ServerChecks(LiveStack stack, Predicate<LiveStack.Member> runs, List<SystemOps> systems) {
         this.stack = stack;
         this.runs = runs;
         for (LiveStack.Member member : stack.members()) {
             List<String> paths = volumes(member.set());
             if (!paths.isEmpty()
-                    && (stack.administration() == null || stack.administration().measuresDisks())) {
+                    && (stack.ops() == null || stack.ops().measuresDisks())) {
                 disks.put(member.name(), new Answers.Query(member, DiskSpace.question(member.container(), paths)));
             }
-            for (Diagnostics system : systems) {
-                if (runs.test(member) && system.owns().test(member.set())) {
-                    system.healthChecks()
-                            .apply(member.asStarted(), member.name())
+            for (SystemOps system : systems) {
+                if (runs.test(member) && system.owns(member.set())) {
+                    system.allHealthChecks(member.asStarted(), member.name())
                             .forEach(check -> health.add(new Answers.Query(member, check)));
                 }
             }
@@ -101,7 +100,7 @@ final class ServerChecks {
 
     /** The image of a custom stack may lack the program. */
     private boolean isOptional(Answers.Answer answer) {
-        return stack.administration() == null
+        return stack.ops() == null
                 && !answer.result().isForbidden()
                 && answer.query()
                         .check()
@@ -131,8 +130,8 @@ final class ServerChecks {
 
     StackStatus.MemberStatus member(LiveStack.Member member, Roles roles, Answers answers, StatusFindings findings) {
         Optional<Role> role = roles.role(member.name());
-        boolean mayLag = stack.administration() != null
-                && !stack.administration().lagUnit().isEmpty()
+        boolean mayLag = stack.ops() != null
+                && !stack.ops().lagUnit().isEmpty()
                 && role.map(known -> known.kind() == Role.Kind.FOLLOWER).orElse(true);
         StatusCell<String> name =
                 hasRoles() || role.isPresent() ? StatusCell.orUnknown(role.map(Role::name)) : StatusCell.none();
@@ -150,9 +149,9 @@ final class ServerChecks {
     }
 
     private List<UsageCheck> usageChecks(LiveStack.Member member) {
-        return stack.administration() == null || !runs.test(member)
+        return stack.ops() == null || !runs.test(member)
                 ? List.of()
-                : stack.administration().usage(member.asStarted());
+                : stack.ops().usage(member.asStarted());
     }
 
     private List<Answers.Query> usageQueries() {
@@ -175,7 +174,7 @@ final class ServerChecks {
     }
 
     private boolean hasRoles() {
-        return stack.administration() != null && stack.administration().leader() != Administration.Leader.NONE;
+        return stack.ops() != null && stack.ops().leader() != StackOps.Leader.NONE;
     }
 
     private StatusCell<Integer> disk(LiveStack.Member member, Answers answers, StatusFindings findings) {

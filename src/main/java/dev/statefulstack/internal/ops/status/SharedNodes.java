@@ -1,6 +1,6 @@
 package dev.statefulstack.internal.ops.status;
 
-import dev.statefulstack.internal.ops.health.Administration;
+import dev.statefulstack.internal.ops.health.StackOps;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,11 +16,11 @@ final class SharedNodes {
     private SharedNodes() {}
 
     static List<String> warnings(LiveStack stack) {
-        Administration system = stack.administration();
+        StackOps system = stack.ops();
         // Racks and additional brokers share a headless Service with their peers.
         List<List<LiveStack.Member>> groups =
                 new ArrayList<>(groups(stack.members(), member -> member.set().serviceName()));
-        if (system != null && system.leader() == Administration.Leader.ELECTED) {
+        if (system != null && system.leader() == StackOps.Leader.ELECTED) {
             // The voters may be only one of those StatefulSets.
             groups.addAll(groups(stack.members(), member -> member.set().name()));
         }

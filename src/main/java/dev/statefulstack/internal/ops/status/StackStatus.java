@@ -157,7 +157,7 @@ record StackStatus(
                 .map(set -> Nodes.text(set.document().root(), "metadata", "labels", Labels.VERSION))
                 .filter(label -> !label.isEmpty())
                 .map(label ->
-                        stack.administration() == null ? label : label.replaceFirst("^[a-z]*(\\d[\\d.]*).*", "$1"))
+                        stack.ops() == null ? label : label.replaceFirst("^[a-z]*(\\d[\\d.]*).*", "$1"))
                 .distinct()
                 .collect(Collectors.joining(","));
         return all.isEmpty() ? StatusCell.none() : StatusCell.of(all);
@@ -168,7 +168,7 @@ record StackStatus(
     }
 
     String lagUnit() {
-        return stack.administration() == null ? "" : stack.administration().lagUnit();
+        return stack.ops() == null ? "" : stack.ops().lagUnit();
     }
 
     StatusCell<Integer> disk() {

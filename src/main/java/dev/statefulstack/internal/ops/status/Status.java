@@ -7,8 +7,8 @@ import dev.statefulstack.internal.model.backup.BackupPaths;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.ops.drift.Drift;
-import dev.statefulstack.internal.ops.health.Administration;
-import dev.statefulstack.internal.ops.health.Diagnostics;
+import dev.statefulstack.internal.ops.health.StackOps;
+import dev.statefulstack.internal.ops.health.SystemOps;
 import dev.statefulstack.internal.ops.live.Answers;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
@@ -40,10 +40,10 @@ public final class Status {
     }
 
     /** What all systems know about their health and their certificates. */
-    public record Knowledge(List<Diagnostics> diagnostics, List<SystemComparison> credentials) {}
+    public record Knowledge(List<SystemOps> operations, List<SystemComparison> credentials) {}
 
     /** Finds the stacks of a namespace, without pods. One whose StatefulSet an operation has deleted for the moment has no workload. */
-    public static List<LiveStack> stacks(Kube kube, String namespace, Map<String, Administration> systems) {
+    public static List<LiveStack> stacks(Kube kube, String namespace, Map<String, StackOps> systems) {
         List<LiveStack> stacks = new ArrayList<>(LiveStacks.readWithoutPods(kube, namespace, systems));
         for (OperationRecord record :
                 UnfinishedOperations.read(kube, namespace, stacks).unfinished()) {
@@ -156,7 +156,7 @@ public final class Status {
 
         private List<ServerChecks> checks(List<LiveStack> stacks, Predicate<LiveStack.Member> runs) {
             return stacks.stream()
-                    .map(stack -> new ServerChecks(stack, runs, systems.diagnostics()))
+                    .map(stack -> new ServerChecks(stack, runs, systems.operations()))
                     .toList();
         }
 

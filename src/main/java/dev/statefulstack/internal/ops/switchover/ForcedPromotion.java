@@ -6,8 +6,8 @@ import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
 import dev.statefulstack.internal.ops.engine.ClusterSession;
 import dev.statefulstack.internal.ops.engine.ProcedureFlags;
 import dev.statefulstack.internal.ops.engine.RunningStack;
-import dev.statefulstack.internal.ops.health.Administration;
 import dev.statefulstack.internal.ops.health.Promotion;
+import dev.statefulstack.internal.ops.health.StackOps;
 import dev.statefulstack.internal.ops.live.Answers;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.Roles;
@@ -47,7 +47,7 @@ record ForcedPromotion(RunningStack stack) implements ClusterProcedure {
     }
 
     private @Nullable Promotion promotion(LiveStack.Member member) {
-        Administration system = stack.found().administration();
+        StackOps system = stack.found().ops();
         return system == null ? null : system.promotion(member.asStarted(), member.name());
     }
 

@@ -251,7 +251,7 @@ public record DataRisks(ChangedObject subject, StatefulSetPair set, boolean syst
     // ---- what wrote the data
 
     private boolean isServer(Workload members, MapNode container) {
-        return members.isMain(container) && subject.versions().administration(members) != null;
+        return members.isMain(container) && subject.versions().ops(members) != null;
     }
 
     /** Reports a downgrade, unless the system has its own rule for that. */

@@ -53,8 +53,8 @@ public final class StorageChange {
         Map<String, MapNode> old = Recreation.claims(set.before());
         return Recreation.claims(set.after()).entrySet().stream()
                         .anyMatch(claim -> needsNewVolume(old.get(claim.getKey()), claim.getValue()))
-                && versions.administration(set.before()) != null
-                && versions.administration(set.after()) != null;
+                && versions.ops(set.before()) != null
+                && versions.ops(set.after()) != null;
     }
 
     private static boolean needsNewVolume(@Nullable MapNode old, MapNode now) {
@@ -80,9 +80,9 @@ public final class StorageChange {
                                 .map(StoppedWorkloads::started)
                                 .toList())
                 .stream()
-                .filter(other -> versions.administration(other) != null)
+                .filter(other -> versions.ops(other) != null)
                 .toList();
-        return Objects.requireNonNull(versions.administration(after))
+        return Objects.requireNonNull(versions.ops(after))
                 .replacementSteps()
                 .obstacle(after, sets);
     }

@@ -8,8 +8,7 @@ import dev.statefulstack.etcd.EtcdStack;
 import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.internal.importer.ImportBase;
 import dev.statefulstack.internal.model.Releases;
-import dev.statefulstack.internal.ops.health.Administration;
-import dev.statefulstack.internal.ops.health.Diagnostics;
+import dev.statefulstack.internal.ops.health.StackOps;
 import dev.statefulstack.internal.ops.health.SystemOps;
 import dev.statefulstack.internal.plan.StackSystems;
 import dev.statefulstack.internal.plan.SystemComparison;
@@ -49,7 +48,6 @@ import dev.statefulstack.internal.systems.rabbitmq.RabbitMq;
 import dev.statefulstack.internal.systems.rabbitmq.importer.RabbitMqImport;
 import dev.statefulstack.internal.systems.rabbitmq.ops.RabbitMqOps;
 import dev.statefulstack.internal.systems.rabbitmq.plan.RabbitMqPlan;
-import dev.statefulstack.internal.systems.spec.StackSpec;
 import dev.statefulstack.internal.systems.spec.SystemSpec;
 import dev.statefulstack.internal.systems.valkey.Valkey;
 import dev.statefulstack.internal.systems.valkey.importer.ValkeyImport;
@@ -170,7 +168,7 @@ public final class Systems {
     }
 
     /** The operations of all systems, in the same order. */
-    static List<SystemOps> operations() {
+    public static List<SystemOps> operations() {
         return Lists.concat(
                 List.of(
                         new KafkaOps(Kafka.SPEC),
@@ -198,25 +196,20 @@ public final class Systems {
     public static List<SystemComparison> changes() {
         List<SystemComparison> changes = new ArrayList<>(plans());
         changes.add(new ImageCompatibility(SystemChecks.lints()));
-        changes.add(new StackSystems(administrations()));
+        changes.add(new StackSystems(stackOps()));
         return changes;
     }
 
-    /** The {@code doctor} diagnostics of all systems. */
-    public static List<Diagnostics> diagnostics() {
-        return operations().stream().map(SystemOps::diagnostics).toList();
-    }
-
     /** How to administer running stacks, by the system's name in their labels. */
-    public static Map<String, Administration> administrations() {
-        Map<SystemSpec, Administration> bySpec = new HashMap<>();
+    public static Map<String, StackOps> stackOps() {
+        Map<SystemSpec, StackOps> bySpec = new HashMap<>();
         for (SystemOps system : operations()) {
-            if (system.spec() instanceof StackSpec) {
-                bySpec.put(system.spec(), Objects.requireNonNull(system.administration()));
+            if (system instanceof StackOps stack) {
+ bySpec.put(stack.spec(), stack);
             }
         }
-        Map<String, Administration> all = new TreeMap<>();
-        bySpec.forEach((spec, administration) -> all.put(spec.name(), administration));
+        Map<String, StackOps> all = new TreeMap<>();
+        bySpec.forEach((spec, stack) -> all.put(spec.name(), stack));
         // One spec can serve several stacks, such as those of Valkey and Redis.
         WITH_STACKS.forEach(system -> all.put(system.name(), Objects.requireNonNull(bySpec.get(system.servers()))));
         return all;

@@ -172,7 +172,7 @@ class HealthGateTest {
         ProcedureFlags options = new ProcedureFlags(
                 Plans.TIMEOUT, true, true, List.of(), List.of(), isRepair, false, false, Console.DEFAULT_THROTTLE);
         RunnerOutput output = new RunnerOutput(cluster.answers("", ""));
-        HealthGate gate = new HealthGate(output.cluster, output.waiter, output.log, options, Systems.diagnostics());
+        HealthGate gate = new HealthGate(output.cluster, output.waiter, output.log, options, Systems.operations());
         try {
             new Disruptions(plan.proposal(Snapshot.ofCluster(List.of())), plan.group())
                     .before(plan.step(step))

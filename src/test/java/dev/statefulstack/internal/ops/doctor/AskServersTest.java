@@ -59,7 +59,7 @@ class AskServersTest {
     }
 
     private static Doctor doctor(AnyStack stack) {
-        return new Doctor(Snapshot.ofText("kubectl", running(stack)).documents(), List.of(), Systems.diagnostics());
+        return new Doctor(Snapshot.ofText("kubectl", running(stack)).documents(), List.of(), Systems.operations());
     }
 
     /** Names are right everywhere; the system's own program says what is given. */
@@ -177,7 +177,7 @@ class AskServersTest {
     void aPodWithAnIpv6AddressIsNotAskedForItsHostname() {
         String pods = running(StatefulStack.kafka("kafka").namespace("production"));
         Snapshot state = Snapshot.ofText("kubectl", pods.replaceAll("10\\.1\\.0\\.(\\d)", "'fd00::1$1'"));
-        assertThat(new Doctor(state.documents(), List.of(), Systems.diagnostics()).questions())
+        assertThat(new Doctor(state.documents(), List.of(), Systems.operations()).questions())
                 .anyMatch(question -> question.arguments().contains("getent"))
                 .noneMatch(question -> question.arguments().contains("hostname"));
     }
@@ -187,7 +187,7 @@ class AskServersTest {
     void kafkaWithCertificatesIsAskedWithTheBrokersOwn() {
         AnyStack kafka = StatefulStack.kafka("kafka").namespace("production").tls("kafka-tls");
         Doctor doctor =
-                new Doctor(Snapshot.ofText("kubectl", running(kafka)).documents(), List.of(), Systems.diagnostics());
+                new Doctor(Snapshot.ofText("kubectl", running(kafka)).documents(), List.of(), Systems.operations());
         assertThat(doctor.questions())
                 .map(question -> String.join(" ", question.arguments()))
                 .anyMatch(
@@ -296,7 +296,7 @@ class AskServersTest {
                 .tls("search-tls")
                 .adminPassword("search", "password");
         List<String> words = new Doctor(
-                        Snapshot.ofText("kubectl", running(search)).documents(), List.of(), Systems.diagnostics())
+                        Snapshot.ofText("kubectl", running(search)).documents(), List.of(), Systems.operations())
                 .questions().stream()
                         .map(Question::arguments)
                         .filter(each -> each.contains("sh"))

@@ -25,7 +25,7 @@ class ClientServicesTest {
     }
 
     private static List<String> missing(List<Document> objects, String... unreadable) {
-        String report = new Doctor(objects, List.of(unreadable), Systems.diagnostics())
+        String report = new Doctor(objects, List.of(unreadable), Systems.operations())
                 .report(List.of(), List.of())
                 .text();
         return MISSING.matcher(report)

@@ -131,7 +131,7 @@ class ConditionsTest {
                 + failedCreate(
                         "create Pod db-0 in StatefulSet db failed error: unable to validate against any security"
                                 + " context constraint: [.spec.securityContext.fsGroup: Invalid, .containers[0].runAsUser: Invalid]");
-        Doctor doctor = new Doctor(Snapshot.ofText("file", state).documents(), List.of("pods"), Systems.diagnostics());
+        Doctor doctor = new Doctor(Snapshot.ofText("file", state).documents(), List.of("pods"), Systems.operations());
         assertThat(doctor.report(List.of(), List.of()).text())
                 .contains(
                         "cause: 3 of 3 pods are missing: create Pod db-0", "OpenShift", "remove fsGroup, runAsUser\n");

@@ -108,7 +108,7 @@ class DoctorTest {
         return new Doctor(
                         Snapshot.ofText("kubectl", String.join("", objects)).documents(),
                         List.of(),
-                        Systems.diagnostics())
+                        Systems.operations())
                 .report(List.of(), List.of())
                 .text();
     }

@@ -78,7 +78,7 @@ class EvidenceTest {
     }
 
     private static SavedState of(String... objects) {
-        return state(objects).systems(new Example(false).diagnostics());
+        return state(objects).systems(new Example(false));
     }
 
     private static String df(long freeKib) {
@@ -223,10 +223,10 @@ class EvidenceTest {
         assertThat(state.diagnosis())
                 .as("a ready member may hold another shard")
                 .contains(keep);
-        assertThat(state.systems(new Example(true).diagnostics()).diagnosis())
+        assertThat(state.systems(new Example(true)).diagnosis())
                 .contains("why:   restore it. db-0 has the data: delete db-2 and its PVC\n");
         assertThat(state(onNewVolume(ready(0)), onNewVolume(ready(1)), crashing(2))
-                        .systems(new Example(true).diagnostics())
+                        .systems(new Example(true))
                         .log("db-2", "file is damaged")
                         .diagnosis())
                 .as("members on new volumes may have started an empty cluster")

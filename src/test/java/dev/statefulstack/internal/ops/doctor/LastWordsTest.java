@@ -101,7 +101,7 @@ class LastWordsTest {
 
     static Stream<FatalMessage> endings() {
         return Stream.concat(
-                Systems.diagnostics().stream().flatMap(system -> system.fatalMessages().stream()),
+                Systems.operations().stream().flatMap(system -> system.fatalMessages().stream()),
                 Stream.concat(CommonFatalMessages.ALWAYS_FATAL.stream(), CommonFatalMessages.FATAL_IF_LAST.stream()));
     }
 
@@ -113,7 +113,7 @@ class LastWordsTest {
         String title = "=== " + ending.regex() + "\n";
         assertThat(logs).contains(title);
         String log = logs.substring(logs.indexOf(title) + title.length()).split("\n=== ", 2)[0];
-        List<FatalMessage> systems = Systems.diagnostics().stream()
+        List<FatalMessage> systems = Systems.operations().stream()
                 .flatMap(each -> each.fatalMessages().stream())
                 .toList();
 

@@ -120,9 +120,9 @@ class ReplaceAdviceTest {
             assertThat(Workload.statefulSetsIn(Snapshot.ofText("", yaml).documents()))
                     .as(known.name())
                     .isNotEmpty()
-                    .allMatch(set -> Systems.diagnostics().stream()
-                            .anyMatch(system -> system.owns().test(set)
-                                    && system.isReplaceable().test(set)));
+                    .allMatch(set -> Systems.operations().stream()
+                            .anyMatch(system -> system.owns(set)
+                                    && system.isReplaceable(set)));
         });
     }
 }

@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.ops.doctor;
 
 import dev.statefulstack.change.Snapshot;
-import dev.statefulstack.internal.ops.health.Diagnostics;
+import dev.statefulstack.internal.ops.health.SystemOps;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,7 +21,7 @@ public final class SavedState {
     private final Map<String, String> logs = new HashMap<>();
     private final Map<String, String> previousLogs = new HashMap<>();
     private final Map<List<String>, String> answers = new LinkedHashMap<>();
-    private List<Diagnostics> systems = Systems.diagnostics();
+    private List<SystemOps> systems = Systems.operations();
     private String readAt = "";
     private String name = "";
 
@@ -62,7 +62,7 @@ public final class SavedState {
         return this;
     }
 
-    SavedState systems(Diagnostics... known) {
+    SavedState systems(SystemOps... known) {
         systems = List.of(known);
         return this;
     }

@@ -8,9 +8,9 @@ import dev.statefulstack.compat.LastRelease;
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.model.SecureState;
 import dev.statefulstack.internal.ops.cluster.Kube;
-import dev.statefulstack.internal.ops.health.Administration;
 import dev.statefulstack.internal.ops.health.ClientShell;
 import dev.statefulstack.internal.ops.health.Forwarding;
+import dev.statefulstack.internal.ops.health.StackOps;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.ops.live.Roles;
@@ -49,12 +49,12 @@ class AdministrationTest {
     }
 
     private static List<LiveStack> stacks(String yaml) {
-        return LiveStacks.in(Snapshot.ofText("manifests", yaml).documents(), Systems.administrations());
+        return LiveStacks.in(Snapshot.ofText("manifests", yaml).documents(), Systems.stackOps());
     }
 
     @Test
     void everySystemWithDataHasARow() {
-        assertThat(Systems.administrations().entrySet())
+        assertThat(Systems.stackOps().entrySet())
                 .filteredOn(system -> system.getValue().storesData())
                 .extracting(Map.Entry::getKey)
                 .hasSameElementsAs(TABLE.keySet());
@@ -81,7 +81,7 @@ class AdministrationTest {
     }
 
     private static void check(String name, LiveStack stack, Row row) {
-        Administration system = Objects.requireNonNull(stack.administration());
+        StackOps system = Objects.requireNonNull(stack.ops());
         Workload set =
                 stack.sets().stream().filter(system::servesClients).findFirst().orElseThrow();
         ClientShell shell = system.shell(set, set.firstPod());

@@ -46,7 +46,7 @@ class ReplicaDifferencesTest {
                 .collect(Collectors.joining("---\n"));
         return LiveStacks.named(
                 workload.replaceFirst("-.*", ""),
-                LiveStacks.in(Snapshot.ofText("shop.yaml", yaml).documents(), Systems.administrations()),
+                LiveStacks.in(Snapshot.ofText("shop.yaml", yaml).documents(), Systems.stackOps()),
                 "shop");
     }
 

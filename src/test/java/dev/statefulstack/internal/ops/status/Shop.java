@@ -79,7 +79,7 @@ public final class Shop {
     }
 
     public static List<LiveStack> stacks(Kube kube) {
-        return LiveStacks.read(kube, "shop", Systems.administrations());
+        return LiveStacks.read(kube, "shop", Systems.stackOps());
     }
 
     public static LiveStack stack(Kube kube, String name) {
@@ -95,7 +95,7 @@ public final class Shop {
                 kube,
                 stacks,
                 List.of(),
-                new Status.Knowledge(Systems.diagnostics(), Systems.changes()),
+                new Status.Knowledge(Systems.operations(), Systems.changes()),
                 Kube.QUICK,
                 now);
     }

@@ -307,7 +307,7 @@ class StatusTest {
     @Test
     void doctorSuggestsCommandsInPlaceOfScripts() {
         List<Document> objects = shop.get("shop", "statefulsets,pods");
-        Doctor doctor = new Doctor(objects, ClusterReader.kindsWithout(objects), Systems.diagnostics());
+        Doctor doctor = new Doctor(objects, ClusterReader.kindsWithout(objects), Systems.operations());
         List<Question.Answer> timeouts = doctor.questions().stream()
                 .filter(question -> String.join(" ", question.arguments()).matches("(?s).*(python3|kafka-topics).*"))
                 .map(question -> new Question.Answer(question, "", true))

@@ -59,8 +59,8 @@ class UsageTest {
                 .findFirst()
                 .orElseThrow();
 
-        assertThat(Systems.diagnostics().stream()
-                        .flatMap(system -> system.usage().apply(set).stream())
+        assertThat(Systems.operations().stream()
+                        .flatMap(system -> system.usageOf(set).stream())
                         .filter(usage -> usage.check().isAnsweredBy(answer))
                         .flatMap(usage -> usage.read(answer).stream())
                         .map(usage -> usage.text() + (usage.isNearLimit() ? "!" : ""))

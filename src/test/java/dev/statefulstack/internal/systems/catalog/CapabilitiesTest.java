@@ -175,7 +175,7 @@ class CapabilitiesTest {
     void theLeaderCanMove() {
         assumeHas("switchover");
 
-        assertThat(Systems.administrations().get(system).handover()).isNotNull();
+        assertThat(Systems.stackOps().get(system).handover()).isNotNull();
     }
 
     @Test

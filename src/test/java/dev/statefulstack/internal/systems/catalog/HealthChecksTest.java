@@ -190,9 +190,9 @@ class HealthChecksTest {
     }
 
     private static List<HealthCheck> checks(Workload set, String pod) {
-        return Systems.diagnostics().stream()
-                .filter(system -> system.owns().test(set))
-                .flatMap(system -> system.healthChecks().apply(set, pod).stream())
+        return Systems.operations().stream()
+                .filter(system -> system.owns(set))
+                .flatMap(system -> system.allHealthChecks(set, pod).stream())
                 .toList();
     }
 

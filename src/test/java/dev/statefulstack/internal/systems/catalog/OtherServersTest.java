@@ -345,9 +345,9 @@ class OtherServersTest {
     void aRunningMemberSaysWhetherAllIsWell(String image, String answer, String problem) {
         Workload set = Workload.statefulSetsIn(List.of(new Document(read(set(image, "args: []", "")), "")))
                 .getFirst();
-        HealthCheck health = Systems.diagnostics().stream()
-                .filter(system -> system.owns().test(set))
-                .flatMap(system -> system.healthChecks().apply(set, "db-0").stream())
+        HealthCheck health = Systems.operations().stream()
+                .filter(system -> system.owns(set))
+                .flatMap(system -> system.allHealthChecks(set, "db-0").stream())
                 .findFirst()
                 .orElseThrow();
 

@@ -282,9 +282,7 @@ class OpenSearchTest {
         for (String manifest : List.of(GOOD, SECURED)) {
             Workload set = Workload.statefulSetsIn(documents(manifest)).getFirst();
             HealthCheck health = new OpenSearchOps(OpenSearch.SPEC)
-                    .diagnostics()
-                    .healthChecks()
-                    .apply(set, "search-0")
+                    .allHealthChecks(set, "search-0")
                     .getFirst();
             assertThat(health.program())
                     .endsWith((manifest.equals(GOOD) ? "http" : "https")

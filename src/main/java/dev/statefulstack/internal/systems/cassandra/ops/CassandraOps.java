@@ -1,17 +1,35 @@
 package dev.statefulstack.internal.systems.cassandra.ops;
 
+import dev.statefulstack.internal.manifest.Server;
 import dev.statefulstack.internal.manifest.Workload;
-import dev.statefulstack.internal.ops.health.Administration;
+import dev.statefulstack.internal.ops.health.Account;
+import dev.statefulstack.internal.ops.health.ClientShell;
+import dev.statefulstack.internal.ops.health.ContainerUsage;
 import dev.statefulstack.internal.ops.health.FatalMessage;
+import dev.statefulstack.internal.ops.health.Forwarding;
 import dev.statefulstack.internal.ops.health.HealthCheck;
 import dev.statefulstack.internal.ops.health.LogMessage;
+import dev.statefulstack.internal.ops.health.LoginShell;
 import dev.statefulstack.internal.ops.health.Recovery;
-import dev.statefulstack.internal.ops.health.SystemOps;
-import dev.statefulstack.internal.systems.spec.SystemSpec;
+import dev.statefulstack.internal.ops.health.ReplacementSteps;
+import dev.statefulstack.internal.ops.health.StackOps;
+import dev.statefulstack.internal.ops.health.UsageCheck;
+import dev.statefulstack.internal.ops.health.UserComparison;
+import dev.statefulstack.internal.systems.cassandra.Cassandra;
+import dev.statefulstack.internal.systems.cassandra.CassandraConfig;
+import dev.statefulstack.internal.systems.cassandra.CassandraLogins;
+import dev.statefulstack.internal.systems.cassandra.CassandraModeler;
+import dev.statefulstack.internal.systems.cassandra.CassandraSizing;
+import dev.statefulstack.internal.systems.spec.StackSpec;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** How to check, diagnose and administer Cassandra. */
-public record CassandraOps(SystemSpec spec) implements SystemOps {
+/**
+ * How to check, diagnose and administer Cassandra.
+ *
+ * <p>All nodes are equal. A stack's start script configures cqlsh for TLS and for the administrator.
+ */
+public record CassandraOps(StackSpec spec) implements StackOps {
     @Override
     public List<FatalMessage> fatalMessages() {
         return List.of(
@@ -55,11 +73,6 @@ public record CassandraOps(SystemSpec spec) implements SystemOps {
     }
 
     @Override
-    public Administration administration() {
-        return new CassandraAdministration();
-    }
-
-    @Override
     public List<LogMessage> logMessages() {
         return List.of(CassandraDiagnosis.logMessages());
     }
@@ -67,5 +80,47 @@ public record CassandraOps(SystemSpec spec) implements SystemOps {
     @Override
     public Recovery recovery() {
         return CassandraDiagnosis::recovery;
+    }
+
+    @Override
+    public List<UsageCheck> usage(Workload set) {
+        long limit =
+                UsageCheck.sum(Server.of(set).env(CassandraConfig.EXTRA_OPTIONS), CassandraSizing.CONNECTIONS + "=");
+        return List.of(ContainerUsage.of(set, CassandraModeler.CQL.name(), limit));
+    }
+
+    @Override
+    public UserComparison users() {
+        return new CassandraUserComparison();
+    }
+
+    @Override
+    public Leader leader() {
+        return Leader.NONE;
+    }
+
+    @Override
+    public ReplacementSteps replacementSteps() {
+        return new CassandraReplacementSteps();
+    }
+
+    @Override
+    public ClientShell shell(Workload set, String pod) {
+        return ClientShell.configured(List.of("cqlsh"), "cqlsh", "-e", "DESCRIBE KEYSPACES");
+    }
+
+    @Override
+    public LoginShell shellAs(Workload set, String pod, Account account) {
+        List<String> options =
+                List.of("--credentials", LoginShell.FILE, "--keyspace", CassandraLogins.keyspace(account.login()));
+        return LoginShell.inPod(ClientShell.withOptions("cqlsh", options, "-e", "DESCRIBE TABLES"))
+                .withFile("[PlainTextAuthProvider]\nusername = " + account.user() + "\npassword = " + account.proof()
+                        + "\n");
+    }
+
+    @Override
+    public Forwarding forwarding(Workload set, String pod, @Nullable Account account) {
+        return Forwarding.refused(
+                "a Cassandra driver connects to every node, at the pod addresses that the ring reports");
     }
 }

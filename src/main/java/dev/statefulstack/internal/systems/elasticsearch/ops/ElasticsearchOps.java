@@ -1,21 +1,45 @@
 package dev.statefulstack.internal.systems.elasticsearch.ops;
 
+import dev.statefulstack.internal.manifest.BackupJobs;
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.model.Labels;
-import dev.statefulstack.internal.ops.health.Administration;
+import dev.statefulstack.internal.ops.health.Account;
+import dev.statefulstack.internal.ops.health.ClientShell;
+import dev.statefulstack.internal.ops.health.ContainerUsage;
 import dev.statefulstack.internal.ops.health.FatalMessage;
+import dev.statefulstack.internal.ops.health.Forwarding;
 import dev.statefulstack.internal.ops.health.HealthCheck;
 import dev.statefulstack.internal.ops.health.LogMessage;
+import dev.statefulstack.internal.ops.health.LoginShell;
 import dev.statefulstack.internal.ops.health.Recovery;
-import dev.statefulstack.internal.ops.health.SystemOps;
+import dev.statefulstack.internal.ops.health.ReplacementSteps;
+import dev.statefulstack.internal.ops.health.Role;
+import dev.statefulstack.internal.ops.health.RoleCheck;
+import dev.statefulstack.internal.ops.health.StackOps;
+import dev.statefulstack.internal.ops.health.Usage;
+import dev.statefulstack.internal.ops.health.UsageCheck;
+import dev.statefulstack.internal.ops.health.UserComparison;
+import dev.statefulstack.internal.plan.action.KubectlText;
+import dev.statefulstack.internal.systems.elasticsearch.Elasticsearch;
+import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchDistribution;
 import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchServer;
 import dev.statefulstack.internal.systems.elasticsearch.SearchProduct;
-import dev.statefulstack.internal.systems.spec.SystemSpec;
+import dev.statefulstack.internal.systems.spec.StackSpec;
+import dev.statefulstack.internal.text.values.Template;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** How to check, diagnose and administer Elasticsearch. */
-public record ElasticsearchOps(SystemSpec spec) implements SystemOps {
+/**
+ * How to check, diagnose and administer Elasticsearch.
+ *
+ * <p>The client is curl. Shards replicate one by one, so a node has no lag.
+ */
+public record ElasticsearchOps(StackSpec spec) implements StackOps {
+    private static final int PORT = 9200;
+
     @Override
     public List<FatalMessage> fatalMessages() {
         return List.of(
@@ -53,11 +77,6 @@ public record ElasticsearchOps(SystemSpec spec) implements SystemOps {
     }
 
     @Override
-    public Administration administration() {
-        return new ElasticsearchAdministration();
-    }
-
-    @Override
     public List<LogMessage> logMessages() {
         return List.of(ElasticsearchDiagnosis.logMessages());
     }
@@ -75,5 +94,105 @@ public record ElasticsearchOps(SystemSpec spec) implements SystemOps {
         return ElasticsearchServer.in(List.of(set.document())).stream().allMatch(ElasticsearchServer::isDedicatedMaster)
                 ? List.of()
                 : List.of(isWhole ? group : group.replaceFirst("-(master|data)$", ""));
+    }
+
+    /** The elected master has the asterisk. */
+    private static final Pattern NODE = Pattern.compile("(?m)^(\\S+) +([*-]) +([a-z-]+) *$");
+
+    @Override
+    public boolean servesClients(Workload set) {
+        return !server(set).isDedicatedMaster();
+    }
+
+    @Override
+    public ReplacementSteps replacementSteps() {
+        return new ElasticsearchReplacementSteps();
+    }
+
+    @Override
+    public List<UsageCheck> usage(Workload set) {
+        return List.of(ContainerUsage.of(set, "https?", Usage.NO_LIMIT), ElasticsearchDiagnosis.heap(server(set)));
+    }
+
+    @Override
+    public UserComparison users() {
+        return new ElasticsearchUserComparison();
+    }
+
+    @Override
+    public Leader leader() {
+        return Leader.ELECTED;
+    }
+
+    @Override
+    public RoleCheck roles(Workload set, String pod, List<Workload> sets) {
+        HealthCheck nodes = ElasticsearchDiagnosis.ask(
+                server(set),
+                List.of("_cat/nodes?h=name,master,node.role&master_timeout=5s"),
+                NODE.pattern(),
+                answer -> List.of());
+        return RoleCheck.ofCluster(
+                nodes,
+                answer -> NODE.matcher(answer)
+                        .results()
+                        .map(node -> role(node.group(2), node.group(3)).about(node.group(1)))
+                        .toList());
+    }
+
+    private static Role role(String master, String letters) {
+        return master.equals("*")
+                ? Role.leader("master")
+                : Role.other(letters.contains("m") ? "master-eligible" : "data");
+    }
+
+    @Override
+    public ClientShell shell(Workload set, String pod) {
+        return client(set, "elastic", "/_cat/indices?v");
+    }
+
+    /** The certificate covers localhost. */
+    private static ClientShell client(Workload set, String user, String example) {
+        String script = Template.load("elasticsearch/shell.sh")
+                .fill(
+                        "user",
+                        KubectlText.word(user),
+                        "url",
+                        scheme(set) + "://localhost:" + PORT,
+                        "ca",
+                        ElasticsearchDistribution.CERTIFICATES + "/ca.crt");
+        return ClientShell.bash(script, "es", example);
+    }
+
+    @Override
+    public LoginShell shellAs(Workload set, String pod, Account account) {
+        return LoginShell.inPod(client(set, account.user(), "/_security/_authenticate"))
+                .with("ELASTIC_PASSWORD", account.proof());
+    }
+
+    @Override
+    public String frameworkVariables() {
+        return "(SPRING|QUARKUS).*_ELASTICSEARCH_.*";
+    }
+
+    @Override
+    public Forwarding forwarding(Workload set, String pod, @Nullable Account account) {
+        String ca = server(set).isHttps() ? BackupJobs.secretAt(set, ElasticsearchDistribution.CERTIFICATES) : "";
+        List<Forwarding.SecretValue> password = Forwarding.passwordIn(server(set), "ELASTIC_PASSWORD", account);
+        List<String> client = new ArrayList<>(List.of("curl"));
+        client.addAll(ca.isEmpty() ? List.of() : List.of("--cacert", Forwarding.CA));
+        client.addAll(password.isEmpty() ? List.of() : List.of("--user", account == null ? "elastic" : account.user()));
+        client.add(Forwarding.Endpoint.URL);
+        return Forwarding.of(
+                ca,
+                password,
+                new Forwarding.Endpoint(PORT, scheme(set) + "://localhost:" + Forwarding.PORT, client, ""));
+    }
+
+    private static String scheme(Workload set) {
+        return server(set).isHttps() ? "https" : "http";
+    }
+
+    static ElasticsearchServer server(Workload set) {
+        return ElasticsearchServer.in(List.of(set.document())).getFirst();
     }
 }

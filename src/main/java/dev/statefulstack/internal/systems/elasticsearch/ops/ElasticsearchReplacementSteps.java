@@ -21,15 +21,15 @@ final class ElasticsearchReplacementSteps implements ReplacementSteps {
 
     @Override
     public @Nullable ReplacementObstacle obstacle(Workload set, List<Workload> sets) {
-        ElasticsearchServer server = ElasticsearchAdministration.server(set);
+        ElasticsearchServer server = ElasticsearchOps.server(set);
         int masters = ReplacementSteps.count(
-                sets, each -> ElasticsearchAdministration.server(each).isMasterEligible());
+                sets, each -> ElasticsearchOps.server(each).isMasterEligible());
         if (server.isMasterEligible() && masters < 3) {
             return ReplacementSteps.withoutQuorum(masters);
         }
         return server.isData()
                 ? ReplacementSteps.withoutCopy(ReplacementSteps.count(
-                        sets, each -> ElasticsearchAdministration.server(each).isData()))
+                        sets, each -> ElasticsearchOps.server(each).isData()))
                 : null;
     }
 
@@ -71,7 +71,7 @@ final class ElasticsearchReplacementSteps implements ReplacementSteps {
     private static List<Copy> copies(ReplacementContext context) {
         String complete = "^[^{]*\\{\"cluster_name\"";
         HealthCheck shards = ElasticsearchDiagnosis.ask(
-                ElasticsearchAdministration.server(context.peer().set()),
+                ElasticsearchOps.server(context.peer().set()),
                 List.of("_cat/shards?h=index,shard,state,node", "_cluster/health"),
                 complete,
                 answer -> List.of());

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** An empty broker keeps its id, and copies its partitions from their leaders. */
 final class KafkaReplacementSteps implements ReplacementSteps {
     private static int id(MemberPod pod) {
-        return KafkaAdministration.server(pod.set()).idOfPod(pod.name());
+        return KafkaOps.server(pod.set()).idOfPod(pod.name());
     }
 
     @Override
@@ -21,7 +21,7 @@ final class KafkaReplacementSteps implements ReplacementSteps {
         return isHeld(set)
                 ? ReplacementSteps.withoutQuorum(set.replicas())
                 : ReplacementSteps.withoutCopy(ReplacementSteps.count(
-                        sets, each -> KafkaAdministration.server(each).isBroker()));
+                        sets, each -> KafkaOps.server(each).isBroker()));
     }
 
     @Override
@@ -70,7 +70,7 @@ final class KafkaReplacementSteps implements ReplacementSteps {
 
     @Override
     public boolean isHeld(Workload set) {
-        return KafkaAdministration.server(set).isController();
+        return KafkaOps.server(set).isController();
     }
 
     @Override

@@ -24,7 +24,7 @@ final class KafkaUserComparison implements UserComparison {
     @Override
     public List<Loss> inConfiguration(Users users) {
         boolean isLost = users.members().stream()
-                .map(member -> KafkaAdministration.server(member.set()).setting(ConfigKey.SUPER_USERS))
+                .map(member -> KafkaOps.server(member.set()).setting(ConfigKey.SUPER_USERS))
                 .map(value -> List.of(value.strip().split("\\s*;\\s*", -1)))
                 .anyMatch(names -> names.contains("User:" + users.old()) && !names.contains("User:" + users.next()));
         return isLost
@@ -37,7 +37,7 @@ final class KafkaUserComparison implements UserComparison {
     @Override
     public List<Loss> inServers(Users users) {
         Member broker = users.server();
-        boolean hasAcls = !KafkaAdministration.server(broker.set())
+        boolean hasAcls = !KafkaOps.server(broker.set())
                 .setting(ConfigKey.AUTHORIZER)
                 .isEmpty();
         String quotas = "kafka-configs.sh --describe --entity-type users";

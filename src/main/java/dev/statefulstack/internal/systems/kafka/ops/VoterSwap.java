@@ -24,7 +24,7 @@ record VoterSwap(ReplacementSteps.ReplacementContext context) {
 
     /** Takes the next step, and returns the status; empty when the member votes. */
     String advance() {
-        KafkaServer member = KafkaAdministration.server(context.member().set());
+        KafkaServer member = KafkaOps.server(context.member().set());
         String pod = context.member().name();
         String id = Integer.toString(member.idOfPod(pod));
         BrokerTools tools = BrokerTools.in(context.console(), context.peer());

@@ -81,7 +81,7 @@ final class BrokerChange {
     }
 
     static boolean areOfStack(List<KafkaServer> brokers, Versions versions) {
-        return brokers.stream().allMatch(each -> versions.administration(each.set()) != null);
+        return brokers.stream().allMatch(each -> versions.ops(each.set()) != null);
     }
 
     static ScaleContract scaleDown(StatefulSetPair set, KafkaServer server, Versions versions) {

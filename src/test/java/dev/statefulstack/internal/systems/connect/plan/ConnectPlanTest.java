@@ -125,7 +125,7 @@ class ConnectPlanTest {
     void planAsksForSlotsOnlyWhereTheyCanExist() {
         assertThat(Stream.of(DB, LOGICAL, DB.failoverSlots())
                         .map(db -> Snapshot.ofText("db.yaml", db.yaml()).documents()))
-                .extracting(all -> Systems.administrations()
+                .extracting(all -> Systems.stackOps()
                         .get("postgresql")
                         .mayLoseWithPrimary(Workload.statefulSetsIn(all).getFirst(), new Documents(all)))
                 .containsExactly(false, true, true);

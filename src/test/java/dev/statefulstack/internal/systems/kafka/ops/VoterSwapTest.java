@@ -1,7 +1,5 @@
 package dev.statefulstack.internal.systems.kafka.ops;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.manifest.Workload;
@@ -9,6 +7,7 @@ import dev.statefulstack.internal.ops.health.ReplacementSteps;
 import dev.statefulstack.internal.ops.health.Role;
 import dev.statefulstack.internal.plan.action.ActionKind;
 import dev.statefulstack.internal.plan.action.Console;
+import dev.statefulstack.internal.systems.kafka.Kafka;
 import dev.statefulstack.internal.text.yaml.YamlReader;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -17,6 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
 
 class VoterSwapTest {
     private static final Workload SET =
@@ -46,7 +47,7 @@ class VoterSwapTest {
         "2n+Follower 2c-Observer, follower"
     })
     void aNodeHasTheRoleOfItsPresentVolume(String nodes, String role) {
-        var check = new KafkaAdministration().roles(SET, "kafka-0", List.of(SET));
+        var check = new KafkaOps(Kafka.SPEC).roles(SET, "kafka-0", List.of(SET));
 
         assertThat(check.roles().apply(table(nodes)))
                 .containsExactly(Role.follower(role).behind(0).at(9).about("kafka-2"));
@@ -84,7 +85,7 @@ class VoterSwapTest {
 
         assertThat(new VoterSwap(scene).advance().isEmpty()).isEqualTo(isDone);
         assertThat(String.join(" ", changes)).matches(change);
-        assertThat(KafkaHealth.quorum(KafkaAdministration.server(SET), "kafka-0")
+        assertThat(KafkaHealth.quorum(KafkaOps.server(SET), "kafka-0")
                         .problem()
                         .apply("NodeId \n" + table)
                         .isEmpty())

@@ -1,8 +1,5 @@
 package dev.statefulstack.internal.systems.postgresql.ops;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.manifest.Server;
@@ -10,6 +7,7 @@ import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.health.Fact;
 import dev.statefulstack.internal.ops.health.Role;
 import dev.statefulstack.internal.plan.action.Actions;
+import dev.statefulstack.internal.systems.postgresql.Patroni;
 import dev.statefulstack.internal.systems.postgresql.plan.PatroniChange;
 import dev.statefulstack.internal.systems.postgresql.plan.SlotCopies;
 import dev.statefulstack.postgresql.PostgreSqlStack;
@@ -21,6 +19,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 
 /** How the preStop hook and the commands choose the next primary. */
 class HandoverTest {
@@ -104,7 +105,7 @@ class HandoverTest {
 
     @Test
     void theCommandsTakeACheckpointFirst() {
-        assertThat(Actions.printed(new PostgreSqlAdministration().handover().commands(SET, "db-0", "db-1")))
+        assertThat(Actions.printed(new PatroniOps(Patroni.SPEC).handover().commands(SET, "db-0", "db-1")))
                 .containsSubsequence("CHECKPOINT", "patronictl switchover");
     }
 
@@ -115,7 +116,7 @@ class HandoverTest {
     }
 
     private static Role role(String answer) {
-        return new PostgreSqlAdministration()
+        return new PatroniOps(Patroni.SPEC)
                 .roles(SET, "db-1", List.of(SET))
                 .roles()
                 .apply(answer)

@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.ops.health;
 
+import dev.statefulstack.internal.systems.spec.StackSpec;
 import dev.statefulstack.internal.manifest.Documents;
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.plan.action.Action;
@@ -9,10 +10,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How {@code status}, {@code shell} and {@code port-forward} work with the stacks of one system. Every method derives commands
- * from a live StatefulSet, and runs nothing.
+ * What {@code status}, {@code shell}, {@code port-forward} and the procedures also need from a system that has its own stack. Every method
+ * derives commands from a live StatefulSet, and runs nothing.
  */
-public interface Administration {
+public interface StackOps extends SystemOps {
     /** What the leading member of a system is to its clients. */
     enum Leader {
         /** All members are equal. */
@@ -23,8 +24,23 @@ public interface Administration {
         PRIMARY
     }
 
-    /** Whether the pods are members, as opposed to exporters, or to those of a custom stack that has the system's name. */
-    boolean isMember(Workload set);
+    @Override
+    StackSpec spec();
+
+    @Override
+    default List<String> clientServices(Workload set, String group) {
+        return List.of(group);
+    }
+
+    @Override
+    default List<UsageCheck> usageOf(Workload set) {
+        return spec().isStackMember(set) ? usage(set) : List.of();
+    }
+
+    /** See {@link StackSpec#isMember}. */
+    default boolean isMember(Workload set) {
+        return spec().isMember(set);
+    }
 
     /** Whether clients connect to these members. Sentinels and dedicated controllers serve none. */
     default boolean servesClients(Workload set) {
