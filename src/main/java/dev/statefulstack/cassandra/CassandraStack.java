@@ -13,11 +13,9 @@ import dev.statefulstack.internal.generate.options.Options;
 import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.internal.lint.settings.SettingRules;
 import dev.statefulstack.internal.manifest.ManifestCheck;
-import dev.statefulstack.internal.manifest.credential.CredentialSource;
 import dev.statefulstack.internal.model.ClientNeeds;
 import dev.statefulstack.internal.model.Connection;
 import dev.statefulstack.internal.model.DesiredState;
-import dev.statefulstack.internal.model.Releases;
 import dev.statefulstack.internal.model.StackModel;
 import dev.statefulstack.internal.model.backup.BackupMethod;
 import dev.statefulstack.internal.model.backup.Encryption;
@@ -75,7 +73,7 @@ public final class CassandraStack extends ServerBase<CassandraStack>
     static final String DEFAULT_MEMORY = "8Gi";
 
     private CassandraStack(Options options) {
-        super(isTakenOver(options) ? BitnamiChart.defaults(options) : options);
+        super(new CassandraLint(Cassandra.SPEC), isTakenOver(options) ? BitnamiChart.defaults(options) : options);
     }
 
     /** Creates a Cassandra stack. Without racks, its client Service and StatefulSet are also called {@code name}. */
@@ -357,11 +355,6 @@ public final class CassandraStack extends ServerBase<CassandraStack>
     }
 
     @Override
-    protected List<Releases> releases() {
-        return List.of(CassandraDistribution.RELEASES);
-    }
-
-    @Override
     protected BackupMethod backupMethod(Settings settings, StackModel model) {
         return CassandraBackup.method(settings, model);
     }
@@ -454,18 +447,8 @@ public final class CassandraStack extends ServerBase<CassandraStack>
     }
 
     @Override
-    protected CredentialSource credentials() {
-        return Cassandra.SPEC;
-    }
-
-    @Override
     protected List<ManifestCheck> checks() {
         return CassandraLint.all();
-    }
-
-    @Override
-    protected List<ManifestCheck> systems() {
-        return List.of(new CassandraLint(Cassandra.SPEC));
     }
 
     @Override

@@ -9,8 +9,6 @@ import dev.statefulstack.internal.generate.ImageVersions;
 import dev.statefulstack.internal.generate.options.Options;
 import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.internal.lint.checks.QuorumRules;
-import dev.statefulstack.internal.manifest.ManifestCheck;
-import dev.statefulstack.internal.manifest.credential.CredentialSource;
 import dev.statefulstack.internal.model.Group;
 import dev.statefulstack.internal.model.PodRole;
 import dev.statefulstack.internal.model.Releases;
@@ -47,12 +45,10 @@ public abstract class SystemStackBase<S extends SystemStackBase<S>> extends Serv
             "the generated settings and the steps that plan prints are not verified for this version",
             "statefulstack");
 
-    private final SystemLint lint;
     private final SystemSpec system;
 
     protected SystemStackBase(SystemLint lint, Options options) {
-        super(options);
-        this.lint = lint;
+        super(lint, options);
         this.system = lint.spec();
     }
 
@@ -62,11 +58,6 @@ public abstract class SystemStackBase<S extends SystemStackBase<S>> extends Serv
      * @param members already has the name, image, replicas and resources
      */
     protected abstract CustomStack members(CustomStack members, Settings settings);
-
-    @Override
-    protected List<Releases> releases() {
-        return system.releases();
-    }
 
     @Override
     protected final StackModel model(Settings settings) {
@@ -115,16 +106,6 @@ public abstract class SystemStackBase<S extends SystemStackBase<S>> extends Serv
     @Override
     protected List<Rule> rules() {
         return Rule.in(getClass(), SystemStackBase.class, QuorumRules.class);
-    }
-
-    @Override
-    protected final CredentialSource credentials() {
-        return system;
-    }
-
-    @Override
-    protected final List<ManifestCheck> checks() {
-        return List.of(lint);
     }
 
     @Override

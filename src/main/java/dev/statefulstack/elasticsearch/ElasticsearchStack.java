@@ -13,13 +13,11 @@ import dev.statefulstack.internal.generate.options.Options;
 import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.internal.manifest.Inventory;
 import dev.statefulstack.internal.manifest.ManifestCheck;
-import dev.statefulstack.internal.manifest.credential.CredentialSource;
 import dev.statefulstack.internal.model.Certificate;
 import dev.statefulstack.internal.model.ClientNeeds;
 import dev.statefulstack.internal.model.Connection;
 import dev.statefulstack.internal.model.DesiredState;
 import dev.statefulstack.internal.model.PermissionBase;
-import dev.statefulstack.internal.model.Releases;
 import dev.statefulstack.internal.model.StackModel;
 import dev.statefulstack.internal.model.backup.BackupMethod;
 import dev.statefulstack.internal.model.backup.BackupStore;
@@ -82,12 +80,17 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
     private static final String OF_PASSWORD = "the initial password of the user elastic";
 
     private ElasticsearchStack(Options options) {
-        super(withPreparation(
-                (isTakenOver(options) ? options.withDefault(ElasticsearchOptions.CLUSTER_NAME, "elastic") : options)
-                        .withDefault(
-                                ElasticsearchOptions.BOOTSTRAPPED,
-                                isTakenOver(options) && options.setting(ElasticsearchOptions.INITIAL_REPLICAS) == null),
-                Preparation.ONLY_WITH_TLS));
+        super(
+                new ElasticsearchLint(Elasticsearch.SPEC),
+                withPreparation(
+                        (isTakenOver(options)
+                                        ? options.withDefault(ElasticsearchOptions.CLUSTER_NAME, "elastic")
+                                        : options)
+                                .withDefault(
+                                        ElasticsearchOptions.BOOTSTRAPPED,
+                                        isTakenOver(options)
+                                                && options.setting(ElasticsearchOptions.INITIAL_REPLICAS) == null),
+                        Preparation.ONLY_WITH_TLS));
     }
 
     /** Creates a cluster named {@code name}, which is also the name of its client Service. */
@@ -391,11 +394,6 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
     }
 
     @Override
-    protected List<Releases> releases() {
-        return List.of(ElasticsearchDistribution.RELEASES);
-    }
-
-    @Override
     protected Encryption encryption(Settings settings) {
         return new Encryption(
                 ElasticsearchModeler.certificateNames(settings),
@@ -507,18 +505,8 @@ public final class ElasticsearchStack extends ServerBase<ElasticsearchStack>
     }
 
     @Override
-    protected CredentialSource credentials() {
-        return Elasticsearch.SPEC;
-    }
-
-    @Override
     protected List<ManifestCheck> checks() {
         return ElasticsearchLint.all();
-    }
-
-    @Override
-    protected List<ManifestCheck> systems() {
-        return List.of(new ElasticsearchLint(Elasticsearch.SPEC));
     }
 
     @Override

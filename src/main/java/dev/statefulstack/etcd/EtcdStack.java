@@ -36,6 +36,7 @@ import dev.statefulstack.internal.systems.etcd.EtcdSignals;
 import dev.statefulstack.internal.systems.etcd.EtcdSizing;
 import dev.statefulstack.internal.systems.etcd.lint.EtcdLint;
 import dev.statefulstack.internal.text.values.GoDuration;
+import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.BackupSource;
@@ -260,9 +261,8 @@ public final class EtcdStack extends SystemStackBase<EtcdStack> implements Suppo
 
     @Override
     protected List<Rule> rules() {
-        List<Rule> rules = new ArrayList<>(super.rules());
-        rules.addAll(Rule.in(EtcdConfigValidator.class, EtcdSecurityValidator.class, SettingRules.class));
-        return rules;
+        return Lists.concat(
+                super.rules(), Rule.in(EtcdConfigValidator.class, EtcdSecurityValidator.class, SettingRules.class));
     }
 
     @Override

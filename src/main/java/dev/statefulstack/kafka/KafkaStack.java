@@ -14,14 +14,12 @@ import dev.statefulstack.internal.generate.options.Options;
 import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.internal.lint.checks.SizeRules;
 import dev.statefulstack.internal.manifest.ManifestCheck;
-import dev.statefulstack.internal.manifest.credential.CredentialSource;
 import dev.statefulstack.internal.model.Certificate;
 import dev.statefulstack.internal.model.ClientNeeds;
 import dev.statefulstack.internal.model.Connection;
 import dev.statefulstack.internal.model.DesiredState;
 import dev.statefulstack.internal.model.GrantKind;
 import dev.statefulstack.internal.model.PermissionBase;
-import dev.statefulstack.internal.model.Releases;
 import dev.statefulstack.internal.model.StackModel;
 import dev.statefulstack.internal.model.backup.Encryption;
 import dev.statefulstack.internal.systems.kafka.BitnamiChart;
@@ -97,9 +95,11 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
     static final String DEFAULT_MEMORY = "2Gi";
 
     private KafkaStack(Options options) {
-        super(withPorts(options)
-                .orElse(KafkaOptions.EXTERNAL_PORT, KafkaModeler.EXTERNAL_PORT)
-                .orElse(KafkaOptions.CONTROLLER_SIZE, new KafkaOptions.Size("500m", DEFAULT_MEMORY, "10Gi")));
+        super(
+                new KafkaLint(Kafka.SPEC),
+                withPorts(options)
+                        .orElse(KafkaOptions.EXTERNAL_PORT, KafkaModeler.EXTERNAL_PORT)
+                        .orElse(KafkaOptions.CONTROLLER_SIZE, new KafkaOptions.Size("500m", DEFAULT_MEMORY, "10Gi")));
     }
 
     /** During the phases of {@code secure}, the options have the ports of the former listeners. */
@@ -778,11 +778,6 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
     }
 
     @Override
-    protected List<Releases> releases() {
-        return List.of(KafkaDistribution.RELEASES);
-    }
-
-    @Override
     protected BackupGap backupGap(Settings settings) {
         return new BackupGap(
                 true,
@@ -898,18 +893,8 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
     }
 
     @Override
-    protected CredentialSource credentials() {
-        return Kafka.SPEC;
-    }
-
-    @Override
     protected List<ManifestCheck> checks() {
         return KafkaLint.all();
-    }
-
-    @Override
-    protected List<ManifestCheck> systems() {
-        return List.of(new KafkaLint(Kafka.SPEC));
     }
 
     @Override

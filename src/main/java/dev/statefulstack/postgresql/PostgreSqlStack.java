@@ -52,6 +52,7 @@ import dev.statefulstack.internal.systems.postgresql.PreloadValidator;
 import dev.statefulstack.internal.systems.postgresql.ReadLag;
 import dev.statefulstack.internal.systems.postgresql.SlotValidator;
 import dev.statefulstack.internal.systems.postgresql.lint.PatroniLint;
+import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.BackupSource;
@@ -65,7 +66,6 @@ import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.LoadBalancer;
 import dev.statefulstack.stack.SupportsBackup;
 import dev.statefulstack.stack.SupportsWriteLoss;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -602,17 +602,17 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
 
     @Override
     protected List<Rule> rules() {
-        List<Rule> rules = new ArrayList<>(super.rules());
-        rules.addAll(Rule.in(
-                PostgreSqlValidator.class,
-                PostgreSqlSecurityValidator.class,
-                HbaValidator.class,
-                ExtensionValidator.class,
-                PreloadValidator.class,
-                PoolerValidator.class,
-                SlotValidator.class,
-                SettingRules.class));
-        return rules;
+        return Lists.concat(
+                super.rules(),
+                Rule.in(
+                        PostgreSqlValidator.class,
+                        PostgreSqlSecurityValidator.class,
+                        HbaValidator.class,
+                        ExtensionValidator.class,
+                        PreloadValidator.class,
+                        PoolerValidator.class,
+                        SlotValidator.class,
+                        SettingRules.class));
     }
 
     @Override

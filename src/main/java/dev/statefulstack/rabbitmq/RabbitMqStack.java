@@ -47,6 +47,7 @@ import dev.statefulstack.internal.systems.rabbitmq.RabbitMqSizing;
 import dev.statefulstack.internal.systems.rabbitmq.RabbitMqValidator;
 import dev.statefulstack.internal.systems.rabbitmq.lint.RabbitMqLint;
 import dev.statefulstack.internal.text.values.ImageReference;
+import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.plan.Backup;
@@ -60,7 +61,6 @@ import dev.statefulstack.plan.Probe;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.LoadBalancer;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -417,13 +417,14 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
 
     @Override
     protected List<Rule> rules() {
-        List<Rule> rules = new ArrayList<>(super.rules());
-        rules.add(RabbitMqValidator.LINE);
-        rules.add(RabbitMqValidator.UNKNOWN);
-        rules.add(RabbitMqValidator.MISREAD);
-        rules.add(RabbitMqSecurityValidator.USER_TAKEN);
-        rules.add(SettingRules.INVALID);
-        return rules;
+        return Lists.concat(
+                super.rules(),
+                List.of(
+                        RabbitMqValidator.LINE,
+                        RabbitMqValidator.UNKNOWN,
+                        RabbitMqValidator.MISREAD,
+                        RabbitMqSecurityValidator.USER_TAKEN,
+                        SettingRules.INVALID));
     }
 
     @Override

@@ -14,9 +14,6 @@ import dev.statefulstack.internal.manifest.Groups;
 import dev.statefulstack.internal.manifest.Inventory;
 import dev.statefulstack.internal.manifest.ManifestCheck;
 import dev.statefulstack.internal.manifest.Nodes;
-import dev.statefulstack.internal.text.tree.ListNode;
-import dev.statefulstack.internal.text.tree.MapNode;
-import dev.statefulstack.internal.text.tree.Node;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -72,7 +69,8 @@ final class CustomObjectValidator {
     /** Registers the custom objects of a namespace. Call it for all namespaces before {@link #findings}. */
     void add(String namespace, List<Document> documents) {
         boolean looksOutside = documents.stream()
-                .anyMatch(document -> Inventory.isForPrometheus(document) || namesOther(document.root(), namespace));
+                .anyMatch(document -> Inventory.isForPrometheus(document)
+                        || Nodes.texts(document.root()).stream().anyMatch(text -> namesOther(text, namespace)));
         Run run = looksOutside ? acrossNamespaces : new Run(stacks.getOrDefault(namespace, List.of()));
         run.objects.put(namespace, documents);
         runs.put(namespace, run);
@@ -83,14 +81,8 @@ final class CustomObjectValidator {
     }
 
     /** Whether a string may hold a DNS name in another namespace. A false match costs only time. */
-    private boolean namesOther(Node node, String namespace) {
-        if (node instanceof MapNode map) {
-            return map.entries().stream().anyMatch(entry -> namesOther(entry.value(), namespace));
-        }
-        if (node instanceof ListNode list) {
-            return list.items().stream().anyMatch(item -> namesOther(item, namespace));
-        }
-        Matcher label = LATER_LABEL.matcher(Nodes.text(node));
+    private boolean namesOther(String text, String namespace) {
+        Matcher label = LATER_LABEL.matcher(text);
         while (label.find()) {
             if (!label.group(1).equals(namespace) && (label.group(2) != null || stacks.containsKey(label.group(1)))) {
                 return true;

@@ -9,10 +9,7 @@ import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.internal.model.resources.ModelWalker;
-import dev.statefulstack.internal.text.tree.ListNode;
 import dev.statefulstack.internal.text.tree.MapNode;
-import dev.statefulstack.internal.text.tree.Node;
-import dev.statefulstack.internal.text.tree.ScalarNode;
 import dev.statefulstack.plan.Env;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.HashMap;
@@ -132,22 +129,8 @@ final class FluxSubstitution {
 
     private static Set<String> expressions(MapNode root) {
         Set<String> found = new TreeSet<>();
-        collect(root, found);
+        root.scalars().forEach(scalar -> collect(scalar.text(), found));
         return found;
-    }
-
-    private static void collect(Node node, Set<String> found) {
-        if (node instanceof ScalarNode scalar) {
-            collect(scalar.text(), found);
-        } else if (node instanceof ListNode list) {
-            for (Node item : list.items()) {
-                collect(item, found);
-            }
-        } else if (node instanceof MapNode map) {
-            for (MapNode.Entry entry : map.entries()) {
-                collect(entry.value(), found);
-            }
-        }
     }
 
     /** An expression also ends before a quote or backslash, which differ between the user's string and our JSON or script. */

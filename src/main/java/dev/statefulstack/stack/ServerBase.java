@@ -9,16 +9,20 @@ import dev.statefulstack.internal.generate.options.CommonOptions;
 import dev.statefulstack.internal.generate.options.Options;
 import dev.statefulstack.internal.generate.options.Setting;
 import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.manifest.ManifestCheck;
+import dev.statefulstack.internal.manifest.credential.CredentialSource;
 import dev.statefulstack.internal.model.Connection;
 import dev.statefulstack.internal.model.DesiredState;
 import dev.statefulstack.internal.model.GrantKind;
 import dev.statefulstack.internal.model.Login;
 import dev.statefulstack.internal.model.PermissionBase;
+import dev.statefulstack.internal.model.Releases;
 import dev.statefulstack.internal.model.SecureState;
 import dev.statefulstack.internal.model.StackModel;
 import dev.statefulstack.internal.model.backup.BackupMethod;
 import dev.statefulstack.internal.model.backup.BackupStore;
 import dev.statefulstack.internal.model.backup.Encryption;
+import dev.statefulstack.internal.systems.spec.SystemLint;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.BackupSource;
 import dev.statefulstack.plan.Env;
@@ -42,8 +46,31 @@ import org.jspecify.annotations.Nullable;
  */
 @CheckReturnValue
 public abstract class ServerBase<S extends ServerBase<S>> extends BuiltInBase<S> {
-    protected ServerBase(Options options) {
+    private final SystemLint lint;
+
+    protected ServerBase(SystemLint lint, Options options) {
         super(options);
+        this.lint = lint;
+    }
+
+    @Override
+    protected final List<Releases> releases() {
+        return lint.spec().releases();
+    }
+
+    @Override
+    protected final CredentialSource credentials() {
+        return lint.spec();
+    }
+
+    @Override
+    protected final List<ManifestCheck> systems() {
+        return List.of(lint);
+    }
+
+    @Override
+    protected List<ManifestCheck> checks() {
+        return systems();
     }
 
     /** The limits of a system that cannot always serve the former and the secure connections at once. */

@@ -46,6 +46,7 @@ import dev.statefulstack.internal.systems.valkey.ValkeySizing;
 import dev.statefulstack.internal.systems.valkey.ValkeyUsers;
 import dev.statefulstack.internal.systems.valkey.ValkeyValidator;
 import dev.statefulstack.internal.systems.valkey.lint.ValkeyLint;
+import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.plan.Backup;
@@ -325,9 +326,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack>
 
     @Override
     protected List<Rule> rules() {
-        List<Rule> rules = new ArrayList<>(super.rules());
-        rules.addAll(Rule.in(ValkeyValidator.class, SettingRules.class));
-        return rules;
+        return Lists.concat(super.rules(), Rule.in(ValkeyValidator.class, SettingRules.class));
     }
 
     @Override

@@ -36,6 +36,7 @@ import dev.statefulstack.internal.systems.zookeeper.ZooKeeperState;
 import dev.statefulstack.internal.systems.zookeeper.ZooKeeperTls;
 import dev.statefulstack.internal.systems.zookeeper.ZooKeeperValidator;
 import dev.statefulstack.internal.systems.zookeeper.lint.ZooKeeperLint;
+import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.BackupSource;
 import dev.statefulstack.plan.BitnamiRelease;
@@ -45,7 +46,6 @@ import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Probe;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.SupportsBackup;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -259,9 +259,8 @@ public final class ZooKeeperStack extends SystemStackBase<ZooKeeperStack> implem
 
     @Override
     protected List<Rule> rules() {
-        List<Rule> rules = new ArrayList<>(super.rules());
-        rules.addAll(Rule.in(ZooKeeperValidator.class, ZooKeeperConfigValidator.class, SettingRules.class));
-        return rules;
+        return Lists.concat(
+                super.rules(), Rule.in(ZooKeeperValidator.class, ZooKeeperConfigValidator.class, SettingRules.class));
     }
 
     @Override

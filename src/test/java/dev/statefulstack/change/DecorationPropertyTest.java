@@ -95,7 +95,7 @@ class DecorationPropertyTest {
                             .ifPresent(roles -> checks.add(roles.command()));
                 }
                 Systems.operations().stream()
-                        .filter(system -> system.owns(set))
+                        .filter(system -> system.spec().owns(set))
                         .forEach(system -> checks.addAll(system.allHealthChecks(set, member.name())));
                 checks.forEach(check -> facts.add(check.container() + " " + check.program()));
             }

@@ -101,7 +101,7 @@ final class Leaders {
     private record Simulated(StackOps real) implements StackOps {
         @Override
         public StackSpec spec() {
- return real.spec();
+            return real.spec();
         }
 
         @Override

@@ -1,5 +1,8 @@
 package dev.statefulstack.sweep;
 
+import static dev.statefulstack.sweep.Store.name;
+import static dev.statefulstack.sweep.Store.text;
+
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.health.Fact;
@@ -19,9 +22,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
-import static dev.statefulstack.sweep.Store.name;
-import static dev.statefulstack.sweep.Store.text;
-
 
 /** What happens inside the pods of a simulated cluster: the servers' commands, their health, and what their Jobs achieve. */
 final class Servers {
@@ -29,12 +29,17 @@ final class Servers {
     static final List<SystemOps> DIAGNOSTICS = List.of(new SystemOps() {
         @Override
         public SystemSpec spec() {
-            return () -> "simulated";
-        }
+            return new SystemSpec() {
+                @Override
+                public String name() {
+                    return "simulated";
+                }
 
-        @Override
-        public boolean owns(Workload set) {
-            return set.isStatefulSet();
+                @Override
+                public boolean owns(Workload set) {
+                    return set.isStatefulSet();
+                }
+            };
         }
 
         @Override

@@ -15,7 +15,6 @@ import dev.statefulstack.internal.model.backup.BackupPaths;
 import dev.statefulstack.internal.model.backup.BackupSettings;
 import dev.statefulstack.internal.model.backup.BackupStore;
 import dev.statefulstack.internal.model.backup.RestoreSettings;
-import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Sha256;
 import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.internal.text.values.Version;
@@ -163,8 +162,7 @@ public record BackupFiles(BackupMethod method, Settings settings, String option)
 
     /** A patch release keeps the format of the data. */
     private String series() {
-        ImageReference image = settings.imageReference();
-        Version version = image == null ? null : image.version();
+        Version version = settings.imageVersion();
         return version == null ? "unknown" : version.major() + "." + version.minor();
     }
 

@@ -2,9 +2,7 @@ package dev.statefulstack.internal.importer;
 
 import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.text.tree.MapNode;
-import dev.statefulstack.internal.text.tree.Node;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -119,12 +117,10 @@ final class KnownSettings {
                 values.put(Nodes.text(variable, "name"), Nodes.text(variable, "value"));
             }
         }
-        for (String field : List.of("command", "args")) {
-            for (Node word : Nodes.items(member.container(), field)) {
-                String[] flag = Nodes.text(word).split("=", 2);
-                if (flag.length == 2 && flag[0].startsWith("--")) {
-                    values.put(flag[0], flag[1]);
-                }
+        for (String word : Nodes.commandLine(member.container())) {
+            String[] flag = word.split("=", 2);
+            if (flag.length == 2 && flag[0].startsWith("--")) {
+                values.put(flag[0], flag[1]);
             }
         }
         return values;

@@ -5,9 +5,6 @@ import dev.statefulstack.internal.lint.settings.SettingRules;
 import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.stored.BaselineLine;
 import dev.statefulstack.internal.text.redact.Redactor;
-import dev.statefulstack.internal.text.tree.ListNode;
-import dev.statefulstack.internal.text.tree.MapNode;
-import dev.statefulstack.internal.text.tree.Node;
 import dev.statefulstack.internal.text.tree.ScalarNode;
 import dev.statefulstack.internal.text.values.Sha256;
 import dev.statefulstack.tree.Position;
@@ -39,7 +36,11 @@ public final class ValueKeys {
         }
         for (Document document : documents) {
             if (files.contains(document.root().position().file())) {
-                collect(document.root());
+                for (ScalarNode scalar : document.root().scalars()) {
+                    if (wanted.contains(scalar.position()) && scalar.text().indexOf('\n') < 0) {
+                        values.put(scalar.position(), scalar.text());
+                    }
+                }
             }
         }
     }
@@ -51,16 +52,5 @@ public final class ValueKeys {
         return value == null || isSecret
                 ? ""
                 : HexFormat.of().formatHex(Sha256.of(value), 0, BaselineLine.KEY_DIGITS / 2);
-    }
-
-    private void collect(Node node) {
-        switch (node) {
-            case MapNode map -> map.entries().forEach(entry -> collect(entry.value()));
-            case ListNode list -> list.items().forEach(this::collect);
-            case ScalarNode scalar
-            when wanted.contains(scalar.position()) && scalar.text().indexOf('\n') < 0 ->
-                values.put(scalar.position(), scalar.text());
-            case ScalarNode _ -> {}
-        }
     }
 }

@@ -328,4 +328,25 @@ public final class Document {
     public String uid() {
         return Nodes.text(root(), "metadata", "uid");
     }
+
+    /** Whether the live pod, or another object with this condition, is ready. */
+    public boolean isReady() {
+        return hasCondition("Ready");
+    }
+
+    /** Whether the live object has this condition with the status {@code True}. */
+    public boolean hasCondition(String type) {
+        return hasCondition(type, "True");
+    }
+
+    public boolean hasCondition(String type, String status) {
+        return Nodes.maps(root, "status", "conditions").stream()
+                .anyMatch(each -> Nodes.text(each, "type").equals(type)
+                        && Nodes.text(each, "status").equals(status));
+    }
+
+    /** Whether the live object's status describes its current spec. */
+    public boolean isObserved() {
+        return Nodes.text(root, "status", "observedGeneration").equals(Nodes.text(root, "metadata", "generation"));
+    }
 }

@@ -1,8 +1,6 @@
 package dev.statefulstack.internal.manifest;
 
 import dev.statefulstack.internal.model.Labels;
-import dev.statefulstack.internal.text.tree.ListNode;
-import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.tree.Node;
 import dev.statefulstack.internal.text.tree.ScalarNode;
 import java.util.ArrayList;
@@ -37,20 +35,16 @@ public final class Documents {
     public Documents(List<Document> all) {
         this.all = List.copyOf(all);
         for (Document document : all) {
-            add(byNamespace, document.namespace(), document);
-            add(byStack, document.stackId(), document);
-            add(byName, document.namespace() + "/" + document.name(), document);
+            Groups.add(byNamespace, document.namespace(), document);
+            Groups.add(byStack, document.stackId(), document);
+            Groups.add(byName, document.namespace() + "/" + document.name(), document);
         }
         for (Workload workload : Workload.in(all)) {
             byKey.put(workload.document().key(), workload);
-            add(workloads, workload.namespace(), workload);
+            Groups.add(workloads, workload.namespace(), workload);
             workload.podLabels()
-                    .forEach((key, value) -> add(byLabel, label(workload.namespace(), key, value), workload));
+                    .forEach((key, value) -> Groups.add(byLabel, label(workload.namespace(), key, value), workload));
         }
-    }
-
-    private static <T> void add(Map<String, List<T>> lists, String key, T value) {
-        lists.computeIfAbsent(key, name -> new ArrayList<>()).add(value);
     }
 
     private static String label(String namespace, String key, String value) {
@@ -134,25 +128,17 @@ public final class Documents {
                 Node from = workload == null ? null : workload.template();
                 from = document.kind().equals("ConfigMap") ? Nodes.find(document.root(), "data") : from;
                 if (from != null) {
-                    names(from, document, found);
+                    for (ScalarNode scalar : from.scalars()) {
+                        for (String each : names(scalar.text())) {
+                            found.computeIfAbsent(document.namespace() + "/" + each, key -> new LinkedHashSet<>())
+                                    .add(document);
+                        }
+                    }
                 }
             }
             naming = found;
         }
         return naming.getOrDefault(namespace + "/" + first(name), Collections.emptySet());
-    }
-
-    private static void names(Node node, Document document, Map<String, Set<Document>> found) {
-        switch (node) {
-            case MapNode map -> map.entries().forEach(entry -> names(entry.value(), document, found));
-            case ListNode list -> list.items().forEach(item -> names(item, document, found));
-            case ScalarNode scalar -> {
-                for (String name : names(scalar.text())) {
-                    found.computeIfAbsent(document.namespace() + "/" + name, key -> new LinkedHashSet<>())
-                            .add(document);
-                }
-            }
-        }
     }
 
     /** The possible object names in a string: its words, each up to its first dot. */

@@ -124,26 +124,10 @@ public final class FieldTypes {
             }
         }
         return new Document(
-                (MapNode) withIntendedTypes(document.root(), meant),
+                (MapNode) document.root().withScalars(scalar -> meant.getOrDefault(scalar, scalar)),
                 document.origin(),
                 document.namespace(),
                 document.kustomized());
-    }
-
-    private static Node withIntendedTypes(Node node, Map<Node, Node> meant) {
-        if (node instanceof MapNode map) {
-            List<MapNode.Entry> entries = new ArrayList<>();
-            for (MapNode.Entry entry : map.entries()) {
-                entries.add(new MapNode.Entry(entry.key(), withIntendedTypes(entry.value(), meant)));
-            }
-            return new MapNode(entries, map.position());
-        }
-        if (node instanceof ListNode list) {
-            List<Node> items = new ArrayList<>();
-            list.items().forEach(item -> items.add(withIntendedTypes(item, meant)));
-            return new ListNode(items, list.position());
-        }
-        return meant.getOrDefault(node, node);
     }
 
     // ---- the walk
@@ -181,7 +165,7 @@ public final class FieldTypes {
 
     private void value(String path, Node value, ModelSchema schema) {
         Shape shape = schema.shape();
-        if (shape == Shape.ANY || isNull(value)) {
+        if (shape == Shape.ANY || value.isNull()) {
             return;
         }
         boolean fits = switch (shape) {
@@ -358,9 +342,5 @@ public final class FieldTypes {
     private static String shortened(String text) {
         String line = text.strip().replace('\n', ' ');
         return line.length() <= 40 ? line : line.substring(0, 40) + "...";
-    }
-
-    private static boolean isNull(Node value) {
-        return value instanceof ScalarNode scalar && scalar.kind() == Kind.NULL;
     }
 }

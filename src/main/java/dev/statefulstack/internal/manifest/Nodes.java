@@ -4,6 +4,7 @@ import dev.statefulstack.internal.text.tree.ListNode;
 import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.tree.Node;
 import dev.statefulstack.internal.text.tree.ScalarNode;
+import dev.statefulstack.internal.text.values.Lists;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -91,17 +92,10 @@ public final class Nodes {
     }
 
     private static List<MapNode> maps(@Nullable Node list) {
-        List<Node> items = items(list);
-        return areMaps(items) ? asMaps(items) : mapsAmong(items);
-    }
-
-    private static boolean areMaps(List<Node> items) {
-        for (int i = 0, size = items.size(); i < size; i++) {
-            if (!(items.get(i) instanceof MapNode)) {
-                return false;
-            }
+        if (!(list instanceof ListNode all)) {
+            return List.of();
         }
-        return true;
+        return all.hasOnlyMaps() ? asMaps(all.items()) : mapsAmong(all.items());
     }
 
     /** Nearly all such lists contain only maps, and need no copy. */
@@ -165,36 +159,16 @@ public final class Nodes {
 
     /** Returns all values at the node and below it, without the keys. */
     public static List<String> texts(@Nullable Node node) {
-        List<String> texts = new ArrayList<>();
-        addTexts(node, texts);
-        return texts;
-    }
-
-    private static void addTexts(@Nullable Node node, List<String> texts) {
-        if (node instanceof MapNode map) {
-            map.entries().forEach(entry -> addTexts(entry.value(), texts));
-        } else if (node instanceof ListNode list) {
-            list.items().forEach(item -> addTexts(item, texts));
-        } else if (node != null) {
-            texts.add(text(node));
-        }
+        return node == null
+                ? List.of()
+                : node.scalars().stream().map(Nodes::text).toList();
     }
 
     /** The number of values at the node and below it in which the pattern is found. */
     public static int count(Node node, Pattern pattern) {
-        int count = node instanceof ScalarNode scalar
-                        && pattern.matcher(scalar.text()).find()
-                ? 1
-                : 0;
-        if (node instanceof MapNode map) {
-            for (MapNode.Entry entry : map.entries()) {
-                count += count(entry.value(), pattern);
-            }
-        }
-        for (Node item : items(node)) {
-            count += count(item, pattern);
-        }
-        return count;
+        return (int) node.scalars().stream()
+                .filter(scalar -> pattern.matcher(scalar.text()).find())
+                .count();
     }
 
     /** A map of scalars, such as labels. */
@@ -249,6 +223,15 @@ public final class Nodes {
      * @param word the argument that contains the value
      */
     public record Argument(String field, Node word, String value) {}
+
+    /** Returns a container's command, and then its arguments. */
+    public static List<String> commandLine(MapNode container) {
+        List<String> words = new ArrayList<>();
+        for (Node word : Lists.concat(items(container, "command"), items(container, "args"))) {
+            words.add(text(word));
+        }
+        return words;
+    }
 
     /** The flag among command and arguments, written {@code --flag=value} or in two words; null where there is none. */
     public static @Nullable Argument argument(MapNode container, String flag) {

@@ -8,7 +8,6 @@ import dev.statefulstack.internal.text.tree.ScalarNode;
 import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.internal.text.values.Quantities;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
@@ -78,12 +77,9 @@ public abstract class ServerContainer {
 
     /** Whether a shell sets or removes the variable before the server starts. */
     public final boolean isAssigned(String name) {
-        for (String field : List.of("command", "args")) {
-            for (Node word : Nodes.items(container, field)) {
-                String text = Nodes.text(word);
-                if (text.contains(name + "=") || text.contains("unset " + name)) {
-                    return true;
-                }
+        for (String text : Nodes.commandLine(container)) {
+            if (text.contains(name + "=") || text.contains("unset " + name)) {
+                return true;
             }
         }
         return false;

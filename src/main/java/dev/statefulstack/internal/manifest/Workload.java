@@ -383,11 +383,4 @@ public record Workload(Document document, MapNode template) {
                 .map(claim -> Nodes.text(claim, "metadata", "name") + "-" + pod)
                 .toList();
     }
-
-    /** Returns whether a live pod has the condition Ready. */
-    public static boolean isReadyPod(Document pod) {
-        return Nodes.maps(pod.root(), "status", "conditions").stream()
-                .anyMatch(each -> Nodes.text(each, "type").equals("Ready")
-                        && Nodes.text(each, "status").equals("True"));
-    }
 }

@@ -87,11 +87,6 @@ public final class AppliedManifest {
         return !StoredObject.hasLastApplied(live) && Nodes.find(of(live), "metadata", "uid") == null;
     }
 
-    /** Whether the last server-side apply of the object was kubectl's, as in a printed step. */
-    public static boolean isServerSideByKubectl(Document live) {
-        return StoredObject.isServerSideByKubectl(live);
-    }
-
     /** Whether the live object's last manifest is too large for client-side apply. */
     public static boolean isLarge(Document live) {
         return ServerSideApply.isNeeded(asManifest(live));

@@ -7,7 +7,6 @@ import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.plan.action.KubectlText;
 import dev.statefulstack.internal.plan.diff.ConfigVersions;
-import dev.statefulstack.internal.plan.diff.StoredObject;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -70,7 +69,7 @@ public final class UnusedConfigMaps {
     /** Until an update has finished, the controller may create a pod of the previous revision, although none exists now. */
     private static boolean isUpdating(Document document) {
         return (document.kind().equals("StatefulSet") || document.kind().equals("Deployment"))
-                && (!StoredObject.isObserved(document)
+                && (!document.isObserved()
                         || Nodes.integer(document.root(), 0, "status", "updatedReplicas")
                                 < new Workload(document).replicas());
     }

@@ -6,13 +6,9 @@ import dev.statefulstack.internal.ops.engine.ProcedureFlags;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code apply}: runs the steps that {@code plan --live} prints. */
 @Command(
@@ -22,19 +18,13 @@ import picocli.CommandLine.ParentCommand;
                     + " commands.",
             "After an interruption, the same command continues."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = Commands.Version.class,
-        exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:the manifests are applied and their pods are ready, or nothing changes",
             "1:the change was refused, a step failed or timed out, or a stack has errors",
             "2:the command line is wrong, or the manifests or the cluster cannot be read",
             "3:paused: it needs an approval, a flag or a manual step"
         })
-final class ApplyCommand implements Callable<Integer> {
-
-    @ParentCommand
-    private @Nullable Commands main;
+final class ApplyCommand extends CommandBase {
 
     @Option(
             names = "--delete-data",
@@ -81,13 +71,12 @@ final class ApplyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Commands commands = Objects.requireNonNull(main);
-        return Terminal.exitCode(commands, "apply", () -> {
+        return Terminal.exitCode(main, "apply", () -> {
             ProcedureFlags options =
                     procedure.with(deleteData, endRollback, done, acceptedRisks, throttle.bytesPerSecond());
-            Snapshot manifests = input.manifests(commands.err);
+            Snapshot manifests = input.manifests(main.err);
             Apply apply = new Apply(prune ? manifests.withWholeStacks() : manifests, Systems.changes(), details);
-            procedure.run(commands, input.cluster(commands.err), options, apply);
+            procedure.run(main, input.cluster(main.err), options, apply);
             return 0;
         });
     }

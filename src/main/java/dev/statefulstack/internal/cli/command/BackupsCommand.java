@@ -9,14 +9,11 @@ import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.secrets.PassphraseCopies;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code backups}: what can be restored. */
 @Command(
@@ -25,18 +22,12 @@ import picocli.CommandLine.ParentCommand;
             "Lists each stack's backups with their restore tests, and prints the call that restores the most data.",
             "Runs Jobs with your kubectl. An empty cluster needs only the Secret of the store."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = Commands.Version.class,
-        exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:all Jobs have succeeded",
             "1:a backup, a restore test or the list has failed, or a stack has errors",
             "2:the command line is wrong, the manifests have no backup, or kubectl fails"
         })
-final class BackupsCommand implements Callable<Integer> {
-    @ParentCommand
-    private @Nullable Commands main;
-
+final class BackupsCommand extends CommandBase {
     @Option(names = "--now", description = "Takes a backup first, and waits for it.")
     private boolean now;
 
@@ -62,22 +53,21 @@ final class BackupsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Commands commands = Objects.requireNonNull(main);
-        return Terminal.exitCode(commands, "backups", () -> {
+        return Terminal.exitCode(main, "backups", () -> {
             Duration limit = SessionOptions.duration(timeout);
-            List<Document> documents = input.manifests(commands.err).documents();
+            List<Document> documents = input.manifests(main.err).documents();
             boolean isSuccess = true;
-            Cluster cluster = input.clusterToChange(commands.err);
-            List<Backups> selected = select(Backups.in(documents, cluster, limit, commands.err));
+            Cluster cluster = input.clusterToChange(main.err);
+            List<Backups> selected = select(Backups.in(documents, cluster, limit, main.err));
             for (Backups backups : selected) {
-                isSuccess &= run(backups, commands);
+                isSuccess &= run(backups);
             }
             List<Workload> cronJobs = selected.stream().map(Backups::cronJob).toList();
             PassphraseCopies copies = PassphraseCopies.read(cluster.kube(), cronJobs);
             cronJobs.stream()
                     .flatMap(job -> copies.reminder(job).stream())
                     .distinct()
-                    .forEach(line -> commands.err.println(Printable.line("note: " + line)));
+                    .forEach(line -> main.err.println(Printable.line("note: " + line)));
             return isSuccess ? 0 : 1;
         });
     }
@@ -97,26 +87,26 @@ final class BackupsCommand implements Callable<Integer> {
         return selected;
     }
 
-    private boolean run(Backups backups, Commands commands) {
+    private boolean run(Backups backups) {
         boolean isSuccess = true;
         if (now) {
-            commands.err.println(Printable.line(backups + ": taking a backup"));
-            isSuccess = report(backups, backups.take(), commands);
+            main.err.println(Printable.line(backups + ": taking a backup"));
+            isSuccess = report(backups, backups.take());
         }
         if (test && isSuccess) {
-            commands.err.println(Printable.line(backups + ": running the restore test"));
-            isSuccess = report(backups, backups.test(), commands);
+            main.err.println(Printable.line(backups + ": running the restore test"));
+            isSuccess = report(backups, backups.test());
         }
         Backups.JobResult list = backups.list();
         if (list.isSuccess()) {
-            commands.out.print(Printable.text(list.text()));
+            main.out.print(Printable.text(list.text()));
         }
-        return report(backups, list, commands) && isSuccess;
+        return report(backups, list) && isSuccess;
     }
 
-    private static boolean report(Backups backups, Backups.JobResult result, Commands commands) {
+    private boolean report(Backups backups, Backups.JobResult result) {
         if (!result.isSuccess()) {
-            commands.failure.println(Printable.text("backups: " + backups + ": " + result.problem()));
+            main.failure.println(Printable.text("backups: " + backups + ": " + result.problem()));
         }
         return result.isSuccess();
     }

@@ -10,9 +10,6 @@ import picocli.CommandLine.Option;
 @Command(
         name = "check",
         description = "Checks that a directory of generated manifests is up to date. Writes nothing.",
-        mixinStandardHelpOptions = true,
-        versionProvider = Commands.Version.class,
-        exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:the directory is up to date",
             "1:the directory is out of date, or a stack, provider or script has errors",

@@ -5,32 +5,24 @@ import dev.statefulstack.internal.findings.Printable;
 import dev.statefulstack.lint.Lint;
 import dev.statefulstack.lint.LintResult;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "diagram",
         description =
                 "Prints a Mermaid diagram of any manifests: Services, workloads, pods, connections and allowed traffic.",
-        mixinStandardHelpOptions = true,
-        versionProvider = Commands.Version.class,
-        exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:the diagram was printed",
             "1:a script or its stacks have errors",
             "2:the command line is invalid, an input cannot be read, or there are no manifests"
         })
 @SuppressWarnings("NullAway.Init") // picocli sets what is required
-final class DiagramCommand implements Callable<Integer> {
+final class DiagramCommand extends CommandBase {
     /** Mermaid's default limits. Source: mermaid.js.org config.schema.json, maxEdges and maxTextSize. */
     private static final int MAX_EDGES = 500;
 
     private static final int MAX_TEXT_SIZE = 50_000;
-
-    @ParentCommand
-    private Commands main;
 
     @Mixin
     private PathArguments paths;

@@ -26,14 +26,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code doctor}: explains why the pods of a StatefulSet are not ready. */
 @Command(
@@ -42,20 +40,14 @@ import picocli.CommandLine.ParentCommand;
             "Diagnoses unhealthy StatefulSets: the root cause first, then its effects.",
             "Reads objects and logs with your kubectl, and changes nothing. From Secrets, it reads only server certificates."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = Commands.Version.class,
-        exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {"0:no problem was found", "1:a problem was found", "2:no StatefulSet can be read"})
-final class DoctorCommand implements Callable<Integer> {
+final class DoctorCommand extends CommandBase {
     private static final String KINDS = ClusterReader.KINDS;
 
     private static final String SERVERS = "disk space, alarms, free connections and replication";
     private static final String NOT_ASKED = "not checked: " + SERVERS + "; add --ask-servers";
     private static final String NOT_READ =
             "not checked: logs, " + SERVERS + "; run doctor --ask-servers on the cluster";
-
-    @ParentCommand
-    private @Nullable Commands main;
 
     @Option(
             names = {"-n", "--namespace"},
@@ -102,18 +94,17 @@ final class DoctorCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Commands commands = Objects.requireNonNull(main);
         if (file == null || !ScriptOptions.isScript(file)) {
-            return diagnose(commands);
+            return diagnose();
         }
         String script = file;
         file = null;
-        return Terminal.exitCode(commands, "doctor", () -> diagnose(scripts.manifests(script, commands.err), commands));
+        return Terminal.exitCode(main, "doctor", () -> diagnose(scripts.manifests(script, main.err)));
     }
 
     /** Returns the worst exit code of the namespaces that have the script's StatefulSets. */
-    private int diagnose(Deployable script, Commands commands) {
-        context = script.chooseContext(context, commands.err);
+    private int diagnose(Deployable script) {
+        context = script.chooseContext(context, main.err);
         List<String> namespaces = namespace != null
                 ? List.of(namespace)
                 : Workload.statefulSetsIn(script.manifests().documents()).stream()
@@ -126,19 +117,19 @@ final class DoctorCommand implements Callable<Integer> {
         int exitCode = 0;
         for (String each : namespaces) {
             namespace = each.isEmpty() ? null : each;
-            exitCode = Math.max(exitCode, diagnose(commands));
+            exitCode = Math.max(exitCode, diagnose());
         }
         return exitCode;
     }
 
-    private int diagnose(Commands commands) {
+    private int diagnose() {
         try {
             if (file != null && (asksServers || namespace != null || context != null)) {
                 return refuse(
                         "FILE cannot be combined with --ask-servers, --namespace or --context, which need a live cluster");
             }
-            Cluster cluster = new Cluster(context, commands.err);
-            commands.context.set(cluster.context());
+            Cluster cluster = new Cluster(context, main.err);
+            main.context.set(cluster.context());
             List<String> problems = new ArrayList<>();
             List<Document> objects = new ArrayList<>();
             ClusterReader reader = new ClusterReader(cluster.kube(), Duration.ofSeconds(timeout), problems);
@@ -149,11 +140,11 @@ final class DoctorCommand implements Callable<Integer> {
                             namespace == null ? "" : namespace,
                             LiveStacks.in(objects, Systems.stackOps()))
                     : UnfinishedOperations.NONE;
-            commands.out.print(doctor.printable(operations.report()));
+            main.out.print(doctor.printable(operations.report()));
             String deployments =
                     doctor.deploymentWarnings(stacks) + (file == null ? blockedClients(cluster, objects) : "");
             if (!doctor.hasStatefulSets()) {
-                commands.out.print(deployments);
+                main.out.print(deployments);
                 if (!operations.unfinished().isEmpty()) {
                     return 1;
                 }
@@ -164,30 +155,30 @@ final class DoctorCommand implements Callable<Integer> {
                     file == null ? CertificateExpiry.in(objects, Systems.changes(), cluster, problems) : List.of();
             // Logs are read after df: an error that was logged after df showed free space is still current.
             Doctor.DoctorReport report = doctor.report(file == null ? reader.logs(doctor) : List.of(), answers);
-            commands.out.print(report.text() + deployments);
+            main.out.print(report.text() + deployments);
             if (asksServers) {
                 Denials.diagnose(
                                 cluster.kube(),
                                 Duration.ofSeconds(timeout),
                                 LiveStacks.in(objects, Systems.stackOps()),
                                 problems)
-                        .forEach(commands.out::println);
+                        .forEach(main.out::println);
             }
             Drift drift = Drift.in(objects, file == null ? cluster.kube() : null);
-            commands.out.print(drift.text());
+            main.out.print(drift.text());
             List<String> suspended = file == null
                     ? Suspensions.diagnose(cluster.kube(), Objects.requireNonNullElse(namespace, ""), problems)
                     : List.of();
-            suspended.forEach(commands.out::println);
+            suspended.forEach(main.out::println);
             for (CertificateExpiry expiry : certificates) {
-                commands.out.println(Printable.text(expiry.toString()));
+                main.out.println(Printable.text(expiry.toString()));
             }
             if (!operations.problem().isEmpty()) {
                 problems.add(operations.problem());
             }
-            problems.forEach(problem -> commands.out.println(Printable.line("not seen: " + problem)));
+            problems.forEach(problem -> main.out.println(Printable.line("not seen: " + problem)));
             if (!asksServers) {
-                commands.out.println(file == null ? NOT_ASKED : NOT_READ);
+                main.out.println(file == null ? NOT_ASKED : NOT_READ);
             }
             return report.isHealthy()
                             && operations.unfinished().isEmpty()
@@ -215,7 +206,7 @@ final class DoctorCommand implements Callable<Integer> {
     }
 
     private int refuse(@Nullable String reason) {
-        Objects.requireNonNull(main).failure.println(Printable.text("doctor: " + reason));
+        main.failure.println(Printable.text("doctor: " + reason));
         return 2;
     }
 

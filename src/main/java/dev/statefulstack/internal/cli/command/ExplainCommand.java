@@ -9,29 +9,20 @@ import dev.statefulstack.internal.systems.catalog.RuleExample;
 import dev.statefulstack.lint.Lint;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "explain",
         description = "Explains a rule: its severity, reason and source, and how to fix or silence a finding.",
-        mixinStandardHelpOptions = true,
-        versionProvider = Commands.Version.class,
         footerHeading = "%nExamples:%n",
         footer = {"  statefulstack explain sts-service-missing", "  statefulstack explain | grep kafka"},
-        exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {"0:the rule was explained, or the rules were listed", "2:the id or the command line is invalid"
         })
-@SuppressWarnings("NullAway.Init") // picocli sets what is required
-final class ExplainCommand implements Callable<Integer> {
+final class ExplainCommand extends CommandBase {
     private static final int MAX_SUGGESTIONS = 8;
-
-    @ParentCommand
-    private Commands main;
 
     @Parameters(
             arity = "0..1",

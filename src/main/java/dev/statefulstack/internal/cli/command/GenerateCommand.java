@@ -9,9 +9,6 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "generate",
         description = "Writes a project's manifests to a directory, and deletes the files of removed stacks.",
-        mixinStandardHelpOptions = true,
-        versionProvider = Commands.Version.class,
-        exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:the directory is up to date",
             "1:a stack, provider or script has errors; nothing was written",

@@ -10,9 +10,6 @@ import picocli.CommandLine.Option;
 @Command(
         name = "images",
         description = "Lists the container images in a project's manifests, one per line.",
-        mixinStandardHelpOptions = true,
-        versionProvider = Commands.Version.class,
-        exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:the list was printed",
             "1:a stack, provider or script has errors, or the environment does not exist",

@@ -7,11 +7,9 @@ import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.lint.Lint;
 import dev.statefulstack.lint.LintResult;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.ParentCommand;
 
 /** Writes the script to standard output, and errors to standard error. */
 @Command(
@@ -20,24 +18,18 @@ import picocli.CommandLine.ParentCommand;
             "Converts existing StatefulSets to the closest equivalent script for 'run'.",
             "Unsupported settings are listed in the script's comments."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = Commands.Version.class,
         footerHeading = "%nExamples:%n",
         footer = {
             "  kubectl get sts,svc,cm,pdb -o yaml | statefulstack import - > stacks.jsh",
             "  helm template kafka bitnami/kafka | statefulstack import -"
         },
-        exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:the script was printed",
             "1:a script among the paths has errors",
             "2:the command line is invalid, an input cannot be read, or there is no StatefulSet"
         })
 @SuppressWarnings("NullAway.Init") // picocli sets what is required
-final class ImportCommand implements Callable<Integer> {
-    @ParentCommand
-    private Commands main;
-
+final class ImportCommand extends CommandBase {
     @Mixin
     private PathArguments paths;
 

@@ -8,7 +8,6 @@ import dev.statefulstack.internal.text.values.Names;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Iterator;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -17,7 +16,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
@@ -25,18 +23,12 @@ import picocli.CommandLine.TypeConversionException;
         name = "init",
         description = "Creates a Maven project with one stack for staging and production, and its manifests."
                 + " Overwrites nothing.",
-        mixinStandardHelpOptions = true,
-        versionProvider = Commands.Version.class,
-        exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:the project was created",
             "2:the command line is invalid, a file already exists, or a file cannot be written"
         })
 @SuppressWarnings("NullAway.Init") // picocli sets what is required
-final class InitCommand implements Callable<Integer> {
-    @ParentCommand
-    private Commands main;
-
+final class InitCommand extends CommandBase {
     @Spec
     private CommandSpec spec;
 

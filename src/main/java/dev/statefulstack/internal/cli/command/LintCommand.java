@@ -15,28 +15,23 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 /** Writes findings to standard output, and errors to standard error. */
 @Command(
         name = "lint",
         description = "Checks any YAML for mistakes in StatefulSets, headless Services and related objects.",
-        mixinStandardHelpOptions = true,
-        versionProvider = Commands.Version.class,
-        exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:no finding has the --fail-on severity or higher",
             "1:at least one finding has that severity or higher",
             "2:the command line is invalid, or an input cannot be read"
         })
 @SuppressWarnings("NullAway.Init") // picocli sets what is required
-final class LintCommand implements Callable<Integer> {
+final class LintCommand extends CommandBase {
     /** The lowest severity that causes exit code 1. */
     enum FailOn {
         error,
@@ -52,9 +47,6 @@ final class LintCommand implements Callable<Integer> {
         sarif,
         gitlab
     }
-
-    @ParentCommand
-    private Commands main;
 
     @Mixin
     private PathArguments paths;

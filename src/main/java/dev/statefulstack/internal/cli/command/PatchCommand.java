@@ -12,9 +12,6 @@ import picocli.CommandLine.Option;
 @Command(
         name = "patch",
         description = "Prints what an external application's Kustomize, JKube or Helm files must add to its pods.",
-        mixinStandardHelpOptions = true,
-        versionProvider = Commands.Version.class,
-        exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:the patch was printed",
             "1:a stack, provider or script has errors, or not exactly one application matches",

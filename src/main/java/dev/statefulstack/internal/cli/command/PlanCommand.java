@@ -24,14 +24,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /** {@code plan OLD NEW}: what Kubernetes will do with the next change. */
@@ -41,15 +39,12 @@ import picocli.CommandLine.Spec;
             "Shows what Kubernetes will do when the manifests NEW are applied over OLD.",
             "Either can be a .jsh script. Without NEW, compares the project's stacks with OLD, the directory that generate wrote."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = Commands.Version.class,
-        exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:the change has none of the --fail-on effects",
             "1:the change has a --fail-on effect",
             "2:OLD, NEW or a changed part cannot be compared, or OLD and NEW have no object in common"
         })
-final class PlanCommand implements Callable<Integer> {
+final class PlanCommand extends CommandBase {
     /** The output format. */
     enum Format {
         text,
@@ -67,9 +62,6 @@ final class PlanCommand implements Callable<Integer> {
             return Applier.Tool.valueOf(name().toUpperCase(Locale.ROOT));
         }
     }
-
-    @ParentCommand
-    private @Nullable Commands main;
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -130,11 +122,11 @@ final class PlanCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return UserCode.run(Objects.requireNonNull(main).err, ProjectCommand.JVM_EXITED, this::exitCode);
+        return UserCode.run(main.err, ProjectCommand.JVM_EXITED, this::exitCode);
     }
 
     private Integer exitCode() {
-        PrintStream out = Objects.requireNonNull(main).out;
+        PrintStream out = main.out;
         PrintStream err = main.err;
         KubernetesVersion to = version("--kubernetes-version", kubernetes);
         KubernetesVersion was = from == null ? to : version("--from-kubernetes-version", from);
@@ -161,9 +153,8 @@ final class PlanCommand implements Callable<Integer> {
                     UnfinishedOperations.ofManifests(
                                     comparison.cluster().kube(),
                                     comparison.now().documents())
-                            .forEach(record -> Objects.requireNonNull(main)
-                                    .err
-                                    .print("note: apply may have other steps, because " + record.report()));
+                            .forEach(record ->
+                                    main.err.print("note: apply may have other steps, because " + record.report()));
                     err.print(PrimaryLosses.warnings(
                             comparison.cluster().kube(),
                             change,

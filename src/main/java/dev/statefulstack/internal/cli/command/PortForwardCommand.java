@@ -10,13 +10,11 @@ import dev.statefulstack.internal.ops.shell.EnvFile;
 import dev.statefulstack.internal.ops.shell.PortForward;
 import java.nio.file.Path;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code port-forward}: connects this machine to a running stack. */
 @Command(
@@ -25,18 +23,12 @@ import picocli.CommandLine.ParentCommand;
             "Forwards a local port to a running stack's primary, and prints a URL that verifies its certificate.",
             "Runs until you press Ctrl-C. Kafka and Cassandra need shell instead."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = Commands.Version.class,
-        exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "1:the stack is stopped or has no primary, or kubectl cannot forward the port",
             "2:the command line is wrong, the stack cannot be read, or its clients need every member"
         })
-final class PortForwardCommand implements Callable<Integer> {
+final class PortForwardCommand extends CommandBase {
     private static final int LAST_PORT = 65_535;
-
-    @ParentCommand
-    private @Nullable Commands main;
 
     @Mixin
     private final StackInput input = new StackInput();
@@ -61,8 +53,7 @@ final class PortForwardCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Commands commands = Objects.requireNonNull(main);
-        return Terminal.exitCode(commands, "port-forward", () -> {
+        return Terminal.exitCode(main, "port-forward", () -> {
             if (port < 0 || port > LAST_PORT) {
                 throw new UnusableInputException("--port: " + port + " is not a port\n  fix: use 1 to " + LAST_PORT);
             }
@@ -74,11 +65,11 @@ final class PortForwardCommand implements Callable<Integer> {
                 throw new UnusableInputException(
                         "--application: it selects the variables of a file\n  fix: add --env-file FILE");
             }
-            StackInput.Named named = input.one(commands.err);
+            StackInput.Named named = input.one(main.err);
             Cluster cluster = named.cluster();
             Account account = destination.account(named);
             PortForward forward =
-                    new PortForward(cluster, Foreground.in(cluster.context()), named.stack(), account, commands.out);
+                    new PortForward(cluster, Foreground.in(cluster.context()), named.stack(), account, main.out);
             Supplier<LiveStack.Member> member =
                     () -> destination.in(cluster, LiveStacks.again(cluster.kube(), named.stack()));
             return file == null || account == null

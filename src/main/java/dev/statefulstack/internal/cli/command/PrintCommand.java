@@ -9,9 +9,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "print",
         description = "Prints a project's manifests to standard output.",
-        mixinStandardHelpOptions = true,
-        versionProvider = Commands.Version.class,
-        exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:the manifests were printed",
             "1:a stack, provider or script has errors, or the environment does not exist",

@@ -6,28 +6,23 @@ import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.internal.findings.Printable;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /** A command that works on the stacks of a project. */
 @SuppressWarnings("NullAway.Init") // picocli sets the parent
-abstract class ProjectCommand implements Callable<Integer> {
+abstract class ProjectCommand extends CommandBase {
     static final String JVM_EXITED = "the JVM exited before the command finished"
             + "\n  why: the run was interrupted, or a provider, an edit or one of their libraries calls System.exit"
             + "\n  fix: throw an exception instead of calling System.exit";
 
     @Spec
     private CommandSpec spec;
-
-    @ParentCommand
-    private Commands main;
 
     @Parameters(arity = "0..1", paramLabel = "SCRIPT", description = "A .jsh script. Default: the project's stacks")
     private @Nullable Path script;

@@ -5,13 +5,9 @@ import dev.statefulstack.internal.ops.replace.Replace;
 import dev.statefulstack.internal.plan.action.Console;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code replace}: one member gets new volumes. */
 @Command(
@@ -21,19 +17,13 @@ import picocli.CommandLine.ParentCommand;
             "NAME is its pod. The other members must be healthy, whatever the flags.",
             "After an interruption, the same command continues."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = Commands.Version.class,
-        exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:the member has caught up",
             "1:it was refused, has failed or timed out",
             "2:the command line is wrong, or the cluster cannot be read",
             "3:it has paused for an approval or a flag"
         })
-final class ReplaceCommand implements Callable<Integer> {
-    @ParentCommand
-    private @Nullable Commands main;
-
+final class ReplaceCommand extends CommandBase {
     @Mixin
     private final StackInput input = new StackInput();
 
@@ -56,11 +46,10 @@ final class ReplaceCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Commands commands = Objects.requireNonNull(main);
-        return Terminal.exitCode(commands, "replace", () -> {
+        return Terminal.exitCode(main, "replace", () -> {
             ProcedureFlags options = flags.with(deleteData, false, List.of(), acceptedRisks, Console.DEFAULT_THROTTLE);
-            StackInput.Named named = input.ofPod(commands.err);
-            flags.run(commands, named.cluster(), options, new Replace(named.running(), input.name(), finish));
+            StackInput.Named named = input.ofPod(main.err);
+            flags.run(main, named.cluster(), options, new Replace(named.running(), input.name(), finish));
             return 0;
         });
     }

@@ -12,9 +12,6 @@ import picocli.CommandLine.Command;
             "Lists the prerequisites of the first apply: Secrets and their keys, StorageClasses, and node settings.",
             "Each comes with a command that creates or verifies it. Does not contact a cluster."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = Commands.Version.class,
-        exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:the list was printed",
             "1:a stack, provider or script has errors, or the environment does not exist",

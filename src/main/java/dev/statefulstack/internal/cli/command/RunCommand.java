@@ -2,28 +2,20 @@ package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.internal.cli.script.ScriptCache;
 import dev.statefulstack.internal.cli.script.ScriptRunner;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 @Command(
         name = "run",
         description = "Runs a jshell script, and prints the manifests of the stacks that it emits.",
-        mixinStandardHelpOptions = true,
-        versionProvider = Commands.Version.class,
-        exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:the manifests were printed",
             "1:the script or its stacks have errors, or it emits no stack",
             "2:the command line is invalid, or the script cannot be read"
         })
 @SuppressWarnings("NullAway.Init") // picocli sets what is required
-final class RunCommand implements Callable<Integer> {
-    @ParentCommand
-    private Commands main;
-
+final class RunCommand extends CommandBase {
     @Parameters(paramLabel = "SCRIPT", description = "The script, such as examples/kafka.jsh.")
     private String script;
 

@@ -13,14 +13,11 @@ import dev.statefulstack.internal.plan.action.Console;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code secrets}: the Secrets that manifests need, in a cluster. */
 @Command(
@@ -29,20 +26,14 @@ import picocli.CommandLine.ParentCommand;
             "Lists the Secrets that the manifests need, and creates the missing passwords and certificates.",
             "Uses your kubectl. Only --renew and --rotate replace a value, and only --print shows one."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = Commands.Version.class,
-        exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:nothing is missing, or --print, --renew or --rotate has done its work",
             "1:a Secret is missing, refused or due for renewal, a rotation failed, or a stack has errors",
             "2:the command line is wrong, the manifests cannot be read, or kubectl fails",
             "3:--rotate paused: it needs an approval, or has --pause"
         })
-final class SecretsCommand implements Callable<Integer> {
+final class SecretsCommand extends CommandBase {
     private static final String NOTHING_TO_RENEW = "nothing to renew: no certificate comes from a stack's private CA";
-
-    @ParentCommand
-    private @Nullable Commands main;
 
     @Option(names = "--create", description = "Creates what is missing, and its namespace. Changes no existing value.")
     private boolean create;
@@ -100,33 +91,32 @@ final class SecretsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
 
-        Commands commands = Objects.requireNonNull(main);
-        return Terminal.exitCode(commands, "secrets", () -> {
+        return Terminal.exitCode(main, "secrets", () -> {
             checkOptions();
             if (rotate != null) {
-                return rotate(rotate, commands);
+                return rotate(rotate);
             }
-            SecretPlan plan = plan(input.manifests(commands.err).documents(), commands);
+            SecretPlan plan = plan(input.manifests(main.err).documents());
             if (plan.statuses().isEmpty()) {
-                report(commands).accept("the manifests need no Secret");
+                report().accept("the manifests need no Secret");
                 return 0;
             }
             if (renew) {
-                return renew(plan, commands);
+                return renew(plan);
             }
-            return create || print ? create(plan, commands) : list(plan, report(commands));
+            return create || print ? create(plan) : list(plan, report());
         });
     }
 
-    private int rotate(String name, Commands commands) throws UserError {
+    private int rotate(String name) throws UserError {
         ProcedureFlags options = procedure.with(false, false, List.of(), acceptedRisks, Console.DEFAULT_THROTTLE);
-        Rotate rotation = new Rotate(input.manifests(commands.err), Systems.changes(), name);
+        Rotate rotation = new Rotate(input.manifests(main.err), Systems.changes(), name);
         if (printSteps) {
-            commands.out.print(rotation.steps());
+            main.out.print(rotation.steps());
         } else if (check) {
-            rotation.checkUserChange(input.clusterToChange(commands.err), options, commands.out);
+            rotation.checkUserChange(input.clusterToChange(main.err), options, main.out);
         } else {
-            procedure.run(commands, input.clusterToChange(commands.err), options, rotation.procedure(pause));
+            procedure.run(main, input.clusterToChange(main.err), options, rotation.procedure(pause));
         }
         return 0;
     }
@@ -159,17 +149,17 @@ final class SecretsCommand implements Callable<Integer> {
     }
 
     /** With {@code --print}, standard output has nothing but YAML. */
-    private Consumer<Object> report(Commands commands) {
-        return message -> (print ? commands.err : commands.out).println(message);
+    private Consumer<Object> report() {
+        return message -> (print ? main.err : main.out).println(message);
     }
 
-    private SecretPlan plan(List<Document> documents, Commands commands) {
+    private SecretPlan plan(List<Document> documents) {
         if (offline) {
             return SecretPlan.offline(documents, Systems.changes());
         }
-        Cluster cluster = create || renew || print ? input.clusterToChange(commands.err) : input.cluster(commands.err);
+        Cluster cluster = create || renew || print ? input.clusterToChange(main.err) : input.cluster(main.err);
         if (!cluster.context().isEmpty()) {
-            report(commands).accept(cluster.contextLine());
+            report().accept(cluster.contextLine());
         }
         return SecretPlan.of(documents, Systems.changes(), cluster, ignoredData);
     }
@@ -183,16 +173,16 @@ final class SecretsCommand implements Callable<Integer> {
         return plan.in(State.MISSING, State.RENEW, State.MANUAL, State.REFUSED).isEmpty() ? 0 : 1;
     }
 
-    private int create(SecretPlan plan, Commands commands) {
-        Consumer<Object> report = report(commands);
+    private int create(SecretPlan plan) {
+        Consumer<Object> report = report();
         List<SecretStatus> refused = plan.in(State.REFUSED);
         if (!refused.isEmpty()) {
             refused.forEach(report);
-            commands.failure.println("secrets: nothing was generated, because a Secret is refused");
+            main.failure.println("secrets: nothing was generated, because a Secret is refused");
             return 1;
         }
         if (print) {
-            commands.data.print(plan.print(report::accept));
+            main.data.print(plan.print(report::accept));
         } else {
             plan.create(report::accept);
         }
@@ -206,10 +196,10 @@ final class SecretsCommand implements Callable<Integer> {
         return print || plan.in(State.MANUAL).isEmpty() ? 0 : 1;
     }
 
-    private int renew(SecretPlan plan, Commands commands) {
-        Consumer<Object> report = report(commands);
+    private int renew(SecretPlan plan) {
+        Consumer<Object> report = report();
         String yaml = print ? plan.printRenewed(report::accept) : "";
-        commands.data.print(yaml);
+        main.data.print(yaml);
         if (print ? yaml.isEmpty() : !plan.renew(report::accept)) {
             report.accept(NOTHING_TO_RENEW);
         }

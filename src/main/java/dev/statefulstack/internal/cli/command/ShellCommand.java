@@ -8,16 +8,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Stack;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code shell}: the system's own client, as administrator or as a login. */
 @Command(
@@ -28,18 +24,12 @@ import picocli.CommandLine.ParentCommand;
             "After --, runs one command there instead, with your standard input. Uses kubectl exec."
         },
         preprocessor = ShellCommand.CommandTaker.class,
-        mixinStandardHelpOptions = true,
-        versionProvider = Commands.Version.class,
-        exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:the client has succeeded; if it fails, its exit code is passed on",
             "1:the stack is stopped, or has no primary",
             "2:the command line is wrong, or the stack or the login cannot be read"
         })
-final class ShellCommand implements Callable<Integer> {
-    @ParentCommand
-    private @Nullable Commands main;
-
+final class ShellCommand extends CommandBase {
     @Mixin
     private final StackInput input = new StackInput();
 
@@ -64,9 +54,8 @@ final class ShellCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Commands commands = Objects.requireNonNull(main);
-        return Terminal.exitCode(commands, "shell", () -> {
-            StackInput.Named named = input.one(commands.err);
+        return Terminal.exitCode(main, "shell", () -> {
+            StackInput.Named named = input.one(main.err);
             Shell shell = new Shell(
                     named.cluster(),
                     Foreground.in(named.cluster().context()),
@@ -74,8 +63,8 @@ final class ShellCommand implements Callable<Integer> {
                     destination.in(named.cluster(), named.stack()),
                     destination.account(named),
                     ProgressLine.isTerminal(),
-                    commands.err);
-            commands.err.flush();
+                    main.err);
+            main.err.flush();
             return command.isEmpty()
                     ? shell.open(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)))
                     : shell.run(command);

@@ -6,13 +6,9 @@ import dev.statefulstack.internal.ops.switchover.Switchover;
 import dev.statefulstack.internal.plan.action.Console;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code switchover}: another member becomes the primary. */
 @Command(
@@ -21,19 +17,13 @@ import picocli.CommandLine.ParentCommand;
             "Moves the primary of PostgreSQL or Valkey, or the leader of etcd, to another member.",
             "Checks the stack's health first. Changes nothing that Argo CD or Flux manage."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = Commands.Version.class,
-        exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
             "0:the member leads, and the stack is healthy; with --accept-risk, a primary is available",
             "1:the switchover was refused, has failed or timed out",
             "2:the command line is wrong, the system has no switchover, or the cluster cannot be read",
             "3:it has paused for an approval"
         })
-final class SwitchoverCommand implements Callable<Integer> {
-    @ParentCommand
-    private @Nullable Commands main;
-
+final class SwitchoverCommand extends CommandBase {
     @Mixin
     private final StackInput input = new StackInput();
 
@@ -55,11 +45,10 @@ final class SwitchoverCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Commands commands = Objects.requireNonNull(main);
-        return Terminal.exitCode(commands, "switchover", () -> {
+        return Terminal.exitCode(main, "switchover", () -> {
             ProcedureFlags options = flags.with(false, false, List.of(), acceptedRisks, Console.DEFAULT_THROTTLE);
-            StackInput.Named named = input.one(commands.err);
-            flags.run(commands, named.cluster(), options, new Switchover(named.running(), to));
+            StackInput.Named named = input.one(main.err);
+            flags.run(main, named.cluster(), options, new Switchover(named.running(), to));
             return 0;
         });
     }

@@ -31,6 +31,7 @@ import dev.statefulstack.internal.model.backup.RestoreSettings;
 import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.internal.text.values.Registries;
+import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.plan.BitnamiRelease;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Grant;
@@ -495,5 +496,11 @@ public final class Settings {
 
     public static SecureState secureState(Options options) {
         return Objects.requireNonNullElse(options.find(CommonOptions.SECURE), SecureState.NONE);
+    }
+
+    /** Returns the version in the image's tag; null if it has none. */
+    public @Nullable Version imageVersion() {
+        ImageReference image = imageReference();
+        return image == null ? null : image.version();
     }
 }

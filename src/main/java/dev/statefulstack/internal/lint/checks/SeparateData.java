@@ -10,7 +10,6 @@ import dev.statefulstack.internal.manifest.ServerFacts;
 import dev.statefulstack.internal.manifest.ServiceDocument;
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.text.tree.MapNode;
-import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -129,9 +128,7 @@ final class SeparateData implements ManifestCheck {
                         .append(' ')
                         .append(Nodes.text(variable, "value"));
             }
-            for (String field : List.of("command", "args")) {
-                Nodes.items(container, field).forEach(word -> texts.append(' ').append(Nodes.text(word)));
-            }
+            Nodes.commandLine(container).forEach(word -> texts.append(' ').append(word));
         }
         return texts.toString();
     }

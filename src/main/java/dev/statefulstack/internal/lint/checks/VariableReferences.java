@@ -129,14 +129,11 @@ final class VariableReferences implements ManifestCheck {
 
     /** Whether the command runs a shell, or a script that may run one. */
     private static boolean runsShell(MapNode container) {
-        for (String field : List.of("command", "args")) {
-            for (Node word : Nodes.items(container, field)) {
-                String text = Nodes.text(word);
-                String file = text.substring(text.lastIndexOf('/') + 1);
-                boolean script = text.startsWith("-") && text.length() < 6 && text.endsWith("c");
-                if (SHELLS.contains(file) || file.endsWith(".sh") || script || text.equals("-ecx")) {
-                    return true;
-                }
+        for (String text : Nodes.commandLine(container)) {
+            String file = text.substring(text.lastIndexOf('/') + 1);
+            boolean script = text.startsWith("-") && text.length() < 6 && text.endsWith("c");
+            if (SHELLS.contains(file) || file.endsWith(".sh") || script || text.equals("-ecx")) {
+                return true;
             }
         }
         return false;

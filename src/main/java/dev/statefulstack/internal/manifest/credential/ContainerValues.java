@@ -191,10 +191,6 @@ public final class ContainerValues {
     }
 
     private static String script(MapNode container) {
-        List<String> words = new ArrayList<>();
-        for (String field : List.of("command", "args")) {
-            Nodes.items(container, field).forEach(word -> words.add(Nodes.text(word)));
-        }
-        return String.join(" ", words);
+        return String.join(" ", Nodes.commandLine(container));
     }
 }

@@ -13,6 +13,7 @@ import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.internal.model.SecurePaths;
 import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.tree.Node;
+import dev.statefulstack.internal.text.values.Lists;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -21,7 +22,6 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.StringTokenizer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -419,9 +419,7 @@ public final class Diagram {
     private Map<ServiceDocument, String> findCalls(Workload workload) {
         Map<ServiceDocument, String> found = new LinkedHashMap<>();
         for (String text : all.addressesIn(workload)) {
-            StringTokenizer words = new StringTokenizer(text, SEPARATORS);
-            while (words.hasMoreTokens()) {
-                String word = words.nextToken();
+            for (String word : Lists.tokens(text, SEPARATORS)) {
                 int colon = word.indexOf(':');
                 String port = colon < 0 ? "" : word.substring(colon + 1);
                 ServiceDocument service = called(colon < 0 ? word : word.substring(0, colon), port, workload);

@@ -8,7 +8,6 @@ import dev.statefulstack.internal.text.tree.ListNode;
 import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.tree.Node;
 import dev.statefulstack.internal.text.values.Quantities;
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -68,16 +67,12 @@ final class Corrections {
                                         corrected(each, Nodes.named(Nodes.maps(script, key), Nodes.text(each, "name"))))
                                 .toList()));
             } else if (other != null
-                    && (key.equals("image") || (key.equals("memory") && isMore(other, entry.value())))) {
+                    && (key.equals("image")
+                            || (key.equals("memory")
+                                    && Quantities.isMore(Nodes.text(other), Nodes.text(entry.value()))))) {
                 result = result.with(key, other);
             }
         }
         return result;
-    }
-
-    private static boolean isMore(Node one, Node other) {
-        BigDecimal first = Quantities.parse(Nodes.text(one));
-        BigDecimal second = Quantities.parse(Nodes.text(other));
-        return first != null && second != null && first.compareTo(second) > 0;
     }
 }

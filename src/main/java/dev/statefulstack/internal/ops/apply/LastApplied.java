@@ -5,6 +5,7 @@ import dev.statefulstack.internal.manifest.TrackingMarks;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.gitops.GitOps;
 import dev.statefulstack.internal.plan.AppliedManifest;
+import dev.statefulstack.internal.plan.diff.StoredObject;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -20,7 +21,7 @@ final class LastApplied {
     static List<Document> record(Cluster cluster, List<Document> live) {
         Map<Boolean, List<Document>> bySize = live.stream()
                 .filter(AppliedManifest::isServerSide)
-                .filter(object -> GitOps.manager(object) != null || AppliedManifest.isServerSideByKubectl(object))
+                .filter(object -> GitOps.manager(object) != null || StoredObject.isServerSideByKubectl(object))
                 .collect(Collectors.partitioningBy(AppliedManifest::isLarge));
         List<Document> lacking = bySize.getOrDefault(false, List.of());
         if (!lacking.isEmpty()) {

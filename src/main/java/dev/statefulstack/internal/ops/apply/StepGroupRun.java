@@ -336,7 +336,7 @@ final class StepGroupRun {
         return action.isForUnreadyPods()
                 && action.kind() instanceof Write.Delete delete
                 && session.kube.get(action.namespace(), delete.objects().query().toArray(String[]::new)).stream()
-                        .allMatch(pod -> WorkloadStatus.hasCondition(pod, "Ready"));
+                        .allMatch(Document::isReady);
     }
 
     /** Deletes the unready pods that lack a corrected template, before the wait for them. The controller would wait for them too. */

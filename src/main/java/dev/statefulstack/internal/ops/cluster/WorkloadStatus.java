@@ -40,19 +40,19 @@ public record WorkloadStatus(Document live) {
 
     /** Whether all pods are ready, whatever their revision. */
     public boolean isHealthy() {
-        return isObserved() && ready() >= desired();
+        return live.isObserved() && ready() >= desired();
     }
 
     /** Whether Kubernetes has nothing more to do. */
     public boolean isComplete() {
         if (is("Job")) {
-            return hasCondition("Complete") || hasCondition("Suspended");
+            return live.hasCondition("Complete") || live.hasCondition("Suspended");
         }
         return isHealthy() && surplus() == 0 && updated() >= desired() - heldBack();
     }
 
     public boolean hasFailed() {
-        return is("Job") && hasCondition("Failed");
+        return is("Job") && live.hasCondition("Failed");
     }
 
     /** Returns why a Job has failed, as its controller says. */
@@ -87,23 +87,6 @@ public record WorkloadStatus(Document live) {
                 : Nodes.integer(live.root(), 0, "spec", "updateStrategy", "rollingUpdate", "partition");
     }
 
-    /** Whether the status is about the latest spec. */
-    public boolean isObserved() {
-        return Nodes.text(live.root(), "status", "observedGeneration")
-                .equals(Nodes.text(live.root(), "metadata", "generation"));
-    }
-
-    private boolean hasCondition(String type) {
-        return hasCondition(live, type);
-    }
-
-    /** Whether an object of any kind has this condition in its status. */
-    public static boolean hasCondition(Document object, String type) {
-        return Nodes.maps(object.root(), "status", "conditions").stream()
-                .anyMatch(each -> Nodes.text(each, "type").equals(type)
-                        && Nodes.text(each, "status").equals("True"));
-    }
-
     private boolean is(String kind) {
         return live.kind().equals(kind);
     }
@@ -121,5 +104,9 @@ public record WorkloadStatus(Document live) {
         return resource(live) + ": " + ready() + "/" + desired() + " ready"
                 + (outdated() > 0 ? ", " + updated() + "/" + desired() + " updated" : "")
                 + (surplus() > 0 ? ", " + surplus() + " to be removed" : "");
+    }
+
+    public boolean isObserved() {
+        return live.isObserved();
     }
 }

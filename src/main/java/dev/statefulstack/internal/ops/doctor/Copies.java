@@ -31,8 +31,7 @@ final class Copies {
             }
         }
         survivors = findSurvivors();
-        boolean isReplicated = members.systems().stream()
-                .anyMatch(system -> system.isReplicated(members.set()));
+        boolean isReplicated = members.systems().stream().anyMatch(system -> system.isReplicated(members.set()));
         // A member stays ready when it falls behind.
         Set<String> degraded = observations.stream()
                 .filter(each -> each.fact().kind() == Fact.Kind.DEGRADED)

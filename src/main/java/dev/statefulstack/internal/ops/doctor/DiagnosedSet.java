@@ -41,7 +41,7 @@ record DiagnosedSet(
                 ? pods.stream().filter(LivePod::isReady).count()
                 : Nodes.integer(set.document().root(), 0, "status", "readyReplicas");
         List<SystemOps> owners =
-                systems.stream().filter(system -> system.owns(set)).toList();
+                systems.stream().filter(system -> system.spec().owns(set)).toList();
         return new DiagnosedSet(live, set, pods, ready, owners, selections.services(set), selections.budgets(set));
     }
 
@@ -74,8 +74,7 @@ record DiagnosedSet(
 
     /** Returns the command that rebuilds a member after its own checks; empty if it cannot help a member that is down. */
     String replacement(String pod) {
-        boolean isKnown =
-                systems.stream().anyMatch(system -> system.isReplaceable(set));
+        boolean isKnown = systems.stream().anyMatch(system -> system.isReplaceable(set));
         ReplacementSteps.ReplacementObstacle obstacle = obstacle();
         return isKnown && (obstacle == null || obstacle.canFixWhileDown())
                 ? KubectlText.statefulstack(set.namespace(), "replace", pod) + " --delete-data"
@@ -100,11 +99,12 @@ record DiagnosedSet(
     private ReplacementSteps.@Nullable ReplacementObstacle obstacle() {
         for (SystemOps system : systems) {
             if (system instanceof StackOps stack && system.isReplaceable(set)) {
- return stack.replacementSteps().obstacle(
-                        set,
-                        live.stackOf(set).stream()
-                                .filter(system::isReplaceable)
-                                .toList());
+                return stack.replacementSteps()
+                        .obstacle(
+                                set,
+                                live.stackOf(set).stream()
+                                        .filter(system::isReplaceable)
+                                        .toList());
             }
         }
         return null;

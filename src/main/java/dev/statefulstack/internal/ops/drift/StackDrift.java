@@ -48,9 +48,7 @@ public record StackDrift(
                 .toList();
         // A drain deletes finished pods. An older report cannot stand in for a lost one.
         String lastJob = objects.stream()
-                .filter(job -> job.kind().equals("Job")
-                        && belongsTo(resync, job)
-                        && WorkloadStatus.hasCondition(job, "Complete"))
+                .filter(job -> job.kind().equals("Job") && belongsTo(resync, job) && job.hasCondition("Complete"))
                 .map(job -> Nodes.text(job.root(), "metadata", "creationTimestamp"))
                 .max(Comparator.naturalOrder())
                 .orElse("");

@@ -6,7 +6,6 @@ import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.Read;
-import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.plan.action.ActionKind;
 import dev.statefulstack.internal.text.tree.MapNode;
@@ -45,8 +44,7 @@ public final class CopiedBytes implements Supplier<String> {
 
     /** Measures the pods of these workloads that are not ready. */
     public static CopiedBytes ofUnready(Kube kube, List<Document> workloads) {
-        return new CopiedBytes(
-                kube, Workload.statefulSetsIn(workloads), pod -> !WorkloadStatus.hasCondition(pod, "Ready"));
+        return new CopiedBytes(kube, Workload.statefulSetsIn(workloads), pod -> !pod.isReady());
     }
 
     /** Measures one member. In some systems, it is ready before it has its data. */

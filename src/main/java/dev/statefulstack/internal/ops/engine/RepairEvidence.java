@@ -6,7 +6,6 @@ import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.plan.RolloutHold;
 import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.values.Quantities;
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -100,8 +99,6 @@ final class RepairEvidence {
     }
 
     private static boolean isRaised(MapNode old, MapNode now, String... path) {
-        BigDecimal was = Quantities.parse(Nodes.text(old, path));
-        BigDecimal is = Quantities.parse(Nodes.text(now, path));
-        return was != null && is != null && is.compareTo(was) > 0;
+        return Quantities.isMore(Nodes.text(now, path), Nodes.text(old, path));
     }
 }

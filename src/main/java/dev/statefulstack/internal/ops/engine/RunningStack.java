@@ -151,7 +151,7 @@ public record RunningStack(Kube kube, LiveStack found) {
         Document set = member.set().document();
         return member.pod() != null
                 && (!member.set().isOnDelete() || RolloutHold.isOn(set))
-                && (!new WorkloadStatus(set).isObserved() || member.isOutdated());
+                && (!set.isObserved() || member.isOutdated());
     }
 
     public static StoppedException refusal(String reason, String fix) {

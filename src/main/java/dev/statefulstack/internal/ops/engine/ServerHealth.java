@@ -163,11 +163,10 @@ public final class ServerHealth {
         for (SetPods members : sets) {
 
             for (SystemOps system : systems) {
-                for (String pod : system.owns(members.set()) ? members.names() : List.<String>of()) {
+                for (String pod : system.spec().owns(members.set()) ? members.names() : List.<String>of()) {
                     Workload set = members.expectedBy(pod);
                     system.allHealthChecks(set, pod)
-                            .forEach(check -> queries.add(new HealthQuery(
-                                    set, pod, check, system.usageOf(set))));
+                            .forEach(check -> queries.add(new HealthQuery(set, pod, check, system.usageOf(set))));
                 }
             }
         }

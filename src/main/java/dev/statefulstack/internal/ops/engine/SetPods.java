@@ -68,7 +68,7 @@ public record SetPods(Workload set, List<String> names, List<Document> pods) {
     List<String> unavailable() {
         List<String> unavailable = new ArrayList<>(names);
         pods.stream()
-                .filter(pod -> WorkloadStatus.hasCondition(pod, "Ready") && !isTerminating(pod))
+                .filter(pod -> pod.isReady() && !isTerminating(pod))
                 .forEach(pod -> unavailable.remove(pod.name()));
         return unavailable;
     }

@@ -6,7 +6,6 @@ import dev.statefulstack.internal.manifest.WaitingReasons;
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.Read;
-import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.ops.doctor.ExitMessages;
 import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.internal.text.tree.MapNode;
@@ -42,7 +41,7 @@ final class StartObstacles {
                     addRejection(object, pods, lines);
                 }
                 pods.stream()
-                        .filter(pod -> !SetPods.isTerminating(pod) && !WorkloadStatus.hasCondition(pod, "Ready"))
+                        .filter(pod -> !SetPods.isTerminating(pod) && !pod.isReady())
                         .forEach(pod -> addPod(pod, lines));
             }
         }

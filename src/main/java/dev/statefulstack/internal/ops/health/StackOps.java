@@ -1,10 +1,10 @@
 package dev.statefulstack.internal.ops.health;
 
-import dev.statefulstack.internal.systems.spec.StackSpec;
 import dev.statefulstack.internal.manifest.Documents;
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.plan.action.Action;
 import dev.statefulstack.internal.plan.action.Console;
+import dev.statefulstack.internal.systems.spec.StackSpec;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

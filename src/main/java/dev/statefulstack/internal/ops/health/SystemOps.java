@@ -11,11 +11,6 @@ import org.jspecify.annotations.Nullable;
 public interface SystemOps {
     SystemSpec spec();
 
-    /** Whether the StatefulSet's pods are members of the system. */
-    default boolean owns(Workload set) {
-        return spec().owns(set);
-    }
-
     /** Returns the main health check of a running member; null if there is none. */
     default @Nullable HealthCheck health(Server server) {
         return null;

@@ -4,7 +4,6 @@ import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.manifest.Server;
 import dev.statefulstack.internal.manifest.Workload;
-import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.ops.health.StackOps;
 import dev.statefulstack.internal.plan.RolloutHold;
 import dev.statefulstack.internal.text.tree.MapNode;
@@ -39,7 +38,7 @@ public record LiveStack(
         }
 
         public boolean isReady() {
-            return pod != null && !isTerminating(pod) && WorkloadStatus.hasCondition(pod, "Ready");
+            return pod != null && !isTerminating(pod) && pod.isReady();
         }
 
         /** Whether {@code kubectl exec} can work in the server's container. */

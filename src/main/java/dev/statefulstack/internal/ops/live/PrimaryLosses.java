@@ -33,8 +33,7 @@ public final class PrimaryLosses {
                 .toList();
         List<LiveStack> stacks = LiveStacks.in(rolling, systems).stream()
                 .filter(stack -> stack.ops() != null
-                        && stack.ops()
-                                .mayLoseWithPrimary(stack.sets().getFirst(), manifests))
+                        && stack.ops().mayLoseWithPrimary(stack.sets().getFirst(), manifests))
                 .toList();
         try {
             return LiveStacks.withPods(kube, stacks).stream()

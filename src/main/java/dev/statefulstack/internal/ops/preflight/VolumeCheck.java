@@ -4,7 +4,6 @@ import dev.statefulstack.internal.manifest.Claims;
 import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.manifest.QuotaUsage;
-import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.ops.engine.MemberVolumes;
 import dev.statefulstack.internal.text.tree.MapNode;
 import java.math.BigDecimal;
@@ -76,9 +75,8 @@ record VolumeCheck(Preflight preflight) {
         // While a member is down or copies, a refusal would only keep it down, and its old PV may become the spare.
         if (volume.replaced() != null
                 && !volume.set().pods().stream()
-                        .allMatch(name -> pod(volume, name)
-                                .filter(pod -> WorkloadStatus.hasCondition(pod, "Ready"))
-                                .isPresent())) {
+                        .allMatch(name ->
+                                pod(volume, name).filter(Document::isReady).isPresent())) {
             preflight.warn(what);
         } else {
             preflight.refuse(

@@ -7,7 +7,6 @@ import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.RawPaths;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
-import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.ops.engine.ClusterSession;
 import dev.statefulstack.internal.ops.engine.SetPods;
 import dev.statefulstack.internal.ops.live.LiveStack;
@@ -104,7 +103,7 @@ public final class Evictions {
     /** Whether a PodDisruptionBudget needs all of its pods. */
     private boolean allowsNone(LiveStack.Member member) {
         return session.kube.get(member.set().namespace(), "poddisruptionbudgets").stream()
-                .filter(budget -> new WorkloadStatus(budget).isObserved())
+                .filter(Document::isObserved)
                 .map(Document::root)
                 .filter(budget -> LabelSelectors.selectsAny(
                         Nodes.find(budget, "spec", "selector"),

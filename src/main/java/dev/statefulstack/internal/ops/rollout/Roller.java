@@ -130,7 +130,7 @@ public final class Roller {
 
     private Poll round() {
         LiveStack now = stack.now();
-        if (!now.sets().stream().allMatch(set -> new WorkloadStatus(set.document()).isObserved())) {
+        if (!now.sets().stream().allMatch(set -> set.document().isObserved())) {
             return Poll.pending(now.name() + ": waiting for the StatefulSet controller");
         }
         old.observe(now);

@@ -36,11 +36,7 @@ import java.util.stream.Collectors;
  * @param stacks those that have the login
  */
 record UserChange(
-        Kube kube,
-        ProcedureFlags options,
-        RotationPlan plan,
-        Set<StackName> stacks,
-        Map<String, StackOps> systems) {
+        Kube kube, ProcedureFlags options, RotationPlan plan, Set<StackName> stacks, Map<String, StackOps> systems) {
     static final String PERMISSIONS_LOST = "permissions-lost";
     static final String USERNAME_NOT_READ = "username-not-read";
 

@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.ops.secrets;
 
 import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Groups;
 import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.manifest.PodReferences;
 import dev.statefulstack.internal.manifest.Workload;
@@ -36,19 +37,15 @@ final class ExistingData {
     ExistingData(List<Document> objects) {
         for (Document object : objects) {
             if (object.kind().equals("PersistentVolumeClaim")) {
-                add(claims, withoutOrdinal(object.name()), object);
+                Groups.add(claims, withoutOrdinal(object.name()), object);
             } else if (object.kind().equals("Pod")) {
-                add(pods, withoutOrdinal(object.name()), object);
+                Groups.add(pods, withoutOrdinal(object.name()), object);
             }
             if (hasStarted(object) && Nodes.find(object.root(), "metadata", "deletionTimestamp") == null) {
                 PodReferences.in(new Workload(object).template(), "Secret")
-                        .forEach((secret, keys) -> add(readers, secret, new Reader(object, keys)));
+                        .forEach((secret, keys) -> Groups.add(readers, secret, new Reader(object, keys)));
             }
         }
-    }
-
-    private static <T> void add(Map<String, List<T>> lists, String key, T value) {
-        lists.computeIfAbsent(key, first -> new ArrayList<>()).add(value);
     }
 
     private static String withoutOrdinal(String name) {

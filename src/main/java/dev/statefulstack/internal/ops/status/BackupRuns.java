@@ -8,7 +8,6 @@ import dev.statefulstack.internal.model.backup.BackupPaths;
 import dev.statefulstack.internal.model.backup.BackupSchedule;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.Read;
-import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
 import dev.statefulstack.internal.ops.secrets.PassphraseCopies;
@@ -49,9 +48,9 @@ final class BackupRuns {
         Instant success = time(cronJob, "status", "lastSuccessfulTime");
         Instant failure = StackStatus.NEVER;
         for (Document job : jobsOf(found.get(), purpose)) {
-            if (WorkloadStatus.hasCondition(job, "Complete")) {
+            if (job.hasCondition("Complete")) {
                 success = later(success, time(job, "status", "completionTime"));
-            } else if (WorkloadStatus.hasCondition(job, "Failed")) {
+            } else if (job.hasCondition("Failed")) {
                 failure = later(failure, time(job, "metadata", "creationTimestamp"));
             }
         }

@@ -36,12 +36,11 @@ final class ServerChecks {
         this.runs = runs;
         for (LiveStack.Member member : stack.members()) {
             List<String> paths = volumes(member.set());
-            if (!paths.isEmpty()
-                    && (stack.ops() == null || stack.ops().measuresDisks())) {
+            if (!paths.isEmpty() && (stack.ops() == null || stack.ops().measuresDisks())) {
                 disks.put(member.name(), new Answers.Query(member, DiskSpace.question(member.container(), paths)));
             }
             for (SystemOps system : systems) {
-                if (runs.test(member) && system.owns(member.set())) {
+                if (runs.test(member) && system.spec().owns(member.set())) {
                     system.allHealthChecks(member.asStarted(), member.name())
                             .forEach(check -> health.add(new Answers.Query(member, check)));
                 }

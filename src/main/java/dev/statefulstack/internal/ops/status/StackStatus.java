@@ -156,8 +156,7 @@ record StackStatus(
         String all = stack.main().stream()
                 .map(set -> Nodes.text(set.document().root(), "metadata", "labels", Labels.VERSION))
                 .filter(label -> !label.isEmpty())
-                .map(label ->
-                        stack.ops() == null ? label : label.replaceFirst("^[a-z]*(\\d[\\d.]*).*", "$1"))
+                .map(label -> stack.ops() == null ? label : label.replaceFirst("^[a-z]*(\\d[\\d.]*).*", "$1"))
                 .distinct()
                 .collect(Collectors.joining(","));
         return all.isEmpty() ? StatusCell.none() : StatusCell.of(all);

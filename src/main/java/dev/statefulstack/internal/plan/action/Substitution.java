@@ -1,7 +1,6 @@
 package dev.statefulstack.internal.plan.action;
 
 import dev.statefulstack.internal.manifest.Document;
-import dev.statefulstack.internal.text.tree.ListNode;
 import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.tree.Node;
 import dev.statefulstack.internal.text.tree.ScalarNode;
@@ -17,22 +16,14 @@ public record Substitution(String word, String replacement) {
             return document;
         }
         return new Document(
-                (MapNode) in(document.root()), document.origin(), document.namespace(), document.kustomized());
+                (MapNode) document.root().withScalars(this::in),
+                document.origin(),
+                document.namespace(),
+                document.kustomized());
     }
 
-    private Node in(Node node) {
-        if (node instanceof MapNode map) {
-            return new MapNode(
-                    map.entries().stream()
-                            .map(entry -> new MapNode.Entry(entry.key(), in(entry.value())))
-                            .toList(),
-                    map.position());
-        } else if (node instanceof ListNode list) {
-            return new ListNode(list.items().stream().map(this::in).toList(), list.position());
-        }
-        return node instanceof ScalarNode scalar && scalar.text().contains(word)
-                ? ScalarNode.string(scalar.text().replace(word, replacement))
-                : node;
+    private Node in(ScalarNode scalar) {
+        return scalar.text().contains(word) ? ScalarNode.string(scalar.text().replace(word, replacement)) : scalar;
     }
 
     /** Returns the shell filter with the same effect. */

@@ -3,7 +3,6 @@ package dev.statefulstack.internal.plan.action;
 import static dev.statefulstack.internal.text.values.Lists.concat;
 
 import dev.statefulstack.internal.manifest.Document;
-import dev.statefulstack.internal.manifest.Nodes;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -55,7 +54,7 @@ public sealed interface Wait extends ActionKind.KubectlCall {
 
         @Override
         public boolean isMet(List<Document> now, Predicate<Document> isRolledOut) {
-            return objects().allMatch(now, object -> hasCondition(object, "Ready"));
+            return objects().allMatch(now, Document::isReady);
         }
     }
 
@@ -75,7 +74,7 @@ public sealed interface Wait extends ActionKind.KubectlCall {
 
         @Override
         public boolean isMet(List<Document> now, Predicate<Document> isRolledOut) {
-            return objects().allMatch(now, object -> hasCondition(object, "Complete"));
+            return objects().allMatch(now, object -> object.hasCondition("Complete"));
         }
     }
 
@@ -95,11 +94,5 @@ public sealed interface Wait extends ActionKind.KubectlCall {
         public boolean isMet(List<Document> now, Predicate<Document> isRolledOut) {
             return objects.allMatch(now, FieldValue.of(replicas, "status", "availableReplicas")::isIn);
         }
-    }
-
-    private static boolean hasCondition(Document object, String type) {
-        return Nodes.maps(object.root(), "status", "conditions").stream()
-                .anyMatch(each -> Nodes.text(each, "type").equals(type)
-                        && Nodes.text(each, "status").equals("True"));
     }
 }

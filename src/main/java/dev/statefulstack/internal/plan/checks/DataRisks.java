@@ -13,13 +13,13 @@ import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.tree.Node;
 import dev.statefulstack.internal.text.tree.ScalarNode;
 import dev.statefulstack.internal.text.values.ImageReference;
+import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.internal.text.values.Version;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.StringTokenizer;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -235,9 +235,7 @@ public record DataRisks(ChangedObject subject, StatefulSetPair set, boolean syst
                 found.addAll(on(roots, item));
             }
         } else if (node instanceof ScalarNode scalar) {
-            StringTokenizer tokens = new StringTokenizer(scalar.text(), SEPARATORS);
-            while (tokens.hasMoreTokens()) {
-                String token = tokens.nextToken();
+            for (String token : Lists.tokens(scalar.text(), SEPARATORS)) {
                 for (String root : roots) {
                     if (token.equals(root) || token.startsWith(root + "/")) {
                         found.add(token);

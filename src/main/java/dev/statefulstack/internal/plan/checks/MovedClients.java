@@ -13,7 +13,6 @@ import dev.statefulstack.internal.plan.Verdicts;
 import dev.statefulstack.internal.plan.Versions;
 import dev.statefulstack.internal.plan.report.ShortList;
 import dev.statefulstack.internal.text.tree.MapNode;
-import dev.statefulstack.internal.text.tree.Node;
 import dev.statefulstack.internal.text.values.ImageReference;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -161,11 +160,7 @@ public final class MovedClients {
         List<String> texts = new ArrayList<>();
         for (MapNode container : client.allContainers()) {
             Nodes.maps(container, "env").forEach(variable -> texts.add(Nodes.text(variable, "value")));
-            for (String field : List.of("command", "args")) {
-                for (Node word : Nodes.items(container, field)) {
-                    texts.add(Nodes.text(word));
-                }
-            }
+            texts.addAll(Nodes.commandLine(container));
         }
         Set<String> configMaps = ConfigNames.in(client.template());
         for (Document each : version.in(client.namespace())) {

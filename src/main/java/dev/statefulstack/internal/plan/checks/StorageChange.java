@@ -82,9 +82,7 @@ public final class StorageChange {
                 .stream()
                 .filter(other -> versions.ops(other) != null)
                 .toList();
-        return Objects.requireNonNull(versions.ops(after))
-                .replacementSteps()
-                .obstacle(after, sets);
+        return Objects.requireNonNull(versions.ops(after)).replacementSteps().obstacle(after, sets);
     }
 
     public static void check(ChangedObject subject, StatefulSetPair set, List<SystemComparison> systems) {

@@ -5,8 +5,6 @@ import dev.statefulstack.internal.manifest.Documents;
 import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.model.BootstrapGate;
-import dev.statefulstack.internal.text.tree.ListNode;
-import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.tree.Node;
 import dev.statefulstack.internal.text.tree.ScalarNode;
 import dev.statefulstack.internal.text.values.Names;
@@ -46,17 +44,11 @@ final class VoterList {
             case "StatefulSet" -> Nodes.find(document.root(), "spec", "template", "spec");
             default -> null;
         };
-        return from != null && namesAll(from, set);
-    }
-
-    private static boolean namesAll(Node node, Workload set) {
-        return switch (node) {
-            case MapNode map -> map.entries().stream().anyMatch(entry -> namesAll(entry.value(), set));
-            case ListNode list -> list.items().stream().anyMatch(item -> namesAll(item, set));
-            case ScalarNode scalar ->
-                scalar.text().contains(set.name() + "-")
-                        && named(scalar.text(), set).containsAll(set.pods());
-        };
+        return from != null
+                && from.scalars().stream()
+                        .map(ScalarNode::text)
+                        .anyMatch(text -> text.contains(set.name() + "-")
+                                && named(text, set).containsAll(set.pods()));
     }
 
     /** The members that a string names one by one, or as {@code minio-{0...3}}. */
@@ -112,17 +104,13 @@ final class VoterList {
     }
 
     private static void peers(Node node, Workload set, int shortest, Set<String> peers) {
-        switch (node) {
-            case MapNode map -> map.entries().forEach(entry -> peers(entry.value(), set, shortest, peers));
-            case ListNode list -> list.items().forEach(item -> peers(item, set, shortest, peers));
-            case ScalarNode scalar
-            when scalar.text().contains(set.name() + "-") -> {
+        for (ScalarNode scalar : node.scalars()) {
+            if (scalar.text().contains(set.name() + "-")) {
                 Set<String> named = named(scalar.text(), set);
                 if (named.size() >= shortest) {
                     peers.addAll(named);
                 }
             }
-            case ScalarNode _ -> {}
         }
     }
 }

@@ -133,7 +133,7 @@ public final class Comparison {
 
     /** Compares items without a merge key by position if the lists have the same length, otherwise as a whole. */
     private void positions(List<String> path, ListNode before, ListNode after) {
-        if (before.items().size() == after.items().size() && allMaps(before) && allMaps(after)) {
+        if (before.items().size() == after.items().size() && before.hasOnlyMaps() && after.hasOnlyMaps()) {
             for (int i = 0; i < before.items().size(); i++) {
                 values(
                         with(path, "[" + i + "]"),
@@ -153,15 +153,6 @@ public final class Comparison {
         if (!same) {
             found.add(difference(path, before, after, before, after, false));
         }
-    }
-
-    private static boolean allMaps(ListNode list) {
-        for (Node item : list.items()) {
-            if (!(item instanceof MapNode)) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /**

@@ -80,12 +80,6 @@ public record StoredObject(Document document, MapNode applied) {
         return !document.uid().isEmpty();
     }
 
-    /** Whether the status of a workload is about its latest spec. */
-    public static boolean isObserved(Document document) {
-        return Nodes.text(document.root(), "status", "observedGeneration")
-                .equals(Nodes.text(document.root(), "metadata", "generation"));
-    }
-
     /**
      * The object without the fields that neither the last applied manifest nor the new one sets, since an apply does not touch
      * them. The marks of Argo CD and Flux are no part of a manifest. It has no source positions, because there is no file to open.

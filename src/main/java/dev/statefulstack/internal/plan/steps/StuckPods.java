@@ -16,7 +16,6 @@ import dev.statefulstack.internal.plan.action.ResourceType;
 import dev.statefulstack.internal.plan.action.Selection;
 import dev.statefulstack.internal.plan.action.Write.Deletion.Flag;
 import dev.statefulstack.internal.plan.checks.ConfigUsers;
-import dev.statefulstack.internal.plan.diff.StoredObject;
 import dev.statefulstack.internal.text.tree.MapNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +63,7 @@ public final class StuckPods {
 
     public void check(Verdicts verdicts) {
         Workload set = new Workload(pair.document());
-        if (set.isOnDelete() || !StoredObject.isObserved(stored.document())) {
+        if (set.isOnDelete() || !stored.document().isObserved()) {
             return;
         }
         List<Document> stuck = pods.stream().filter(this::isStuck).toList();
@@ -93,7 +92,7 @@ public final class StuckPods {
     }
 
     private boolean isStuck(Document pod) {
-        if (Workload.isReadyPod(pod) || Nodes.find(pod.root(), "metadata", "deletionTimestamp") != null) {
+        if (pod.isReady() || Nodes.find(pod.root(), "metadata", "deletionTimestamp") != null) {
             return false;
         }
         boolean isOfCurrent = Workload.revisionOf(pod).equals(status("currentRevision"));
@@ -104,8 +103,7 @@ public final class StuckPods {
             return false;
         }
         // A pod of the last complete revision may only be starting, and must not get a template that fails elsewhere.
-        return !isOfCurrent
-                || (fails(pod) && pods.stream().noneMatch(other -> isUpdated(other) && !Workload.isReadyPod(other)));
+        return !isOfCurrent || (fails(pod) && pods.stream().noneMatch(other -> isUpdated(other) && !other.isReady()));
     }
 
     private Action delete(List<Document> stuck, List<String> names) {
@@ -131,16 +129,10 @@ public final class StuckPods {
         return Nodes.text(stored.document().root(), "status", field);
     }
 
-    private static boolean hasCondition(Document pod, String type, String status) {
-        return Nodes.maps(pod.root(), "status", "conditions").stream()
-                .anyMatch(each -> Nodes.text(each, "type").equals(type)
-                        && Nodes.text(each, "status").equals(status));
-    }
-
     private static boolean fails(Document pod) {
         List<MapNode> containers = new ArrayList<>(Nodes.maps(pod.root(), "status", "containerStatuses"));
         containers.addAll(Nodes.maps(pod.root(), "status", "initContainerStatuses"));
-        return hasCondition(pod, "PodScheduled", "False")
+        return pod.hasCondition("PodScheduled", "False")
                 || containers.stream()
                         .anyMatch(each -> WaitingReasons.isFailure(Nodes.text(each, "state", "waiting", "reason"))
                                 || Nodes.integer(each, 0, "state", "terminated", "exitCode") != 0);

@@ -2,6 +2,7 @@ package dev.statefulstack.internal.plan.system;
 
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.manifest.Documents;
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.health.HealthCheck;
@@ -80,7 +81,7 @@ public abstract class CapacityBase {
         UsageCheck usage = usageCheck(set);
         HealthCheck check = usage.check();
         for (String pod : set.pods()) {
-            if (console.read("pod/" + pod).filter(Workload::isReadyPod).isEmpty()) {
+            if (console.read("pod/" + pod).filter(Document::isReady).isEmpty()) {
                 console.say("warning: " + pod + " is not ready, so it is unknown how much it holds");
                 continue;
             }

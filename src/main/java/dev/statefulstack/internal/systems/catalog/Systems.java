@@ -23,7 +23,7 @@ import dev.statefulstack.internal.systems.connect.KafkaConnect;
 import dev.statefulstack.internal.systems.connect.ops.ConnectOps;
 import dev.statefulstack.internal.systems.connect.plan.ConnectPlan;
 import dev.statefulstack.internal.systems.elasticsearch.Elasticsearch;
-import dev.statefulstack.internal.systems.elasticsearch.OpenSearch;
+import dev.statefulstack.internal.systems.elasticsearch.SearchSpec;
 import dev.statefulstack.internal.systems.elasticsearch.importer.ElasticsearchImport;
 import dev.statefulstack.internal.systems.elasticsearch.ops.ElasticsearchOps;
 import dev.statefulstack.internal.systems.elasticsearch.ops.OpenSearchOps;
@@ -162,7 +162,7 @@ public final class Systems {
                         new ValkeyPlan(Valkey.SPEC),
                         new PatroniPlan(Patroni.SPEC),
                         new ConnectPlan(KafkaConnect.SPEC),
-                        new ElasticsearchPlan(OpenSearch.SPEC),
+                        new ElasticsearchPlan(SearchSpec.OPENSEARCH),
                         new PostgreSqlPlan(PostgreSql.SPEC)),
                 OtherSystems.all());
     }
@@ -180,7 +180,7 @@ public final class Systems {
                         new ValkeyOps(Valkey.SPEC),
                         new PatroniOps(Patroni.SPEC),
                         new ConnectOps(KafkaConnect.SPEC),
-                        new OpenSearchOps(OpenSearch.SPEC),
+                        new OpenSearchOps(SearchSpec.OPENSEARCH),
                         new PostgreSqlOps(PostgreSql.SPEC)),
                 OtherSystems.all());
     }
@@ -205,7 +205,7 @@ public final class Systems {
         Map<SystemSpec, StackOps> bySpec = new HashMap<>();
         for (SystemOps system : operations()) {
             if (system instanceof StackOps stack) {
- bySpec.put(stack.spec(), stack);
+                bySpec.put(stack.spec(), stack);
             }
         }
         Map<String, StackOps> all = new TreeMap<>();

@@ -15,7 +15,6 @@ import dev.statefulstack.internal.model.backup.BackupSettings;
 import dev.statefulstack.internal.model.backup.BackupStore;
 import dev.statefulstack.internal.model.backup.GcsStore;
 import dev.statefulstack.internal.model.backup.RestoreSettings;
-import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.plan.Env;
@@ -59,8 +58,7 @@ public final class ElasticsearchBackup {
     }
 
     public static @Nullable BackupGap gap(Settings settings, BackupStore store) {
-        ImageReference image = settings.imageReference();
-        Version version = image == null ? null : image.version();
+        Version version = settings.imageVersion();
         if (store instanceof AzureStore && !store.hasKeys() && version != null && !version.isAtLeast(AZURE_IDENTITY)) {
             return new BackupGap(
                     true,

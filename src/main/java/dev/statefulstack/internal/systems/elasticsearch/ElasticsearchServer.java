@@ -9,11 +9,11 @@ import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.model.SecurePaths;
 import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.tree.Node;
+import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.internal.text.values.Version;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.StringTokenizer;
 import org.jspecify.annotations.Nullable;
 
 /** A container in manifests that runs Elasticsearch or OpenSearch. */
@@ -96,7 +96,7 @@ public final class ElasticsearchServer extends ServerContainer {
 
     /** Null if it is unknown. */
     public @Nullable Version version() {
-        return (isOpenSearch() ? OpenSearch.SPEC : Elasticsearch.SPEC).exactVersion(this);
+        return (isOpenSearch() ? SearchSpec.OPENSEARCH : Elasticsearch.SPEC).exactVersion(this);
     }
 
     /** Init containers may copy the file from a ConfigMap to where it is mounted. */
@@ -205,12 +205,7 @@ public final class ElasticsearchServer extends ServerContainer {
 
     /** The items of a list in either of the forms that settings may have: {@code a,b} and {@code [a, b]}. */
     public static List<String> items(String list) {
-        List<String> items = new ArrayList<>();
-        StringTokenizer tokens = new StringTokenizer(list, "[], ");
-        while (tokens.hasMoreTokens()) {
-            items.add(tokens.nextToken());
-        }
-        return items;
+        return Lists.tokens(list, "[], ");
     }
 
     public boolean is(String setting, String value) {

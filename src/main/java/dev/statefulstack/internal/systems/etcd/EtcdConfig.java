@@ -4,7 +4,6 @@ import dev.statefulstack.internal.generate.options.KeyValue;
 import dev.statefulstack.internal.generate.options.Option;
 import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.internal.model.EnvReferences;
-import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Version;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,8 +47,7 @@ public final class EtcdConfig {
      */
     private static Map<String, String> corruptionChecks(Settings settings) {
         Map<String, String> flags = new LinkedHashMap<>();
-        ImageReference image = settings.imageReference();
-        Version version = image == null ? null : image.version();
+        Version version = settings.imageVersion();
         if (version == null) {
             return flags;
         }
@@ -69,8 +67,7 @@ public final class EtcdConfig {
         Map<String, String> flags = new LinkedHashMap<>();
         EtcdSizing sizing = new EtcdSizing(settings);
         flags.put(EtcdSizing.SNAPSHOT_COUNT, Long.toString(sizing.snapshotCount()));
-        ImageReference image = settings.imageReference();
-        Version version = image == null ? null : image.version();
+        Version version = settings.imageVersion();
         if (version != null && version.isAtLeast(Version.of(3, 6, 0))) {
             flags.put(EtcdSizing.CATCH_UP_ENTRIES, Long.toString(sizing.catchUpEntries()));
         }

@@ -10,7 +10,6 @@ import dev.statefulstack.internal.generate.options.Setting;
 import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.internal.lint.settings.ServerSettings;
 import dev.statefulstack.internal.lint.settings.SettingRules;
-import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.plan.Env;
 import org.jspecify.annotations.Nullable;
@@ -67,8 +66,7 @@ public final class EtcdConfigValidator extends ChecksBase {
         } else if (instead != null) {
             add(COMPUTED, call, key + " is computed", instead);
         } else {
-            ImageReference image = settings.imageReference();
-            Version version = image == null ? null : image.version();
+            Version version = settings.imageVersion();
             Violation name = Known.FLAGS.remark("flag", key, key, version);
             if (name != null && name.rule().equals(SettingRules.UNKNOWN)) {
                 // etcd has no plugins that could read it.

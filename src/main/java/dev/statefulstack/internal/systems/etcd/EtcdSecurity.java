@@ -13,7 +13,6 @@ import dev.statefulstack.internal.model.StackModel;
 import dev.statefulstack.internal.model.Storage;
 import dev.statefulstack.internal.model.backup.Encryption;
 import dev.statefulstack.internal.text.tree.MapNode;
-import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.plan.Env;
 import java.util.ArrayList;
@@ -82,8 +81,7 @@ public final class EtcdSecurity {
             flags.addAll(List.of("--cert-file=" + CERTIFICATE, "--key-file=" + KEY));
         }
         if (mode.hasPeerTls()) {
-            ImageReference image = settings.imageReference();
-            Version version = image == null ? null : image.version();
+            Version version = settings.imageVersion();
             boolean isExperimental = version != null && !version.isAtLeast(Version.of(3, 6, 0));
             flags.addAll(List.of(
                     "--peer-cert-file=" + SecurePaths.MEMBERS + "/tls.crt",

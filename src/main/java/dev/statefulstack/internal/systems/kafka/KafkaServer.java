@@ -7,12 +7,12 @@ import dev.statefulstack.internal.manifest.ServerContainer;
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.values.ImageReference;
+import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.internal.text.values.Version;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.StringTokenizer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -93,12 +93,7 @@ public final class KafkaServer extends ServerContainer {
     }
 
     public List<String> items(ConfigKey key) {
-        List<String> items = new ArrayList<>();
-        StringTokenizer tokens = new StringTokenizer(setting(key), ", ");
-        while (tokens.hasMoreTokens()) {
-            items.add(tokens.nextToken());
-        }
-        return items;
+        return Lists.tokens(setting(key), ", ");
     }
 
     public List<ListenerAddress> listeners() {

@@ -11,7 +11,6 @@ import dev.statefulstack.internal.systems.spec.ProbeAdvice;
 import dev.statefulstack.internal.systems.spec.SystemRule;
 import dev.statefulstack.internal.systems.spec.SystemSpec;
 import dev.statefulstack.internal.text.tree.MapNode;
-import dev.statefulstack.internal.text.tree.Node;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -102,11 +101,7 @@ public final class Minio extends OtherServer {
             for (Server server : spec.servers(set)) {
                 List<String> texts =
                         new ArrayList<>(List.of(server.env(VOLUMES), server.env("MINIO_DISTRIBUTED_NODES")));
-                for (String field : List.of("command", "args")) {
-                    for (Node word : Nodes.items(server.container(), field)) {
-                        texts.add(Nodes.text(word));
-                    }
-                }
+                texts.addAll(Nodes.commandLine(server.container()));
                 for (String text : texts) {
                     for (String word : text.split("\\s+", -1)) {
                         if (word.contains("...}") || word.contains("://")) {

@@ -9,7 +9,6 @@ import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.model.DesiredState;
 import dev.statefulstack.internal.model.SecurePaths;
-import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.internal.text.values.Version;
 import java.util.ArrayList;
@@ -59,8 +58,7 @@ public final class FailoverSlots {
 
     /** Returns the major version in the image's tag, or 0 if it has none. */
     public static int major(Settings settings) {
-        ImageReference image = settings.imageReference();
-        Version version = image == null ? null : image.version();
+        Version version = settings.imageVersion();
         return version == null ? 0 : version.major();
     }
 

@@ -7,7 +7,6 @@ import dev.statefulstack.internal.generate.options.Setting;
 import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.internal.manifest.Placeholders;
 import dev.statefulstack.internal.systems.postgresql.HbaLine.Token;
-import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Version;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -53,8 +52,7 @@ public final class HbaValidator extends ChecksBase {
     public HbaValidator(Settings settings, Report report) {
         super(settings, report);
         hasTls = PostgreSqlSecurityMode.of(settings.security()).clientTls().acceptsTls();
-        ImageReference image = settings.imageReference();
-        Version version = image == null ? null : image.version();
+        Version version = settings.imageVersion();
         major = version == null ? Integer.MAX_VALUE : version.major();
     }
 

@@ -120,13 +120,10 @@ public final class Patroni implements StackSpec {
         if (image != null && image.lastSegment().matches("patroni|" + SPILO)) {
             return true;
         }
-        for (String field : List.of("command", "args")) {
-            for (Node word : Nodes.items(container, field)) {
-                String text = Nodes.text(word);
-                if (text.equals(SCRIPT)
-                        || (text.contains("patroni") && text.matches("(?s)(.*exec )?(\\S*bin/)?patroni(\\s.*)?"))) {
-                    return true;
-                }
+        for (String text : Nodes.commandLine(container)) {
+            if (text.equals(SCRIPT)
+                    || (text.contains("patroni") && text.matches("(?s)(.*exec )?(\\S*bin/)?patroni(\\s.*)?"))) {
+                return true;
             }
         }
         return Nodes.maps(container, "env").stream()

@@ -12,7 +12,6 @@ import dev.statefulstack.internal.generate.options.Setting;
 import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.internal.lint.settings.ServerSettings;
 import dev.statefulstack.internal.systems.catalog.Systems.Known;
-import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.internal.text.values.Version;
@@ -181,8 +180,7 @@ public final class PostgreSqlValidator extends ChecksBase {
             reportNoEffect(line, "Patroni drops recovery parameters", "remove it");
         } else if (!key.contains(".")) {
             // Names with a dot belong to extensions.
-            ImageReference image = settings.imageReference();
-            Version version = image == null ? null : image.version();
+            Version version = settings.imageVersion();
             Version major = version == null ? null : Version.parse(version.major() + ".0");
             add(line, Known.ALL.remark(key, key, major));
             // The server runs without a value that Patroni drops. Patroni ignores spaces around a number.

@@ -4,7 +4,6 @@ import dev.statefulstack.internal.generate.ConfigContract;
 import dev.statefulstack.internal.generate.MemoryUse;
 import dev.statefulstack.internal.generate.Sizing;
 import dev.statefulstack.internal.generate.options.Settings;
-import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.internal.text.values.Version;
 import java.util.LinkedHashMap;
@@ -58,8 +57,7 @@ public record RabbitMqSizing(Settings settings) implements Sizing {
      * queues ignore it. Source: rabbitmq/rabbitmq-server v4.3.0 rabbit_ra_systems.erl.
      */
     public String walPrefix() {
-        ImageReference image = settings.imageReference();
-        Version version = image == null ? null : image.version();
+        Version version = settings.imageVersion();
         return version == null || version.isAtLeast(Version.of(4, 3, 0)) ? "quorum_queue." : "raft.";
     }
 

@@ -11,7 +11,6 @@ import dev.statefulstack.internal.generate.options.Setting;
 import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.internal.lint.settings.ServerSettings;
 import dev.statefulstack.internal.lint.settings.SettingRules;
-import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.internal.text.yaml.StrictJson;
@@ -102,8 +101,7 @@ public final class RabbitMqValidator extends ChecksBase {
 
     /** Reports an unknown setting or plugin. A plugin's {@code key} starts with {@link #PLUGIN}. */
     private void known(Setting<?> about, String key, String written) {
-        ImageReference image = settings.imageReference();
-        Version version = image == null ? null : image.version();
+        Version version = settings.imageVersion();
         Violation remark = Known.ALL.remark(key.startsWith(PLUGIN) ? "plugin" : "setting", key, written, version);
         if (remark == null) {
             return;
@@ -142,8 +140,7 @@ public final class RabbitMqValidator extends ChecksBase {
     }
 
     private void checkValue(Setting<KeyValue> line, String key, String value) {
-        ImageReference image = settings.imageReference();
-        Version version = image == null ? null : image.version();
+        Version version = settings.imageVersion();
         ConfValue.Obstacle obstacle = ConfValue.obstacle(value, version);
         if (obstacle != null) {
             add(LINE, line, obstacle.what(), obstacle.fix());

@@ -27,9 +27,7 @@ final class ValkeyCredentials {
 
     static List<Credential> of(MapNode container) {
         StringJoiner words = new StringJoiner(" ");
-        for (String field : List.of("command", "args")) {
-            Nodes.items(container, field).forEach(word -> words.add(Nodes.text(word)));
-        }
+        Nodes.commandLine(container).forEach(words::add);
         StringJoiner variables = new StringJoiner("|").add(VARIABLES);
         Matcher arguments = ARGUMENT.matcher(words.toString());
         while (arguments.find()) {

@@ -7,7 +7,6 @@ import dev.statefulstack.internal.generate.options.KeyValue;
 import dev.statefulstack.internal.generate.options.Option;
 import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.internal.model.EnvReferences;
-import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.JavaProperties;
 import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.plan.Env;
@@ -103,8 +102,7 @@ public record ZooKeeperConfig(Settings settings) {
 
     /** Returns the image's advisories. An image without a version gets the mitigations of the oldest supported one. */
     Advisories advisories() {
-        ImageReference image = settings.imageReference();
-        Version version = image == null ? null : image.version();
+        Version version = settings.imageVersion();
         return new Advisories(ZooKeeper.RELEASES, version == null ? ZooKeeper.RELEASES.first() : version);
     }
 

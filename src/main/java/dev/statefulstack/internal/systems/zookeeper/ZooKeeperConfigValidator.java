@@ -10,7 +10,6 @@ import dev.statefulstack.internal.generate.options.Setting;
 import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.internal.lint.settings.ServerSettings;
 import dev.statefulstack.internal.lint.settings.SettingRules;
-import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Version;
 import java.util.List;
 
@@ -76,8 +75,7 @@ public final class ZooKeeperConfigValidator extends ChecksBase {
                     "call .envFromSecret(\"NAME\", secret, key), and use the value \"$(NAME)\"");
         } else {
             checkConflicts(call, key, value);
-            ImageReference image = settings.imageReference();
-            Version version = image == null ? null : image.version();
+            Version version = settings.imageVersion();
             add(call, Known.SETTINGS.remark(key, key, version));
             add(call, Known.SETTINGS.value(key, key, value, version));
         }

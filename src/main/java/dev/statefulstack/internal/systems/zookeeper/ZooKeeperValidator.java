@@ -6,7 +6,6 @@ import dev.statefulstack.internal.generate.ChecksBase;
 import dev.statefulstack.internal.generate.options.Setting;
 import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.internal.model.Login;
-import dev.statefulstack.internal.text.values.ImageReference;
 import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Grant;
@@ -57,8 +56,7 @@ public final class ZooKeeperValidator extends ChecksBase {
     }
 
     private void version(@Nullable Setting<?> needsTls) {
-        ImageReference image = settings.imageReference();
-        Version version = image == null ? null : image.version();
+        Version version = settings.imageVersion();
         if (needsTls != null && version != null && !version.isAtLeast(Version.of(3, 9, 0))) {
             add(VERSION, needsTls, "the image has ZooKeeper " + version, "use ZooKeeper 3.9 or later");
         }

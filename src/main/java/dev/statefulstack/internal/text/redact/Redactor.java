@@ -146,11 +146,8 @@ public final class Redactor {
     /** The secret parts of a node of the input, to tell whether two versions differ in them. Never print them. */
     public List<String> secretsOf(Node node) {
         List<String> secrets = new ArrayList<>();
-        switch (node) {
-            case MapNode map -> map.entries().forEach(entry -> secrets.addAll(secretsOf(entry.value())));
-            case ListNode list -> list.items().forEach(item -> secrets.addAll(secretsOf(item)));
-            case ScalarNode scalar ->
-                spans(scalar).forEach(span -> secrets.add(scalar.text().substring(span.start(), span.end())));
+        for (ScalarNode scalar : node.scalars()) {
+            spans(scalar).forEach(span -> secrets.add(scalar.text().substring(span.start(), span.end())));
         }
         return secrets;
     }

@@ -12,4 +12,13 @@ public record ListNode(List<Node> items, Position position) implements Node {
     public ListNode(List<Node> items) {
         this(items, Position.NONE);
     }
+
+    public boolean hasOnlyMaps() {
+        for (int i = 0, size = items.size(); i < size; i++) {
+            if (!(items.get(i) instanceof MapNode)) {
+                return false;
+            }
+        }
+        return true;
+    }
 }

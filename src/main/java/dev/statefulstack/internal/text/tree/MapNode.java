@@ -74,18 +74,14 @@ public record MapNode(List<Entry> entries, Position position) implements Node {
                 }
             }
         }
-        return isNull(node);
-    }
-
-    private static boolean isNull(Node node) {
-        return node instanceof ScalarNode scalar && scalar.kind() == ScalarNode.Kind.NULL;
+        return node.isNull();
     }
 
     private static Node withoutNulls(Node node) {
         if (node instanceof MapNode map) {
             List<Entry> kept = new ArrayList<>(map.entries().size());
             for (Entry entry : map.entries()) {
-                if (!isNull(entry.value())) {
+                if (!entry.value().isNull()) {
                     kept.add(new Entry(entry.key(), withoutNulls(entry.value())));
                 }
             }

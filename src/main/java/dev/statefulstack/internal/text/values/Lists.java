@@ -2,8 +2,9 @@ package dev.statefulstack.internal.text.values;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.StringTokenizer;
 
-/** Joins lists. */
+/** Joins lists, and splits strings into them. */
 public final class Lists {
     private Lists() {}
 
@@ -15,5 +16,14 @@ public final class Lists {
             all.addAll(list);
         }
         return all;
+    }
+
+    /** Returns the parts between any of the separator characters, without empty ones. */
+    public static List<String> tokens(String text, String separators) {
+        List<String> tokens = new ArrayList<>();
+        for (StringTokenizer each = new StringTokenizer(text, separators); each.hasMoreTokens(); ) {
+            tokens.add(each.nextToken());
+        }
+        return tokens;
     }
 }

@@ -34,9 +34,14 @@ public final class Quantities {
 
     /** Returns the first if it is the larger amount, and otherwise the second. */
     public static String larger(String one, String other) {
+        return isMore(one, other) ? one : other;
+    }
+
+    /** Whether both are quantities, and the first is the larger one. */
+    public static boolean isMore(String one, String other) {
         BigDecimal first = parse(one);
         BigDecimal second = parse(other);
-        return first != null && second != null && first.compareTo(second) > 0 ? one : other;
+        return first != null && second != null && first.compareTo(second) > 0;
     }
 
     /** Whether both are the same amount. */

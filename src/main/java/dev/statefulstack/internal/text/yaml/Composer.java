@@ -178,7 +178,7 @@ final class Composer {
             for (MapNode.Entry entry : map.entries()) {
                 entries.put(entry.key(), entry.value());
             }
-        } else if (value instanceof ListNode list && isOfMaps(list)) {
+        } else if (value instanceof ListNode list && list.hasOnlyMaps()) {
             // Of several maps the first one wins.
             for (int i = list.items().size() - 1; i >= 0; i--) {
                 merge(list.items().get(i), position, entries);
@@ -190,15 +190,6 @@ final class Composer {
                     "the value that << merges is not a map",
                     "use the alias of a map, or quote the key");
         }
-    }
-
-    private static boolean isOfMaps(ListNode list) {
-        for (Node item : list.items()) {
-            if (!(item instanceof MapNode)) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /** JSON's keys are strings: {@code on} becomes {@code "true"}. */

@@ -264,7 +264,7 @@ public final class YamlReader {
             Node root = new Composer(chunk, limits, found, strings).compose();
             if (root instanceof MapNode map) {
                 documents.add(new YamlDocument(map, chunk.template()));
-            } else if (root != null && !isNull(root)) {
+            } else if (root != null && !root.isNull()) {
                 return new YamlProblem(
                         YamlProblem.Kind.NO_MAP,
                         root.position(),
@@ -307,9 +307,5 @@ public final class YamlReader {
                 at == null ? chunk.position(0, 0) : chunk.position(at.getLine(), at.getColumn()),
                 what,
                 FIX);
-    }
-
-    private static boolean isNull(Node node) {
-        return node instanceof ScalarNode scalar && scalar.kind() == ScalarNode.Kind.NULL;
     }
 }

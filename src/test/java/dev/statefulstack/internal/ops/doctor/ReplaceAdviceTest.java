@@ -121,8 +121,7 @@ class ReplaceAdviceTest {
                     .as(known.name())
                     .isNotEmpty()
                     .allMatch(set -> Systems.operations().stream()
-                            .anyMatch(system -> system.owns(set)
-                                    && system.isReplaceable(set)));
+                            .anyMatch(system -> system.spec().owns(set) && system.isReplaceable(set)));
         });
     }
 }

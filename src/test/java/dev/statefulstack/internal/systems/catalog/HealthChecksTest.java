@@ -191,7 +191,7 @@ class HealthChecksTest {
 
     private static List<HealthCheck> checks(Workload set, String pod) {
         return Systems.operations().stream()
-                .filter(system -> system.owns(set))
+                .filter(system -> system.spec().owns(set))
                 .flatMap(system -> system.allHealthChecks(set, pod).stream())
                 .toList();
     }

@@ -346,7 +346,7 @@ class OtherServersTest {
         Workload set = Workload.statefulSetsIn(List.of(new Document(read(set(image, "args: []", "")), "")))
                 .getFirst();
         HealthCheck health = Systems.operations().stream()
-                .filter(system -> system.owns(set))
+                .filter(system -> system.spec().owns(set))
                 .flatMap(system -> system.allHealthChecks(set, "db-0").stream())
                 .findFirst()
                 .orElseThrow();

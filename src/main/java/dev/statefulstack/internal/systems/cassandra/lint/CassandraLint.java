@@ -9,16 +9,9 @@ import java.util.List;
 
 /** The lint rules of Cassandra. */
 public record CassandraLint(SystemSpec spec) implements SystemLint {
-    /** The manifest checks, for generated and third-party manifests. Loaded lazily. */
-    private static final class Rules {
-        static final List<ManifestCheck> ALL =
-                List.of(new SeedCheck(), new NodeCheck(), new LifecycleCheck(), new CassandraServiceCheck());
-
-        private Rules() {}
-    }
-
+    /** Returns the checks of generated and third-party manifests. Their classes load on the first call. */
     public static List<ManifestCheck> all() {
-        return Rules.ALL;
+        return List.of(new SeedCheck(), new NodeCheck(), new LifecycleCheck(), new CassandraServiceCheck());
     }
 
     @Override

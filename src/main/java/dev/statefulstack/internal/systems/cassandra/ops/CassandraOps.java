@@ -15,7 +15,6 @@ import dev.statefulstack.internal.ops.health.ReplacementSteps;
 import dev.statefulstack.internal.ops.health.StackOps;
 import dev.statefulstack.internal.ops.health.UsageCheck;
 import dev.statefulstack.internal.ops.health.UserComparison;
-import dev.statefulstack.internal.systems.cassandra.Cassandra;
 import dev.statefulstack.internal.systems.cassandra.CassandraConfig;
 import dev.statefulstack.internal.systems.cassandra.CassandraLogins;
 import dev.statefulstack.internal.systems.cassandra.CassandraModeler;

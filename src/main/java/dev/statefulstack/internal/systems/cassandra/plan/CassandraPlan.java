@@ -173,8 +173,7 @@ public record CassandraPlan(SystemSpec spec) implements SystemPlan {
     /** A node that does not run cannot decommission, and none can stream to a dead one. {@link #haveLeft} then does the work. */
     private static boolean mayDecommission(Console console, StatefulSetPair set, String pod) {
         List<Nodetool.RingNode> ring = Nodetool.ring(console, set.before().firstPod());
-        boolean isReady =
-                console.read("pod/" + pod).filter(Workload::isReadyPod).isPresent();
+        boolean isReady = console.read("pod/" + pod).filter(Document::isReady).isPresent();
         return (isReady || Nodetool.isUp(console, ring, pod)) && ring.stream().noneMatch(Nodetool.RingNode::isDown);
     }
 

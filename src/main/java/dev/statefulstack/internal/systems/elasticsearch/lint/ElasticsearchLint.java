@@ -13,16 +13,9 @@ import java.util.List;
 
 /** The lint rules of Elasticsearch. */
 public record ElasticsearchLint(SystemSpec spec) implements SystemLint {
-    /** The checks of generated and third-party manifests; loaded on first use. */
-    private static final class Rules {
-        static final List<ManifestCheck> ALL =
-                List.of(new DiscoveryCheck(), new SettingsCheck(), new PodCheck(), new HeapCheck());
-
-        private Rules() {}
-    }
-
+    /** Returns the checks of generated and third-party manifests. Their classes load on the first call. */
     public static List<ManifestCheck> all() {
-        return Rules.ALL;
+        return List.of(new DiscoveryCheck(), new SettingsCheck(), new PodCheck(), new HeapCheck());
     }
 
     @Override

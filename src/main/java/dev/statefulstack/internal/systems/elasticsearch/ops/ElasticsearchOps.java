@@ -20,7 +20,6 @@ import dev.statefulstack.internal.ops.health.Usage;
 import dev.statefulstack.internal.ops.health.UsageCheck;
 import dev.statefulstack.internal.ops.health.UserComparison;
 import dev.statefulstack.internal.plan.action.KubectlText;
-import dev.statefulstack.internal.systems.elasticsearch.Elasticsearch;
 import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchDistribution;
 import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchServer;
 import dev.statefulstack.internal.systems.elasticsearch.SearchProduct;

@@ -18,8 +18,8 @@ import dev.statefulstack.internal.plan.action.Actions;
 import dev.statefulstack.internal.plan.steps.Fix;
 import dev.statefulstack.internal.plan.system.SystemPlan;
 import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchServer;
-import dev.statefulstack.internal.systems.elasticsearch.OpenSearch;
 import dev.statefulstack.internal.systems.elasticsearch.SearchProduct;
+import dev.statefulstack.internal.systems.elasticsearch.SearchSpec;
 import dev.statefulstack.internal.systems.spec.SystemSpec;
 import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.values.Version;
@@ -63,9 +63,9 @@ public final class ElasticsearchPlan implements SystemPlan {
     private final SystemSpec spec;
     private final SearchProduct product;
 
-    public ElasticsearchPlan(SystemSpec spec) {
+    public ElasticsearchPlan(SearchSpec spec) {
         this.spec = spec;
-        this.product = spec instanceof OpenSearch ? SearchProduct.OPENSEARCH : SearchProduct.ELASTICSEARCH;
+        this.product = spec.product();
     }
 
     @Override

@@ -13,9 +13,9 @@ import java.util.List;
 
 /** The lint rules of Kafka. */
 public record KafkaLint(SystemSpec spec) implements SystemLint {
-    /** The manifest checks, for generated and third-party manifests. Loaded lazily. */
-    private static final class Rules {
-        static final List<ManifestCheck> ALL = List.of(
+    /** Returns the checks of generated and third-party manifests. Their classes load on the first call. */
+    public static List<ManifestCheck> all() {
+        return List.of(
                 new QuorumCheck(),
                 new NamesCheck(),
                 new ListenerCheck(),
@@ -25,12 +25,6 @@ public record KafkaLint(SystemSpec spec) implements SystemLint {
                 new VariablesCheck(),
                 new HeapCheck(),
                 new ExternalAccessCheck());
-
-        private Rules() {}
-    }
-
-    public static List<ManifestCheck> all() {
-        return Rules.ALL;
     }
 
     @Override

@@ -5,8 +5,8 @@ import dev.statefulstack.internal.manifest.Inventory;
 import dev.statefulstack.internal.manifest.ManifestCheck;
 import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.systems.kafka.KafkaServer;
+import dev.statefulstack.internal.text.values.Lists;
 import java.util.List;
-import java.util.StringTokenizer;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the start order, probes and shutdown of Kafka pods in manifests. */
@@ -120,9 +120,7 @@ final class LifecycleCheck implements ManifestCheck {
     }
 
     private static @Nullable String tool(String command) {
-        StringTokenizer words = new StringTokenizer(command, " \t\n;|&()\"'");
-        while (words.hasMoreTokens()) {
-            String word = words.nextToken();
+        for (String word : Lists.tokens(command, " \t\n;|&()\"'")) {
             String file = word.substring(word.lastIndexOf('/') + 1);
             if (TOOLS.contains(file) || (file.startsWith("kafka-") && file.endsWith(".sh"))) {
                 return file;

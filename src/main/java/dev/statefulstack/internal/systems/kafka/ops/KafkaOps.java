@@ -20,7 +20,6 @@ import dev.statefulstack.internal.ops.health.UsageCheck;
 import dev.statefulstack.internal.ops.health.UserComparison;
 import dev.statefulstack.internal.plan.action.Action;
 import dev.statefulstack.internal.plan.action.Console;
-import dev.statefulstack.internal.systems.kafka.Kafka;
 import dev.statefulstack.internal.systems.kafka.KafkaConfig;
 import dev.statefulstack.internal.systems.kafka.KafkaServer;
 import dev.statefulstack.internal.systems.kafka.KafkaSizing;
@@ -195,10 +194,7 @@ public record KafkaOps(StackSpec spec) implements StackOps {
     }
 
     static List<KafkaServer> brokers(List<Workload> sets) {
-        return sets.stream()
-                .map(KafkaOps::server)
-                .filter(KafkaServer::isBroker)
-                .toList();
+        return sets.stream().map(KafkaOps::server).filter(KafkaServer::isBroker).toList();
     }
 
     @Override

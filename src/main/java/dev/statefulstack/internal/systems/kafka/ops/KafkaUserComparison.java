@@ -37,9 +37,8 @@ final class KafkaUserComparison implements UserComparison {
     @Override
     public List<Loss> inServers(Users users) {
         Member broker = users.server();
-        boolean hasAcls = !KafkaOps.server(broker.set())
-                .setting(ConfigKey.AUTHORIZER)
-                .isEmpty();
+        boolean hasAcls =
+                !KafkaOps.server(broker.set()).setting(ConfigKey.AUTHORIZER).isEmpty();
         String quotas = "kafka-configs.sh --describe --entity-type users";
         String script = (hasAcls ? "kafka-acls.sh --list && " : "") + quotas + " && " + quotas
                 + " --entity-type clients && echo listed";

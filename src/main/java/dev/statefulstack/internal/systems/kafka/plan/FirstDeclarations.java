@@ -7,7 +7,6 @@ import dev.statefulstack.internal.generate.ConfigContract;
 import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.manifest.EmbeddedJson;
 import dev.statefulstack.internal.manifest.Nodes;
-import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.plan.Verdicts;
 import dev.statefulstack.internal.plan.Versions;
 import dev.statefulstack.internal.plan.action.ActionKind;
@@ -134,7 +133,7 @@ record FirstDeclarations(Spot spot, KafkaServer was, KafkaServer broker, Version
         String accept = "add --accept-risk " + risk;
         String pod = was.set().pods().stream()
                 .filter(each ->
-                        console.read("pod/" + each).filter(Workload::isReadyPod).isPresent())
+                        console.read("pod/" + each).filter(Document::isReady).isPresent())
                 .findFirst()
                 .orElseThrow(() -> console.failure(
                         "no broker is ready, so it is unknown whether these topics exist with a longer retention: "

@@ -1,5 +1,7 @@
 package dev.statefulstack.internal.systems.kafka.ops;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.manifest.Workload;
@@ -16,8 +18,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
-
 
 class VoterSwapTest {
     private static final Workload SET =

@@ -1,5 +1,8 @@
 package dev.statefulstack.internal.systems.postgresql.ops;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.manifest.Server;
@@ -19,9 +22,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 
 /** How the preStop hook and the commands choose the next primary. */
 class HandoverTest {

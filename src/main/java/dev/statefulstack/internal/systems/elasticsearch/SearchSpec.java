@@ -6,20 +6,28 @@ import dev.statefulstack.internal.systems.spec.SystemSpec;
 import dev.statefulstack.internal.text.tree.MapNode;
 import java.util.List;
 
-/** The system spec of OpenSearch with the official image. */
-public final class OpenSearch implements SystemSpec {
-    public static final OpenSearch SPEC = new OpenSearch();
+/** The system spec of OpenSearch with the official image, and what {@link Elasticsearch} shares with it. */
+public sealed class SearchSpec implements SystemSpec permits Elasticsearch {
+    public static final SearchSpec OPENSEARCH = new SearchSpec(SearchProduct.OPENSEARCH);
 
-    private OpenSearch() {}
+    private final SearchProduct product;
+
+    SearchSpec(SearchProduct product) {
+        this.product = product;
+    }
+
+    public SearchProduct product() {
+        return product;
+    }
 
     @Override
     public String name() {
-        return SearchProduct.OPENSEARCH.image();
+        return product.image();
     }
 
     @Override
     public List<String> titles() {
-        return List.of("OpenSearch");
+        return List.of(product.name());
     }
 
     @Override
@@ -39,16 +47,16 @@ public final class OpenSearch implements SystemSpec {
 
     @Override
     public Data data() {
-        return new Data(SearchProduct.OPENSEARCH.data(), List.of("path.data"));
+        return new Data(product.data(), List.of("path.data"));
     }
 
     @Override
     public boolean owns(Workload set) {
-        return SearchProduct.OPENSEARCH.serverIn(set.document()) != null;
+        return product.serverIn(set.document()) != null;
     }
 
     @Override
     public List<Credential> credentials(Workload workload, MapNode container) {
-        return ElasticsearchCredentials.of(SearchProduct.OPENSEARCH, container);
+        return ElasticsearchCredentials.of(product, container);
     }
 }
