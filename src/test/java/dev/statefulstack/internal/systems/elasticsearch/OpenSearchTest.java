@@ -281,10 +281,8 @@ class OpenSearchTest {
     void doctorAsksForTheHealthOfTheCluster() {
         for (String manifest : List.of(GOOD, SECURED)) {
             Workload set = Workload.statefulSetsIn(documents(manifest)).getFirst();
-            HealthCheck health = new OpenSearchOps(OpenSearch.SPEC)
-                    .diagnostics()
-                    .healthChecks()
-                    .apply(set, "search-0")
+            HealthCheck health = new OpenSearchOps(SearchSpec.OPENSEARCH)
+                    .allHealthChecks(set, "search-0")
                     .getFirst();
             assertThat(health.program())
                     .endsWith((manifest.equals(GOOD) ? "http" : "https")

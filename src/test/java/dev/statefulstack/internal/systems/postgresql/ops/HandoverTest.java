@@ -10,6 +10,7 @@ import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.health.Fact;
 import dev.statefulstack.internal.ops.health.Role;
 import dev.statefulstack.internal.plan.action.Actions;
+import dev.statefulstack.internal.systems.postgresql.Patroni;
 import dev.statefulstack.internal.systems.postgresql.plan.PatroniChange;
 import dev.statefulstack.internal.systems.postgresql.plan.SlotCopies;
 import dev.statefulstack.postgresql.PostgreSqlStack;
@@ -104,7 +105,7 @@ class HandoverTest {
 
     @Test
     void theCommandsTakeACheckpointFirst() {
-        assertThat(Actions.printed(new PostgreSqlAdministration().handover().commands(SET, "db-0", "db-1")))
+        assertThat(Actions.printed(new PatroniOps(Patroni.SPEC).handover().commands(SET, "db-0", "db-1")))
                 .containsSubsequence("CHECKPOINT", "patronictl switchover");
     }
 
@@ -115,7 +116,7 @@ class HandoverTest {
     }
 
     private static Role role(String answer) {
-        return new PostgreSqlAdministration()
+        return new PatroniOps(Patroni.SPEC)
                 .roles(SET, "db-1", List.of(SET))
                 .roles()
                 .apply(answer)
