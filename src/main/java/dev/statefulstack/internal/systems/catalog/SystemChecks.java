@@ -22,7 +22,7 @@ import dev.statefulstack.internal.systems.others.MongoDb;
 import dev.statefulstack.internal.systems.others.MySql;
 import dev.statefulstack.internal.systems.others.Nats;
 import dev.statefulstack.internal.systems.others.Neo4j;
-import dev.statefulstack.internal.systems.others.OtherServer;
+import dev.statefulstack.internal.systems.others.OtherServerBase;
 import dev.statefulstack.internal.systems.others.Redpanda;
 import dev.statefulstack.internal.systems.others.Vault;
 import dev.statefulstack.internal.systems.postgresql.Patroni;
@@ -65,15 +65,15 @@ public final class SystemChecks {
                 new Vault(),
                 new Consul(),
                 new ClickHouse(),
-                new OtherServer("clickhouse-keeper"),
+                new OtherServerBase("clickhouse-keeper"),
                 new Neo4j(),
                 new CouchDb(),
                 new BookKeeper(),
                 new BookKeeper.Pulsar(),
                 new Redpanda(),
                 new Emqx(),
-                new OtherServer("cockroach"),
-                new OtherServer("hazelcast"));
+                new OtherServerBase("cockroach"),
+                new OtherServerBase("hazelcast"));
     }
 
     public static List<ManifestCheck> all() {

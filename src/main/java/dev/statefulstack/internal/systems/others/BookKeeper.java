@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Apache BookKeeper's servers, the bookies, with the official image. */
-public final class BookKeeper extends OtherServer {
+public final class BookKeeper extends OtherServerBase {
     private static final List<String> NAMES =
             List.of("BK_useHostNameAsBookieID", "BK_advertisedAddress", "BK_bookieId");
 
@@ -95,7 +95,7 @@ public final class BookKeeper extends OtherServer {
     /**
      * Pulsar's image runs bookies, brokers and ZooKeeper, so the scaling steps are unknown. Source: apache/pulsar issue 7569.
      */
-    public static final class Pulsar extends OtherServer {
+    public static final class Pulsar extends OtherServerBase {
         public Pulsar() {
             super("pulsar", "pulsar", "pulsar-all");
         }

@@ -14,7 +14,7 @@ import dev.statefulstack.internal.text.tree.MapNode;
 import java.util.List;
 
 /** ClickHouse and ClickHouse Keeper, with the official images. */
-public final class ClickHouse extends OtherServer {
+public final class ClickHouse extends OtherServerBase {
     private static final String USERS = "/etc/clickhouse-server/users.d";
 
     public ClickHouse() {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** Consul servers, with the official image. */
-public final class Consul extends OtherServer {
+public final class Consul extends OtherServerBase {
     /** The endpoint always returns 200, so only a command that inspects the response waits for a leader. */
     private static final String LEADER = "/v1/status/leader.*(grep|\\[|test )";
 

@@ -8,7 +8,7 @@ import dev.statefulstack.internal.text.tree.MapNode;
 import java.util.List;
 
 /** CouchDB, with the official image. */
-public final class CouchDb extends OtherServer {
+public final class CouchDb extends OtherServerBase {
     private static final List<Credential> CREDENTIALS = List.of(Credential.of("Erlang cookie", Credential.Read.START)
             .variables("COUCHDB_ERLANG_COOKIE")
             .files("/opt/couchdb/.erlang.cookie")

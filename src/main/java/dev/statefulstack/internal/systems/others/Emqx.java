@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /** EMQX, with the official image. */
-public final class Emqx extends OtherServer {
+public final class Emqx extends OtherServerBase {
     /** Each of these variables may set the node name, directly or through a file. */
     private static final Pattern NAMES =
             Pattern.compile("EMQX_(HOST|NODE_NAME|NODE__NAME|CLUSTER__K8S__.*|CLUSTER__DNS__.*)");

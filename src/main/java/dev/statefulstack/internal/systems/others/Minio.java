@@ -18,7 +18,7 @@ import java.util.List;
  * MinIO. There is no default data directory: each server gets it as an argument. Sources:
  * minio/docs source/operations/concepts.rst; minio/minio issues 16696 and 18293.
  */
-public final class Minio extends OtherServer {
+public final class Minio extends OtherServerBase {
     private static final String VOLUMES = "MINIO_VOLUMES";
 
     // Servers authenticate to each other with the root credentials.

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** MongoDB, with the official image. */
-public final class MongoDb extends OtherServer {
+public final class MongoDb extends OtherServerBase {
     /** A router has no data, and is not a member of a replica set. */
     private static final Pattern ROUTER = Pattern.compile("\\bmongos\\b");
 

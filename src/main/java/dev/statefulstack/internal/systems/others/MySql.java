@@ -15,7 +15,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** MySQL and its fork MariaDB, with the official images. */
-public final class MySql extends OtherServer {
+public final class MySql extends OtherServerBase {
     private static final String DATA = "/var/lib/mysql";
 
     private static final String SQL =
@@ -108,7 +108,7 @@ public final class MySql extends OtherServer {
     }
 
     /** Sources: MariaDB/mariadb-docker docker-entrypoint.sh; MariaDB documentation: upgrading between major versions. */
-    public static final class MariaDb extends OtherServer {
+    public static final class MariaDb extends OtherServerBase {
         private static final List<Credential> CREDENTIALS = List.of(
                 Credential.initialPassword("(MYSQL|MARIADB)_(ROOT_)?PASSWORD", SQL, "mariadb", "-u", "root", "-p"));
 

@@ -15,7 +15,7 @@ import java.util.List;
  * NATS servers. Those with a PVC run JetStream, since nothing else writes to disk. The data directory is unknown: only the
  * configuration names it, and that is often in a Secret.
  */
-public final class Nats extends OtherServer {
+public final class Nats extends OtherServerBase {
     /** Query parameters make the endpoint check less. */
     private static final String WHOLE = "^/healthz$";
 

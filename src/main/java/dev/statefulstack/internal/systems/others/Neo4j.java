@@ -12,7 +12,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Neo4j, with the official image. */
-public final class Neo4j extends OtherServer {
+public final class Neo4j extends OtherServerBase {
     /** From this major version on, the cluster allocates databases to servers. */
     private static final int AUTONOMOUS = 5;
 

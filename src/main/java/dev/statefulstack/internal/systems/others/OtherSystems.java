@@ -19,15 +19,15 @@ public final class OtherSystems {
                 new Vault.Running(new Vault()),
                 new Consul.Running(new Consul()),
                 new ClickHouse.Running(new ClickHouse()),
-                new ClickHouse.KeeperRunning(new OtherServer("clickhouse-keeper")),
+                new ClickHouse.KeeperRunning(new OtherServerBase("clickhouse-keeper")),
                 new Neo4j.Running(new Neo4j()),
                 new CouchDb.Running(new CouchDb()),
                 new BookKeeper.Running(new BookKeeper()),
                 new BookKeeper.PulsarRunning(new BookKeeper.Pulsar()),
                 new Redpanda.Running(new Redpanda()),
                 new Emqx.Running(new Emqx()),
-                new Cockroach(new OtherServer("cockroach")),
-                new Hazelcast(new OtherServer("hazelcast")));
+                new Cockroach(new OtherServerBase("cockroach")),
+                new Hazelcast(new OtherServerBase("hazelcast")));
     }
 
     /** Source: cockroachdb/docs orchestration/kubernetes-remove-nodes-insecure.md. */

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The steps and the health checks of an {@link OtherServer}. They are a class of their own, because custom stacks load the server's. */
+/** The steps and the health checks of an {@link OtherServerBase}. They are a class of their own, because custom stacks load the server's. */
 public interface PlanAndOps extends SystemPlan, SystemOps {
     /** Returns a step before the apply and one after it, unless its sentence is empty. A sentence with {@code %s} is repeated for each pod. */
     default Fix manualSteps(StatefulSetPair set, String before, String after) {

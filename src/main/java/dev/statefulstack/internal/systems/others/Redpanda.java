@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** Redpanda, with the official image. */
-public final class Redpanda extends OtherServer {
+public final class Redpanda extends OtherServerBase {
     /** Feature releases per year: 24.1, 24.2 and 24.3 come before 25.1. */
     private static final int RELEASES_PER_YEAR = 3;
 

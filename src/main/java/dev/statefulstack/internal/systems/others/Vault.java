@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Vault and its fork OpenBao. There is no default data directory: the configuration always names it. */
-public final class Vault extends OtherServer {
+public final class Vault extends OtherServerBase {
     public Vault() {
         super("vault", "vault", "openbao");
     }
