@@ -118,7 +118,7 @@ public class DoctorBenchmark {
     }
 
     @Benchmark
-    public Doctor.Report doctor() {
+    public Doctor.DoctorReport doctor() {
         return new Doctor(Snapshot.ofText("kubectl", text).documents(), List.of(), Systems.operations()).report(List.of(), List.of());
     }
 }

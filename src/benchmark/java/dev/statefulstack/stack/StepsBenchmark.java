@@ -2,6 +2,7 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.internal.lint.checks.GeneralChecks;
 import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.manifest.Inventory;

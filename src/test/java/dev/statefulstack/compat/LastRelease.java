@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.statefulstack.script.Processes;
+import dev.statefulstack.stack.Environment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -68,5 +69,11 @@ public final class LastRelease {
                 Stream.concat(Stream.of("bash"), Stream.of(arguments)).toList();
         return Processes.run(
                 Path.of("").toAbsolutePath(), Map.of("JAVA_HOME", System.getProperty("java.home")), command);
+    }
+
+    /** Whether this JVM runs its library instead of this build's, so that newer options and rule IDs are unknown. */
+    public static boolean isLoaded() {
+        return Stream.of(Environment.class.getMethods())
+                .noneMatch(method -> method.getName().equals("mayLoseWrites"));
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.application.ApplicationStack;
+import dev.statefulstack.compat.LastRelease;
 import dev.statefulstack.kube.Await;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.stack.ServerBase;
@@ -77,7 +78,11 @@ final class Application {
                 .command("sleep", "infinity")
                 .grace(3)
                 // It reads its numbers back with KEYS.
-                .uses(server, server instanceof ValkeyStack ? new Grant[] {Grant.listKeys()} : new Grant[0]);
+                .uses(
+                        server,
+                        server instanceof ValkeyStack && !LastRelease.isLoaded()
+                                ? new Grant[] {Grant.listKeys()}
+                                : new Grant[0]);
     }
 
     synchronized Map<String, String> values() {

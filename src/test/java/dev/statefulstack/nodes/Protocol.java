@@ -2,9 +2,8 @@ package dev.statefulstack.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.statefulstack.StatefulStack;
-import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.internal.systems.postgresql.Patroni;
+import dev.statefulstack.internal.systems.zookeeper.ZooKeeper;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -91,40 +90,39 @@ record Protocol(String image, String refusal, BiFunction<Map<String, String>, St
     });
 
     /** The clients' image has another version of Netty than ZooKeeper needs for TLS. */
-    static final Protocol ZOOKEEPER =
-            new Protocol(Settings.imageOf(StatefulStack.zookeeper("db")), "NoAuth", (env, pod) -> {
-                List<String> program = new ArrayList<>(List.of(ZOOKEEPER_CLIENT));
-                if (env.containsKey("CA")) {
-                    program.add("-Dzookeeper.client.secure=true");
-                    program.add("-Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty");
-                    program.add("-Dzookeeper.ssl.trustStore.location=" + pod.file(env.get("CA")));
-                }
-                if (env.containsKey("CERTIFICATE")) {
-                    program.add("-Dzookeeper.ssl.keyStore.location=" + pod.file(env.get("CERTIFICATE")));
-                }
-                Client client = pod.start(program);
-                String address = env.get("ADDRESS");
-                return new Session(
-                        () -> {
-                            // A secure stack creates the login's znode, and lets no login create one below the root.
-                            try {
-                                client.ask("children", address, "/orders");
-                            } catch (AssertionError missing) {
-                                client.ask("write", address, "/orders", "open");
-                            }
-                        },
-                        number -> {
-                            try {
-                                client.ask("put", address, "/orders/" + number);
-                            } catch (AssertionError e) {
-                                // As in the other systems, a repeated write succeeds. It must not look like a refusal.
-                                if (!e.getMessage().contains("NodeExistsException")) {
-                                    throw e;
-                                }
-                            }
-                        },
-                        () -> client.ask("children", address, "/orders"));
-            });
+    static final Protocol ZOOKEEPER = new Protocol(ZooKeeper.RELEASES.defaultImage(), "NoAuth", (env, pod) -> {
+        List<String> program = new ArrayList<>(List.of(ZOOKEEPER_CLIENT));
+        if (env.containsKey("CA")) {
+            program.add("-Dzookeeper.client.secure=true");
+            program.add("-Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty");
+            program.add("-Dzookeeper.ssl.trustStore.location=" + pod.file(env.get("CA")));
+        }
+        if (env.containsKey("CERTIFICATE")) {
+            program.add("-Dzookeeper.ssl.keyStore.location=" + pod.file(env.get("CERTIFICATE")));
+        }
+        Client client = pod.start(program);
+        String address = env.get("ADDRESS");
+        return new Session(
+                () -> {
+                    // A secure stack creates the login's znode, and lets no login create one below the root.
+                    try {
+                        client.ask("children", address, "/orders");
+                    } catch (AssertionError missing) {
+                        client.ask("write", address, "/orders", "open");
+                    }
+                },
+                number -> {
+                    try {
+                        client.ask("put", address, "/orders/" + number);
+                    } catch (AssertionError e) {
+                        // As in the other systems, a repeated write succeeds. It must not look like a refusal.
+                        if (!e.getMessage().contains("NodeExistsException")) {
+                            throw e;
+                        }
+                    }
+                },
+                () -> client.ask("children", address, "/orders"));
+    });
 
     static final Protocol ETCD = new Protocol(CLIENT, "authentication failed|permission denied", (env, pod) -> {
         Client client = pod.start(withCa(env, "client", "http", "10", ""));

@@ -3,16 +3,19 @@ package dev.statefulstack.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.compat.LastRelease;
 import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.internal.ops.secrets.RotationPlan;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.plan.Phase;
+import dev.statefulstack.script.Processes;
 import dev.statefulstack.sequence.Event;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.ServerBase;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -155,6 +158,32 @@ class SegmentsTest {
                         with.apply(MovingStages.stack(system).storage("30Gi", "fast"))
                                 .secure()))
                 .allSatisfy(environment -> assertThat(environment.yaml()).contains("kind: StatefulSet"));
+    }
+
+    /** Its classes come first on the class path, so a test's use of a moved internal class would fail only on real nodes. */
+    @Test
+    @Tag("exhaustive")
+    void theLastReleaseGeneratesTheFirstManifestsOfEachSequence() throws Exception {
+        String classPath = LastRelease.jar(Processes.CLASS_PATH.replaceAll("[^:]*/(test-)?classes:", "")) + ":"
+                + Processes.CLASS_PATH;
+        for (SequenceStack stack : InterruptedSequence.ALL.stream()
+                .map(InterruptedSequence::stack)
+                .distinct()
+                .toList()) {
+            String image = Settings.imageOf(stack.stack().apply(stack.installed(), true));
+            String main = SequenceStack.class.getName();
+
+            assertThat(Processes.output(new ProcessBuilder(
+                            Processes.tool("java"),
+                            "-XX:TieredStopAtLevel=1",
+                            "-cp",
+                            classPath,
+                            main,
+                            stack.name(),
+                            image)))
+                    .contains("kind: StatefulSet")
+                    .doesNotContain("statefulstack.dev/calls");
+        }
     }
 
     @Test

@@ -1,7 +1,7 @@
 package dev.statefulstack.nodes;
 
+import dev.statefulstack.compat.LastRelease;
 import dev.statefulstack.elasticsearch.ElasticsearchStack;
-import dev.statefulstack.stack.Environment;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -10,7 +10,6 @@ import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Replaces Elasticsearch's S3 repository by one of the type {@code fs}, on a volume that outlasts the namespace. */
 public final class SharedDirectory {
@@ -54,10 +53,7 @@ public final class SharedDirectory {
     }
 
     public static ElasticsearchStack mountedIn(ElasticsearchStack stack) {
-        // 0.3.0 also runs this code, and refuses a rule that it does not know.
-        boolean isOlder = Stream.of(Environment.class.getMethods())
-                .noneMatch(method -> method.getName().equals("mayLoseWrites"));
-        return (isOlder ? stack : stack.allow("backup-not-encrypted", "it is a test"))
+        return (LastRelease.isLoaded() ? stack : stack.allow("backup-not-encrypted", "it is a test"))
                 .edit(
                         ConfigMap.class,
                         stack.name() + "-backup",

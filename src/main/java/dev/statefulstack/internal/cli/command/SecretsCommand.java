@@ -98,13 +98,13 @@ final class SecretsCommand extends CommandBase {
             }
             SecretPlan plan = plan(input.manifests(main.err).documents());
             if (plan.statuses().isEmpty()) {
-                report().accept("the manifests need no Secret");
+                report("the manifests need no Secret");
                 return 0;
             }
             if (renew) {
                 return renew(plan);
             }
-            return create || print ? create(plan) : list(plan, report());
+            return create || print ? create(plan) : list(plan, this::report);
         });
     }
 
@@ -149,8 +149,8 @@ final class SecretsCommand extends CommandBase {
     }
 
     /** With {@code --print}, standard output has nothing but YAML. */
-    private Consumer<Object> report() {
-        return message -> (print ? main.err : main.out).println(message);
+    private void report(Object message) {
+        (print ? main.err : main.out).println(message);
     }
 
     private SecretPlan plan(List<Document> documents) {
@@ -159,7 +159,7 @@ final class SecretsCommand extends CommandBase {
         }
         Cluster cluster = create || renew || print ? input.clusterToChange(main.err) : input.cluster(main.err);
         if (!cluster.context().isEmpty()) {
-            report().accept(cluster.contextLine());
+            report(cluster.contextLine());
         }
         return SecretPlan.of(documents, Systems.changes(), cluster, ignoredData);
     }
@@ -174,7 +174,7 @@ final class SecretsCommand extends CommandBase {
     }
 
     private int create(SecretPlan plan) {
-        Consumer<Object> report = report();
+        Consumer<Object> report = this::report;
         List<SecretStatus> refused = plan.in(State.REFUSED);
         if (!refused.isEmpty()) {
             refused.forEach(report);
@@ -197,7 +197,7 @@ final class SecretsCommand extends CommandBase {
     }
 
     private int renew(SecretPlan plan) {
-        Consumer<Object> report = report();
+        Consumer<Object> report = this::report;
         String yaml = print ? plan.printRenewed(report::accept) : "";
         main.data.print(yaml);
         if (print ? yaml.isEmpty() : !plan.renew(report::accept)) {

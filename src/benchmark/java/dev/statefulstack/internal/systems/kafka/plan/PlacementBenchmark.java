@@ -1,4 +1,4 @@
-package dev.statefulstack.kafka;
+package dev.statefulstack.internal.systems.kafka.plan;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
