@@ -5,7 +5,7 @@ import dev.statefulstack.internal.systems.cassandra.Cassandra;
 import dev.statefulstack.internal.systems.cassandra.lint.CassandraLint;
 import dev.statefulstack.internal.systems.connect.KafkaConnect;
 import dev.statefulstack.internal.systems.elasticsearch.Elasticsearch;
-import dev.statefulstack.internal.systems.elasticsearch.SearchSpec;
+import dev.statefulstack.internal.systems.elasticsearch.SearchSpecBase;
 import dev.statefulstack.internal.systems.elasticsearch.lint.ElasticsearchLint;
 import dev.statefulstack.internal.systems.elasticsearch.lint.OpenSearchLint;
 import dev.statefulstack.internal.systems.etcd.Etcd;
@@ -55,7 +55,7 @@ public final class SystemChecks {
                 new ValkeyLint(Valkey.SPEC),
                 new PatroniLint(Patroni.SPEC),
                 new WithoutRules(KafkaConnect.SPEC),
-                new OpenSearchLint(SearchSpec.OPENSEARCH),
+                new OpenSearchLint(SearchSpecBase.OPENSEARCH),
                 new PostgreSqlLint(PostgreSql.SPEC),
                 new MySql(),
                 new MySql.MariaDb(),

@@ -23,7 +23,7 @@ import dev.statefulstack.internal.systems.connect.KafkaConnect;
 import dev.statefulstack.internal.systems.connect.ops.ConnectOps;
 import dev.statefulstack.internal.systems.connect.plan.ConnectPlan;
 import dev.statefulstack.internal.systems.elasticsearch.Elasticsearch;
-import dev.statefulstack.internal.systems.elasticsearch.SearchSpec;
+import dev.statefulstack.internal.systems.elasticsearch.SearchSpecBase;
 import dev.statefulstack.internal.systems.elasticsearch.importer.ElasticsearchImport;
 import dev.statefulstack.internal.systems.elasticsearch.ops.ElasticsearchOps;
 import dev.statefulstack.internal.systems.elasticsearch.ops.OpenSearchOps;
@@ -162,7 +162,7 @@ public final class Systems {
                         new ValkeyPlan(Valkey.SPEC),
                         new PatroniPlan(Patroni.SPEC),
                         new ConnectPlan(KafkaConnect.SPEC),
-                        new ElasticsearchPlan(SearchSpec.OPENSEARCH),
+                        new ElasticsearchPlan(SearchSpecBase.OPENSEARCH),
                         new PostgreSqlPlan(PostgreSql.SPEC)),
                 OtherSystems.all());
     }
@@ -180,7 +180,7 @@ public final class Systems {
                         new ValkeyOps(Valkey.SPEC),
                         new PatroniOps(Patroni.SPEC),
                         new ConnectOps(KafkaConnect.SPEC),
-                        new OpenSearchOps(SearchSpec.OPENSEARCH),
+                        new OpenSearchOps(SearchSpecBase.OPENSEARCH),
                         new PostgreSqlOps(PostgreSql.SPEC)),
                 OtherSystems.all());
     }

@@ -6,7 +6,7 @@ import dev.statefulstack.internal.systems.spec.StackSpec;
 import java.util.List;
 
 /** The system spec of Elasticsearch 8 and newer with the official image. */
-public final class Elasticsearch extends SearchSpec implements StackSpec {
+public final class Elasticsearch extends SearchSpecBase implements StackSpec {
     public static final Elasticsearch SPEC = new Elasticsearch();
 
     private Elasticsearch() {

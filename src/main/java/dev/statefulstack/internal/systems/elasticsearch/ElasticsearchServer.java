@@ -96,7 +96,7 @@ public final class ElasticsearchServer extends ServerContainer {
 
     /** Null if it is unknown. */
     public @Nullable Version version() {
-        return (isOpenSearch() ? SearchSpec.OPENSEARCH : Elasticsearch.SPEC).exactVersion(this);
+        return (isOpenSearch() ? SearchSpecBase.OPENSEARCH : Elasticsearch.SPEC).exactVersion(this);
     }
 
     /** Init containers may copy the file from a ConfigMap to where it is mounted. */

@@ -281,7 +281,7 @@ class OpenSearchTest {
     void doctorAsksForTheHealthOfTheCluster() {
         for (String manifest : List.of(GOOD, SECURED)) {
             Workload set = Workload.statefulSetsIn(documents(manifest)).getFirst();
-            HealthCheck health = new OpenSearchOps(SearchSpec.OPENSEARCH)
+            HealthCheck health = new OpenSearchOps(SearchSpecBase.OPENSEARCH)
                     .allHealthChecks(set, "search-0")
                     .getFirst();
             assertThat(health.program())

@@ -19,7 +19,7 @@ import dev.statefulstack.internal.plan.steps.Fix;
 import dev.statefulstack.internal.plan.system.SystemPlan;
 import dev.statefulstack.internal.systems.elasticsearch.ElasticsearchServer;
 import dev.statefulstack.internal.systems.elasticsearch.SearchProduct;
-import dev.statefulstack.internal.systems.elasticsearch.SearchSpec;
+import dev.statefulstack.internal.systems.elasticsearch.SearchSpecBase;
 import dev.statefulstack.internal.systems.spec.SystemSpec;
 import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.values.Version;
@@ -63,7 +63,7 @@ public final class ElasticsearchPlan implements SystemPlan {
     private final SystemSpec spec;
     private final SearchProduct product;
 
-    public ElasticsearchPlan(SearchSpec spec) {
+    public ElasticsearchPlan(SearchSpecBase spec) {
         this.spec = spec;
         this.product = spec.product();
     }

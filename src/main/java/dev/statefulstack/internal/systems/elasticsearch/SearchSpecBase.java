@@ -7,12 +7,12 @@ import dev.statefulstack.internal.text.tree.MapNode;
 import java.util.List;
 
 /** The system spec of OpenSearch with the official image, and what {@link Elasticsearch} shares with it. */
-public sealed class SearchSpec implements SystemSpec permits Elasticsearch {
-    public static final SearchSpec OPENSEARCH = new SearchSpec(SearchProduct.OPENSEARCH);
+public sealed class SearchSpecBase implements SystemSpec permits Elasticsearch {
+    public static final SearchSpecBase OPENSEARCH = new SearchSpecBase(SearchProduct.OPENSEARCH);
 
     private final SearchProduct product;
 
-    SearchSpec(SearchProduct product) {
+    SearchSpecBase(SearchProduct product) {
         this.product = product;
     }
 
