@@ -117,7 +117,7 @@ final class Edits {
     private static List<HasMetadata> unedited(@Nullable StackBase<?> stack) {
         StackModel model = stack == null
                 ? null
-                : Pipeline.of(stack.unset(CommonOptions.EDIT).unset(CommonOptions.EDIT_PODS))
+                : Pipeline.untilModel(stack.unset(CommonOptions.EDIT).unset(CommonOptions.EDIT_PODS))
                         .computedModel();
         return model == null ? List.of() : ResourceFactory.build(model);
     }

@@ -25,7 +25,7 @@ final class EnvironmentServices {
         this.isOnly = isOnly;
         this.stacks = stacks;
         for (Links stack : stacks) {
-            RemovedHosts.of(stack.stack()).forEach(host -> formerOwners.put(host, stack));
+            stack.removedHosts().forEach(host -> formerOwners.put(host, stack));
             if (!stack.policies().isEmpty()) {
                 policies.computeIfAbsent(stack.stack().namespace(), first -> new ArrayList<>())
                         .addAll(stack.policies());

@@ -66,6 +66,8 @@ public final class Links {
     /** The Secrets whose names come from the stack's name. */
     private final Set<String> derivedSecrets;
 
+    private final Set<String> removedHosts;
+
     Links(AnyStack stack, List<Document> documents, String line) {
         this.stack = stack;
         this.line = line;
@@ -94,6 +96,11 @@ public final class Links {
         named.full().removeAll(services);
         addConfigMaps(documents);
         derivedSecrets = SecretCollisions.derivedBy(stack, documents);
+        removedHosts = RemovedHosts.of(stack);
+    }
+
+    Set<String> removedHosts() {
+        return removedHosts;
     }
 
     Set<String> derivedSecrets() {
@@ -135,11 +142,6 @@ public final class Links {
     /** Returns the ports of one of its Services; empty if any port is possible. */
     Set<String> ports(ServiceName service) {
         return ports.getOrDefault(service, Collections.emptySet());
-    }
-
-    /** The namespaces of the other Services. */
-    public Set<String> namedNamespaces() {
-        return named.namespaces();
     }
 
     AnyStack stack() {

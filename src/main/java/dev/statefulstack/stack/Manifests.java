@@ -207,17 +207,23 @@ public final class Manifests {
      * collide, as for the same kind in two API groups, the second is {@code <name>.<kind>.2.yaml}.
      */
     public Map<String, String> files() {
-        boolean folders = namespaces() > 1;
         Map<String, String> files = new LinkedHashMap<>();
+        documentsByFile().forEach((file, document) -> files.put(file, YamlWriter.write(List.of(document.root()))));
+        return Collections.unmodifiableMap(files);
+    }
+
+    Map<String, Document> documentsByFile() {
+        boolean folders = namespaces() > 1;
+        Map<String, Document> files = new LinkedHashMap<>();
         Map<String, Integer> uses = new HashMap<>();
         for (Document document : documents) {
             String name = ConfigNames.hasHash(document) ? ConfigNames.baseName(document) : CustomObject.name(document);
             String file = name + "." + document.kind().toLowerCase(Locale.ROOT);
             String path = folders && !document.namespace().isEmpty() ? document.namespace() + "/" + file : file;
             int use = uses.merge(path, 1, Integer::sum);
-            files.put(path + (use == 1 ? "" : "." + use) + ".yaml", YamlWriter.write(List.of(document.root())));
+            files.put(path + (use == 1 ? "" : "." + use) + ".yaml", document);
         }
-        return Collections.unmodifiableMap(files);
+        return files;
     }
 
     /**

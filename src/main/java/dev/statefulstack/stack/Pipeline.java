@@ -37,17 +37,28 @@ record Pipeline(
         List<HasMetadata> objects,
         List<Document> documents,
         @Nullable ContentNames names) {
+    private enum Extent {
+        MODEL,
+        MANIFESTS,
+        ALL_FINDINGS
+    }
+
+    /** Validates the options and computes the model, but no objects. That takes a fraction of the time. */
+    static Pipeline untilModel(StackBase<?> stack) {
+        return of(stack, Extent.MODEL);
+    }
+
     /** Generates the stack, and runs only the checks that its options and edits can violate. */
     static Pipeline of(StackBase<?> stack) {
-        return of(stack, false);
+        return of(stack, Extent.MANIFESTS);
     }
 
     /** Generates the stack, and runs all checks. */
     static Pipeline withAllFindings(StackBase<?> stack) {
-        return of(stack, true);
+        return of(stack, Extent.ALL_FINDINGS);
     }
 
-    private static Pipeline of(StackBase<?> stack, boolean allFindings) {
+    private static Pipeline of(StackBase<?> stack, Extent extent) {
         Settings settings = new Settings(stack.options());
         Report report = new Report();
         OptionValidator.check(settings, stack, report);
@@ -85,6 +96,9 @@ record Pipeline(
         ConfigContractValidator.check(stack, settings, report);
         new SizingValidator(stack.sizing(settings), settings, report).run();
         SecurityValidator.check(stack, settings, model, report);
+        if (extent == Extent.MODEL) {
+            return new Pipeline(stack, Allow.filter(settings, report.findings()), model, List.of(), List.of(), null);
+        }
         List<HasMetadata> resources = ResourceFactory.build(model);
         Autoscaled.applyTo(resources, settings);
         new StorageClassValidator(settings, report).run(resources);
@@ -114,7 +128,7 @@ record Pipeline(
         ImageListValidator.checkAllPinned(settings, documents, report);
         SecurityValidator.checkEdited(stack, settings, model, documents);
         PodValidator.check(stack, settings, all.workloads(), report);
-        if (allFindings
+        if (extent == Extent.ALL_FINDINGS
                 || stack.runsCustomImage()
                 || !settings.options().all(CommonOptions.EDIT).isEmpty()
                 || !settings.options().all(CommonOptions.EDIT_PODS).isEmpty()) {

@@ -26,7 +26,7 @@ final class RemovedHosts {
     private static Set<String> hosts(StackBase<?> stack) {
         Set<String> hosts = new HashSet<>();
         // An invalid stack has no model, and has given out no address.
-        StackModel model = Pipeline.of(stack).computedModel();
+        StackModel model = Pipeline.untilModel(stack).computedModel();
         if (model != null) {
             Dns dns = new Dns(model.target());
             model.parts().services().forEach(service -> hosts.add(withoutDomain(dns.service(service.name()))));

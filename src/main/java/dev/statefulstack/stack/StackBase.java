@@ -65,6 +65,9 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
 
     private final Options options;
 
+    /** Computed once, because hundreds of applications may ask one server for it. */
+    private volatile @Nullable ClientView clientView;
+
     /** @param options with the system's defaults, which override the shared defaults */
     protected StackBase(Options options) {
         this.options = CommonOptions.withDefaults(options);
@@ -692,7 +695,15 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
 
     @Override
     public ClientView clientView() {
-        StackModel model = Pipeline.of(this).model();
+        ClientView view = clientView;
+        if (view == null) {
+            view = clientView(Pipeline.of(this).model());
+            clientView = view;
+        }
+        return view;
+    }
+
+    final ClientView clientView(StackModel model) {
         StackBase<S> seen = seenByClients();
         Settings settings = new Settings(seen.options);
         ClientView view = ClientView.of(

@@ -1,4 +1,5 @@
 package dev.statefulstack.stack;
+import org.jspecify.annotations.Nullable;
 
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.internal.Internal;
@@ -23,6 +24,11 @@ public final class StackGroup {
     public record Member(AnyStack stack, Manifests manifests, String line) {
         Finding locate(Finding finding) {
             return StackGroup.locate(finding, line);
+        }
+
+        /** Returns the stack's warnings and infos, each with a source location. */
+        public List<Finding> remarks() {
+            return manifests.findings().stream().map(this::locate).toList();
         }
 
         /** Returns the ConfigMap of an external application; empty for any other stack. */
@@ -53,6 +59,11 @@ public final class StackGroup {
 
     private final List<Member> members = new ArrayList<>();
     private final List<Finding> errors = new ArrayList<>();
+
+    /** The manifests of the first {@link #joinedCount} members, which have no conflicts. */
+    private @Nullable Manifests joined;
+
+    private int joinedCount;
 
     /** Validates a stack individually, and adds it or its errors. */
     public synchronized void add(AnyStack stack, String line) {
@@ -92,11 +103,7 @@ public final class StackGroup {
     /** Returns the warnings and infos of the individual stacks. */
     public synchronized List<Finding> remarks() {
         List<Finding> remarks = new ArrayList<>();
-        for (Member member : members) {
-            for (Finding finding : member.manifests().findings()) {
-                remarks.add(member.locate(finding));
-            }
-        }
+        members.forEach(member -> remarks.addAll(member.remarks()));
         return remarks;
     }
 
@@ -135,28 +142,32 @@ public final class StackGroup {
      * @throws InvalidStackException with {@link #errors()} and those of {@link #references()}
      */
     public synchronized Manifests manifests() {
-        Manifests joined = null;
+        Manifests all = null;
         if (errors.isEmpty()) {
             try {
-                joined = join(members);
+                all = joined();
             } catch (InvalidStackException e) {
                 // Reported below, with source locations.
             }
         }
-        List<Finding> found = new ArrayList<>(joined == null ? errors() : List.of());
+        List<Finding> found = new ArrayList<>(all == null ? errors() : List.of());
         for (Finding finding : references()) {
             found.removeIf(known -> finding.rule().replaced().contains(known.id()));
             found.add(finding);
         }
-        if (joined == null || !InvalidStackException.errors(found).isEmpty()) {
+        if (all == null || !InvalidStackException.errors(found).isEmpty()) {
             throw new InvalidStackException(found);
         }
-        return joined.with(found);
+        return all.with(found);
     }
 
     /** Returns the combined manifests, for callers that have already handled {@link #errors()} and validated the references. */
     public synchronized Manifests joined() {
-        return join(members);
+        if (joined == null || joinedCount != members.size()) {
+            joined = join(members);
+            joinedCount = members.size();
+        }
+        return joined;
     }
 
     /** Returns the errors of the individual stacks. */
@@ -169,8 +180,18 @@ public final class StackGroup {
         return finding.origin().isEmpty() ? finding.at(line) : finding;
     }
 
-    /** Finds conflicts between the stacks. A duplicate stack name is one error, not one per object. */
+    /** Finds conflicts between the stacks. */
     private List<Finding> together() {
+        try {
+            joined();
+            return List.of();
+        } catch (InvalidStackException e) {
+            return locatedConflicts();
+        }
+    }
+
+    /** A duplicate stack name is one error, not one per object. */
+    private List<Finding> locatedConflicts() {
         List<Finding> found = new ArrayList<>();
         List<Member> others = new ArrayList<>();
         Map<List<String>, Member> names = new HashMap<>();

@@ -27,4 +27,9 @@ public final class StackValues {
     public static String checklist(Map<String, List<Requirement>> environments) {
         return Checklist.text(environments);
     }
+
+    /** Returns the documents by the names of {@link Manifests#files()}. */
+    public static Map<String, Document> documentsByFile(Manifests manifests) {
+        return manifests.documentsByFile();
+    }
 }

@@ -52,7 +52,7 @@ final class Wiring {
         /** The declared options, with what workers demand. */
         Options options;
 
-        /** Null if the server has errors, which it reports itself. */
+        /** Null if the server's options have errors, which it reports itself. */
         @Nullable
         ClientView view;
 
@@ -225,7 +225,7 @@ final class Wiring {
                 .addAll(CommonOptions.CLIENTS_OF_USES, clients)
                 .orElse(ApplicationOptions.USED_BY, List.copyOf(server.users.values())));
         try {
-            server.view = server.wired.clientView();
+            server.view = server.wired.clientView(Pipeline.untilModel(server.wired).model());
             List<Group> groups = server.wired
                     .completeModel(new Settings(server.wired.options()))
                     .groups();

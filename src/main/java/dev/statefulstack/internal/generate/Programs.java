@@ -39,14 +39,6 @@ public final class Programs {
         });
     }
 
-    /** Returns the YAML of the programs' ConfigMaps, or else of all other objects; empty for none. */
-    public static String yaml(Manifests manifests, boolean ofPrograms) {
-        return YamlWriter.write(StackValues.documents(manifests).stream()
-                .filter(each -> ConfigNames.hasPrograms(each) == ofPrograms)
-                .map(Document::root)
-                .toList());
-    }
-
     /** Returns whether the generator has put programs beside other files. */
     public boolean areMixed() {
         return !files.isEmpty() && !generated.data().keySet().stream().allMatch(ConfigNames::isProgram);

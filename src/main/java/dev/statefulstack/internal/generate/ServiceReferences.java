@@ -57,15 +57,6 @@ public final class ServiceReferences {
         return ports.getOrDefault(service, Collections.emptySet());
     }
 
-    /** The namespaces of {@link #full()}. */
-    public Set<String> namespaces() {
-        Set<String> namespaces = new LinkedHashSet<>();
-        for (ServiceName service : full) {
-            namespaces.add(service.namespace());
-        }
-        return namespaces;
-    }
-
     /** Returns names such as {@code kafka.production:9092}, which are external hosts unless that namespace exists. */
     public Set<ServiceName> maybe() {
         return maybe;

@@ -1,4 +1,5 @@
 package dev.statefulstack.internal.model;
+import dev.statefulstack.internal.text.values.Memo;
 
 import dev.statefulstack.internal.text.values.Sha256;
 import java.util.Collections;
@@ -19,6 +20,11 @@ public record ConfigData(
         Map<String, String> labels,
         boolean changesInPlace,
         Map<String, String> rolling) {
+    /** The programs are the same in every stack of a system, and hashing them is slow without the C2 compiler. */
+    private static final Memo<Map<String, String>, String> CHECKSUMS = new Memo<>(
+            ConfigData::sha256,
+            (data, _) -> data.values().stream().mapToInt(String::length).sum());
+
     /** Without additional labels. */
     public ConfigData(String name, Map<String, String> data) {
         this(name, data, Collections.emptyMap());
@@ -49,6 +55,10 @@ public record ConfigData(
 
     /** Returns the SHA-256 of the data, in hexadecimal. */
     public String checksum() {
+        return CHECKSUMS.of(data);
+    }
+
+    private static String sha256(Map<String, String> data) {
         StringBuilder all = new StringBuilder();
         for (Map.Entry<String, String> entry : data.entrySet()) {
             all.append(entry.getKey()).append('\0').append(entry.getValue()).append('\0');

@@ -1,4 +1,9 @@
 package dev.statefulstack.internal.cli.project;
+import dev.statefulstack.stack.StackValues;
+import dev.statefulstack.internal.manifest.ConfigNames;
+import dev.statefulstack.internal.manifest.Document;
+import java.util.stream.Collectors;
+import java.util.function.Supplier;
 
 import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.internal.findings.Printable;
@@ -41,28 +46,34 @@ public enum Layout {
     }
 
     /**
-     * Returns one stack's files by name, in apply order.
+     * Returns one stack's files by name, in apply order. Each is rendered on demand.
      *
      * @param source the class or script that defines the stack
      */
-    Map<String, String> files(Manifests manifests, String name, String source) {
-        String heading = heading(source);
-        if (this == STACK) {
-            return Collections.singletonMap(name + YAML, heading + manifests.yaml());
-        }
-        Map<String, String> files = new LinkedHashMap<>();
-        if (this == SPLIT) {
-            String programs = Programs.yaml(manifests, true);
-            if (!programs.isEmpty()) {
-                files.put(name + SplitFiles.PROGRAMS, heading + programs);
+    Map<String, Supplier<String>> files(Manifests manifests, String name, String source) {
+        Map<String, List<Document>> contents = new LinkedHashMap<>();
+        List<Document> all = StackValues.documents(manifests);
+        switch (this) {
+            case STACK -> contents.put(name + YAML, all);
+            case RESOURCE ->
+                StackValues.documentsByFile(manifests)
+                        .forEach((file, document) -> contents.put(name + "/" + file, List.of(document)));
+            case SPLIT -> {
+                Map<Boolean, List<Document>> halves =
+                        all.stream().collect(Collectors.partitioningBy(ConfigNames::hasPrograms));
+                List<Document> programs = halves.getOrDefault(true, List.of());
+                if (!programs.isEmpty()) {
+                    contents.put(name + SplitFiles.PROGRAMS, programs);
+                }
+                contents.put(name + YAML, halves.getOrDefault(false, List.of()));
             }
-            files.put(name + YAML, heading + Programs.yaml(manifests, false));
-            return Collections.unmodifiableMap(files);
         }
-        for (Map.Entry<String, String> file : manifests.files().entrySet()) {
-            files.put(name + "/" + file.getKey(), heading + file.getValue());
-        }
-        return Collections.unmodifiableMap(files);
+        Map<String, Supplier<String>> files = new LinkedHashMap<>();
+        contents.forEach((file, documents) -> files.put(
+                file,
+                () -> heading(source)
+                        + YamlWriter.write(documents.stream().map(Document::root).toList())));
+        return files;
     }
 
     /**

@@ -1,4 +1,7 @@
 package dev.statefulstack.internal.cli.project;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import java.util.Arrays;
 
 import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.internal.model.Labels;
@@ -19,7 +22,25 @@ import java.util.function.Supplier;
 
 /** Compares a project's generated files with its output folder, and updates the folder. */
 final class Output {
+    /**
+     * A generated file.
+     *
+     * @param text renders it; null if the folder has it with identical bytes
+     * @param origin the source line that defines it, or empty; converted to a string lazily
+     */
+    record File(String name, @Nullable Supplier<String> text, Object origin) {
+        static File compare(OutputFolder folder, String name, Supplier<String> text, Object origin)
+                throws IOException {
+            Optional<byte[]> there = folder.read(name);
+            boolean isUpToDate =
+                    there.isPresent() && Arrays.equals(there.get(), text.get().getBytes(StandardCharsets.UTF_8));
+            return new File(name, isUpToDate ? null : text, origin);
+        }
+    }
+
     private static final List<String> MANIFESTS = List.of(".yaml", ".yml", ".json");
+
+    private static final int RENDERED_AT_ONCE = 64;
 
     private final OutputFolder folder;
     private final Index before;
@@ -45,16 +66,17 @@ final class Output {
         this.kept = new KeepPatterns(kept);
     }
 
-    void add(Part.File file) {
+    void add(File file) {
         wanted.add(file.name());
-        if (!file.isUpToDate()) {
-            different.put(file.name(), file.text());
+        Supplier<String> text = file.text();
+        if (text != null) {
+            different.put(file.name(), text);
             origins.put(file.name(), file.origin());
         }
     }
 
     void add(String name, String text) throws IOException {
-        add(new Part.File(name, folder.hasContent(name, text.getBytes(StandardCharsets.UTF_8)), () -> text, ""));
+        add(File.compare(folder, name, () -> text, ""));
     }
 
     /** @param context the kubectl context that the environment names; empty for none */
@@ -186,8 +208,15 @@ final class Output {
             both.addAll(left);
             write(Index.FILE, Index.of(before.owner(), both).text(contexts));
         }
-        for (Map.Entry<String, Supplier<String>> file : different.entrySet()) {
-            write(file.getKey(), file.getValue().get().getBytes(StandardCharsets.UTF_8));
+        List<String> names = List.copyOf(different.keySet());
+        for (int start = 0; start < names.size(); start += RENDERED_AT_ONCE) {
+            List<String> some = names.subList(start, Math.min(start + RENDERED_AT_ONCE, names.size()));
+            List<byte[]> texts = some.parallelStream()
+                    .map(name -> Objects.requireNonNull(different.get(name)).get().getBytes(StandardCharsets.UTF_8))
+                    .toList();
+            for (int i = 0; i < some.size(); i++) {
+                write(some.get(i), texts.get(i));
+            }
         }
         for (String name : left) {
             folder.delete(name);

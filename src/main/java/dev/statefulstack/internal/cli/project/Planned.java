@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A stack of a project.
  *
- * <p>Manifests are rebuilt on demand: they are deterministic, and those of thousands of stacks would not fit in memory.
- * Only a script's manifests are kept from the time of {@code emit}, because its variables can change afterwards.
+ * <p>A script's manifests are built at the time of {@code emit}, because its variables can change afterwards.
  *
  * @param line where it was emitted or provided
  * @param source the class or script that defines it, with the same name on every machine
@@ -22,10 +21,6 @@ record Planned(
         @Nullable Manifests builtManifests) {
     static Planned of(StackGroup.Member member, String source) {
         return new Planned(member.stack(), member.line(), source, member.manifests());
-    }
-
-    Manifests manifests() {
-        return builtManifests == null ? stack.manifests() : builtManifests;
     }
 
     /** Adds it to stacks that are checked together. */

@@ -88,21 +88,13 @@ final class PlannedEnvironment {
         return errors;
     }
 
-    Map<String, List<Planned>> byNamespace() {
+    /** Returns the stacks of each namespace together, in order of first use. Kustomizations list their files so. */
+    List<Planned> byNamespace() {
         Map<String, List<Planned>> parts = new LinkedHashMap<>();
         for (Planned stack : stacks) {
             parts.computeIfAbsent(stack.stack().namespace(), namespace -> new ArrayList<>())
                     .add(stack);
         }
-        return parts;
-    }
-
-    /** Checks each stack separately, and returns a group for checking them together. */
-    StackGroup group() {
-        StackGroup group = new StackGroup();
-        for (Planned stack : stacks) {
-            stack.addTo(group);
-        }
-        return group;
+        return parts.values().stream().flatMap(List::stream).toList();
     }
 }

@@ -1,4 +1,6 @@
 package dev.statefulstack.internal.cli.project;
+import java.io.UncheckedIOException;
+import java.util.Iterator;
 
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.internal.cli.script.UserError;
@@ -276,25 +278,30 @@ public final class Project {
                             new LinkedHashMap<>(),
                             each.getValue().context()));
         }
-        for (Map.Entry<String, StackGroup> environment :
-                validated(planned, environments).entrySet()) {
-            List<Planned> stacks =
-                    Objects.requireNonNull(planned.get(environment.getKey())).stacks();
-            Map<Planned, String> names = Layout.names(stacks);
-            layout.validateNames(names);
-            Folder folder = Objects.requireNonNull(all.get(environment.getKey()));
-            List<StackGroup.Member> members = environment.getValue().members();
-            for (int i = 0; i < members.size(); i++) {
-                Planned stack = stacks.get(i);
-                String name = Objects.requireNonNull(names.get(stack));
-                Map<String, String> files = layout.files(members.get(i).manifests(), name, stack.source());
-                folder.texts().putAll(files);
-                for (String file : files.keySet()) {
-                    folder.origins().put(file, members.get(i).origin());
-                }
-            }
+        Map<String, StackGroup> groups = validated(planned, environments);
+        Map<String, Map<Planned, String>> names = new LinkedHashMap<>();
+        for (String name : groups.keySet()) {
+            names.put(name, Layout.names(Objects.requireNonNull(planned.get(name)).stacks()));
+            layout.validateNames(Objects.requireNonNull(names.get(name)));
         }
+        names.entrySet().parallelStream()
+                .forEach(environment -> render(
+                        layout,
+                        environment.getValue(),
+                        Objects.requireNonNull(groups.get(environment.getKey())),
+                        Objects.requireNonNull(all.get(environment.getKey()))));
         return all;
+    }
+
+    private static void render(Layout layout, Map<Planned, String> names, StackGroup group, Folder into) {
+        Iterator<StackGroup.Member> members = group.members().iterator();
+        names.forEach((stack, name) -> {
+            StackGroup.Member member = members.next();
+            layout.files(member.manifests(), name, stack.source()).forEach((file, text) -> {
+                into.texts().put(file, text.get());
+                into.origins().put(file, member.origin());
+            });
+        });
     }
 
     /**
@@ -309,19 +316,22 @@ public final class Project {
         ProjectFindings errors = new ProjectFindings(planned.size() > 1);
         Remarks remarks = new Remarks(planned.size() > 1, infos);
         WholeEnvironments whole = new WholeEnvironments(environments.isEmpty());
-        for (Map.Entry<String, PlannedEnvironment> environment : planned.entrySet()) {
+        List<Map.Entry<String, PlannedEnvironment>> selected = planned.entrySet().stream()
+                .filter(environment -> environments.isEmpty() || environments.contains(environment.getKey()))
+                .toList();
+        EnvironmentBuilder builder = new EnvironmentBuilder(progress);
+        Iterator<EnvironmentBuilder.Built> results = selected.parallelStream()
+                .map(environment -> builder.build(environment.getValue().stacks()))
+                .toList()
+                .iterator();
+        for (Map.Entry<String, PlannedEnvironment> environment : selected) {
             String name = environment.getKey();
-            if (environments.isEmpty() || environments.contains(name)) {
-                StackGroup group = environment.getValue().group();
-                errors.add(name, environment.getValue().errors());
-                errors.add(name, group.errors());
-                remarks.add(name, group.remarks(), false);
-                groups.put(name, group);
-                whole.add(
-                        name,
-                        environment.getValue(),
-                        group.members().stream().map(StackGroup.Member::links).toList());
-            }
+            EnvironmentBuilder.Built built = results.next();
+            errors.add(name, environment.getValue().errors());
+            errors.add(name, built.errors());
+            remarks.add(name, built.group().remarks(), false);
+            groups.put(name, built.group());
+            whole.add(name, environment.getValue(), built.links());
         }
         whole.check(errors, remarks);
         remarks.print(err);
@@ -343,28 +353,24 @@ public final class Project {
         }
         ProjectFindings errors = new ProjectFindings(environments.size() > 1);
         Remarks remarks = new Remarks(environments.size() > 1, infos);
+        Iterator<EnvironmentFiles> results =
+                compared(environments, target.layout(), folder).iterator();
         for (Map.Entry<String, PlannedEnvironment> environment : environments.entrySet()) {
             PlannedEnvironment planned = environment.getValue();
             String name = environment.getKey();
-            String prefix = name.isEmpty() ? "" : name + "/";
+            String prefix = prefix(name);
             errors.add(name, planned.errors());
             output.addEnvironment(name, planned.context().ofAll());
-            Map<Planned, String> names = Layout.names(planned.stacks());
-            allNames.add(names);
-            Parts parts = new Parts(planned.byNamespace(), names, target.layout(), prefix, folder);
+            allNames.add(Layout.names(planned.stacks()));
+            EnvironmentFiles result = results.next();
+            errors.add(name, result.errors());
+            result.remarks().forEach(remark -> remarks.add(name, remark.findings(), remark.isNew()));
             List<String> files = new ArrayList<>();
-            List<Links> links = new ArrayList<>();
-            for (Part part : parts.all(progress)) {
-                errors.add(name, part.errors());
-                remarks.add(name, part.remarks(), false);
-                remarks.add(name, part.remarksOnNew(), true);
-                links.addAll(part.links());
-                for (Part.File file : part.files()) {
-                    output.add(file);
-                    files.add(file.name().substring(prefix.length()));
-                }
+            for (Output.File file : result.files()) {
+                output.add(file);
+                files.add(file.name().substring(prefix.length()));
             }
-            whole.add(name, planned, links);
+            whole.add(name, planned, result.links());
             if (target.kustomization() && !files.isEmpty()) {
                 output.add(prefix + Layout.kustomizationFile(), Layout.kustomization(files, planned.sources()));
             }
@@ -377,6 +383,22 @@ public final class Project {
         }
         output.refuseClashes();
         return output;
+    }
+
+    private List<EnvironmentFiles> compared(
+            Map<String, PlannedEnvironment> environments, Layout layout, OutputFolder folder) throws IOException {
+        EnvironmentBuilder builder = new EnvironmentBuilder(progress);
+        try {
+            return List.copyOf(environments.entrySet()).parallelStream()
+                    .map(each -> EnvironmentFiles.of(each.getValue(), builder, layout, prefix(each.getKey()), folder))
+                    .toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    private static String prefix(String environment) {
+        return environment.isEmpty() ? "" : environment + "/";
     }
 
     private static void refuse(List<Finding> errors) throws UserError {

@@ -57,9 +57,12 @@ public record StackSources(
         Providers finder = new Providers(ClassPath.loader(classes), err, stackTraces);
         for (Class<? extends StackProvider> provider : providers(finder, problems)) {
             try {
-                for (Environment environment : finder.environments(provider)) {
-                    PlannedEnvironment group = group(groups, environment.name());
-                    for (AnyStack stack : environment.stacks()) {
+                List<Environment> environments = finder.environments(provider);
+                List<List<AnyStack>> stacks =
+                        environments.parallelStream().map(Environment::stacks).toList();
+                for (int i = 0; i < environments.size(); i++) {
+                    PlannedEnvironment group = group(groups, environments.get(i).name());
+                    for (AnyStack stack : stacks.get(i)) {
                         group.add(new Planned(stack, provider.getName(), provider.getName(), null));
                     }
                 }
@@ -159,7 +162,8 @@ public record StackSources(
             wrong |= problem.exitCode() == ScriptRunner.WRONG;
         }
         ProjectFindings errors = new ProjectFindings(groups.size() > 1);
-        groups.forEach((name, group) -> errors.add(name, group.group().errors()));
+        EnvironmentBuilder builder = new EnvironmentBuilder(Progress.NONE);
+        groups.forEach((name, group) -> errors.add(name, builder.build(group.stacks()).errors()));
         for (Finding error : errors.all()) {
             messages.add(error.toString());
         }

@@ -21,4 +21,14 @@ public record ListNode(List<Node> items, Position position) implements Node {
         }
         return true;
     }
+
+    @Override
+    public boolean equals(Object other) {
+        return this == other || (other instanceof ListNode list && position.equals(list.position) && items.equals(list.items));
+    }
+
+    @Override
+    public int hashCode() {
+        return items.hashCode();
+    }
 }

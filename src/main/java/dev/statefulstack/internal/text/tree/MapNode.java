@@ -13,6 +13,16 @@ public record MapNode(List<Entry> entries, Position position) implements Node {
         public Entry(String key, Node value) {
             this(ScalarNode.string(key), value);
         }
+
+        @Override
+        public boolean equals(Object other) {
+            return this == other || (other instanceof Entry entry && key.equals(entry.key) && value.equals(entry.value));
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * key.hashCode() + value.hashCode();
+        }
     }
 
     public MapNode {
@@ -102,5 +112,15 @@ public record MapNode(List<Entry> entries, Position position) implements Node {
             }
         }
         return null;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return this == other || (other instanceof MapNode map && position.equals(map.position) && entries.equals(map.entries));
+    }
+
+    @Override
+    public int hashCode() {
+        return entries.hashCode();
     }
 }

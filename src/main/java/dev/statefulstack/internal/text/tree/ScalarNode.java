@@ -66,4 +66,20 @@ public record ScalarNode(Kind kind, String text, Position position, String spell
     public static ScalarNode nil() {
         return new ScalarNode(Kind.NULL, "null", Position.NONE);
     }
+
+    // Written out in all nodes: the generated methods are slow until the JIT compiler has linked and inlined them.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof ScalarNode scalar
+                && kind == scalar.kind
+                && indent == scalar.indent
+                && text.equals(scalar.text)
+                && spelling.equals(scalar.spelling)
+                && position.equals(scalar.position);
+    }
+
+    @Override
+    public int hashCode() {
+        return text.hashCode();
+    }
 }

@@ -1,4 +1,6 @@
 package dev.statefulstack.internal.text.yaml;
+import dev.statefulstack.internal.text.values.Memo;
+import java.util.ArrayList;
 
 import dev.statefulstack.internal.text.tree.ListNode;
 import dev.statefulstack.internal.text.tree.MapNode;
@@ -41,6 +43,12 @@ public final class YamlWriter {
 
     private static final ImplicitTuple NO_TAG = new ImplicitTuple(true, true);
 
+    /** The fields whose entries repeat across stacks and environments, even where a sibling differs. */
+    private static final List<String> PARENTS = List.of("metadata", "spec", "data");
+
+    /** The emitter analyzes every character, and most of the text is the same programs and pod templates. */
+    private static final Memo<Piece, String> PIECES = new Memo<>(Piece::text, (_, text) -> 2 * text.length());
+
     private final Emitter emitter;
 
     private YamlWriter(StringBuilder out) {
@@ -56,24 +64,77 @@ public final class YamlWriter {
      * @throws IllegalArgumentException if a string or key has an unpaired surrogate
      */
     public static String write(List<MapNode> documents) {
-        StringBuilder out = new StringBuilder();
-        try {
-            for (MapNode document : documents) {
-                // The emitter's own separator can share its line with the document, which kubectl rejects.
-                out.append(out.isEmpty() ? "" : SEPARATOR);
-                new YamlWriter(out).document(document);
+        List<String> texts = new ArrayList<>();
+        for (MapNode document : documents) {
+            // The emitter's own separator can share its line with the document, which kubectl rejects.
+            texts.add(texts.isEmpty() ? "" : SEPARATOR);
+            int left = document.entries().size();
+            if (left == 0) {
+                texts.add(emit(document, true));
             }
+            for (MapNode.Entry entry : document.entries()) {
+                left--;
+                addPieces(entry, left == 0, texts);
+            }
+        }
+        return String.join("", texts);
+    }
+
+    private static void addPieces(MapNode.Entry top, boolean last, List<String> texts) {
+        if (top.value() instanceof MapNode map && !map.entries().isEmpty() && PARENTS.contains(top.key().text())) {
+            texts.add(top.key().text() + ":\n");
+            int left = map.entries().size();
+            for (MapNode.Entry entry : map.entries()) {
+                left--;
+                texts.add(PIECES.of(new Piece(top.key().text(), entry, last && left == 0)));
+            }
+        } else {
+            texts.add(PIECES.of(new Piece("", top, last)));
+        }
+    }
+
+    /**
+     * An entry of a document, or of one of its {@link #PARENTS}. In block style, the text of a map is that of its entries.
+     *
+     * @param parent empty for an entry of the document
+     * @param last whether nothing follows in the document
+     */
+    private record Piece(String parent, MapNode.Entry entry, boolean last) {
+        String text() {
+            MapNode alone = new MapNode(List.of(entry));
+            if (parent.isEmpty()) {
+                return emit(alone, last);
+            }
+            return emit(new MapNode(List.of(new MapNode.Entry(parent, alone))), last)
+                    .substring(parent.length() + ":\n".length());
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Piece piece
+                    && last == piece.last
+                    && parent.equals(piece.parent)
+                    && entry.equals(piece.entry);
+        }
+
+        @Override
+        public int hashCode() {
+            return entry.hashCode();
+        }
+    }
+
+    private static String emit(MapNode root, boolean last) {
+        StringBuilder out = new StringBuilder();
+        YamlWriter writer = new YamlWriter(out);
+        try {
+            writer.emitter.emit(new StreamStartEvent(null, null));
+            writer.emitter.emit(new DocumentStartEvent(null, null, false, null, null));
+            writer.node(root, "", last);
+            writer.emitter.emit(new DocumentEndEvent(null, null, false));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return out.toString();
-    }
-
-    private void document(MapNode root) throws IOException {
-        emitter.emit(new StreamStartEvent(null, null));
-        emitter.emit(new DocumentStartEvent(null, null, false, null, null));
-        node(root, "", true);
-        emitter.emit(new DocumentEndEvent(null, null, false));
     }
 
     /**
