@@ -1,4 +1,5 @@
 package dev.statefulstack.stack;
+import dev.statefulstack.internal.model.StackModel;
 
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.internal.findings.Rule;
@@ -225,12 +226,10 @@ final class Wiring {
                 .addAll(CommonOptions.CLIENTS_OF_USES, clients)
                 .orElse(ApplicationOptions.USED_BY, List.copyOf(server.users.values())));
         try {
-            server.view = server.wired.clientView(Pipeline.untilModel(server.wired).model());
-            List<Group> groups = server.wired
-                    .completeModel(new Settings(server.wired.options()))
-                    .groups();
+            StackModel model = Pipeline.untilModel(server.wired).model();
+            server.view = server.wired.clientView(model);
             server.wave = waveOf(server.wired)
-                    + groups.stream().mapToInt(Group::wave).max().orElse(0);
+                    + model.groups().stream().mapToInt(Group::wave).max().orElse(0);
         } catch (InvalidStackException e) {
             server.view = null;
         }

@@ -12,7 +12,9 @@ public enum Framework {
      */
     public String variable(String property) {
         String name = this == SPRING_BOOT ? property.replace("-", "") : property;
-        return name.replaceAll("[^A-Za-z0-9]", "_").toUpperCase(Locale.ROOT);
+        StringBuilder variable = new StringBuilder(name.length());
+        name.codePoints().forEach(c -> variable.append(c < 128 && Character.isLetterOrDigit(c) ? (char) c : '_'));
+        return variable.toString().toUpperCase(Locale.ROOT);
     }
 
     /** Returns the same string for all variables that set one property. Spring Boot also accepts an underscore for a dash. */
@@ -23,6 +25,6 @@ public enum Framework {
     /** Returns whether the framework would take a server's plain variable for one of its own properties. */
     public boolean misreads(String variable) {
         // The application's HTTP server.
-        return this == SPRING_BOOT && variable.matches("(MANAGEMENT_)?SERVER_(ADDRESS|PORT)");
+        return this == SPRING_BOOT && variable.contains("SERVER_") && variable.matches("(MANAGEMENT_)?SERVER_(ADDRESS|PORT)");
     }
 }

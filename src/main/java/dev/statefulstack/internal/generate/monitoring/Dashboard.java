@@ -1,4 +1,5 @@
 package dev.statefulstack.internal.generate.monitoring;
+import java.util.stream.Collectors;
 
 import dev.statefulstack.internal.model.ConfigData;
 import dev.statefulstack.internal.model.StackModel;
@@ -27,7 +28,7 @@ final class Dashboard {
         // One line per panel keeps the manifest readable in pull requests.
         StringJoiner lines = new StringJoiner(",\n    ");
         for (int i = 0; i < panels.size(); i++) {
-            lines.add(Json.write(panel(panels.get(i), i, own)).replaceAll("\n *", ""));
+            lines.add(Json.write(panel(panels.get(i), i, own)).lines().map(String::stripLeading).collect(Collectors.joining()));
         }
         String id = namespace + "/" + stack;
         String text = Template.load("monitoring/dashboard.json")

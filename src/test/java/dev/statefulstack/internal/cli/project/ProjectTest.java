@@ -1,4 +1,6 @@
 package dev.statefulstack.internal.cli.project;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -160,6 +162,27 @@ public class ProjectTest {
     }
 
     // ---- generate
+
+    @Test
+    void aServerIsBuiltOnceHoweverManyNamespacesUseIt() throws Exception {
+        AtomicInteger builds = new AtomicInteger();
+        KafkaStack events = StatefulStack.kafka("events")
+                .namespace("data")
+                .edit(StatefulSet.class, "events", set -> {
+                    builds.incrementAndGet();
+                    set.getSpec().setMinReadySeconds(61);
+                });
+        List<AnyStack> stacks = new ArrayList<>(List.of(events));
+        for (String team : List.of("a", "b", "c")) {
+            stacks.add(StatefulStack.deployment(team).namespace(team).image("example.com/app:1").uses(events));
+        }
+        assertThat(events.yaml()).contains("minReadySeconds: 61");
+        int callsOfOneBuild = builds.getAndSet(0);
+
+        generate(Environment.of("production", stacks.toArray(AnyStack[]::new)).secure());
+
+        assertThat(builds).hasValue(callsOfOneBuild);
+    }
 
     @Test
     void eachStackGetsAFileAndEachEnvironmentAFolder() throws Exception {

@@ -55,6 +55,26 @@ class YamlLayoutTest {
     }
 
     @Test
+    void anEntryThatWasWrittenBeforeStillDependsOnItsPlace() {
+        assertThat(yaml(map("data", map("a", "x\n\n", "b", 1)), map("data", map("a", "x\n\n")), map("a", "x\n\n", "spec", map())))
+                .isEqualTo("""
+                        data:
+                          a: |+
+                            x
+
+                          b: 1
+                        ---
+                        data:
+                          a: "x\\n\\n"
+                        ---
+                        a: |+
+                          x
+
+                        spec: {}
+                        """);
+    }
+
+    @Test
     void aDocumentMayBeEmpty() {
         assertThat(yaml(map(), map())).isEqualTo("{}\n---\n{}\n");
     }
