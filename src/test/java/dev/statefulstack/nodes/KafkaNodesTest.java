@@ -28,8 +28,19 @@ class KafkaNodesTest {
     private static final KafkaStack SECURE = WITHOUT_MAILER.login("mailer", Grant.read("orders"));
 
     @Test
+    @Tag("extended")
     @Tag("published-kafka")
     void noAcknowledgedWriteIsLostWhenSecure() throws IOException {
+        secureScenario(true);
+    }
+
+    @Test
+    void aSecureClusterSurvivesALostPod() throws IOException {
+        secureScenario(false);
+    }
+
+    /** Of the stages that all systems share, CI leaves the slow ones to {@link EtcdNodesTest}. */
+    private static void secureScenario(boolean hasAllStages) throws IOException {
         try (Scenario scenario = new Scenario("kafka")) {
             scenario.start(SECURE.jvmOption("-Dshop.team=data")
                     .jvmOption("-XshowSettings:properties")
@@ -46,8 +57,10 @@ class KafkaNodesTest {
             mailer.end();
 
             scenario.deleteByForce("kafka-2");
-            scenario.drainNodeOf("kafka-1");
-            scenario.loseDisk("kafka-0");
+            if (hasAllStages) {
+                scenario.drainNodeOf("kafka-1");
+                scenario.loseDisk("kafka-0");
+            }
         }
     }
 

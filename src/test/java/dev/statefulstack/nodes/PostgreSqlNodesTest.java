@@ -25,8 +25,19 @@ class PostgreSqlNodesTest {
     private static final PostgreSqlStack SMALL = SHOP.cpu("300m").memory("512Mi");
 
     @Test
+    @Tag("extended")
     @Tag("published-postgresql")
     void aSecureStackFailsOver() throws IOException {
+        secureScenario(true);
+    }
+
+    @Test
+    void aSecureStackSwitchesOverAndSurvivesALostDisk() throws IOException {
+        secureScenario(false);
+    }
+
+    /** Of the stages that all systems share, CI leaves the slow ones to {@link EtcdNodesTest}. */
+    private static void secureScenario(boolean hasAllStages) throws IOException {
         PostgreSqlStack withoutMailer = Refusals.withTestClients(
                 SHOP.secure().login("orders").annotation("example.com/runbook", "https://wiki.svc.example.com/db"));
         PostgreSqlStack stack = withoutMailer.login("mailer", Grant.read("orders"));
@@ -44,6 +55,17 @@ class PostgreSqlNodesTest {
                 assertThat(members.primary()).isEqualTo(pod);
             }
 
+            if (!hasAllStages) {
+                scenario.loseDisk("shop-0");
+                scenario.eventually(
+                        "both replicas are in the quorum",
+                        () -> assertThat(members.atPrimary(
+                                        "postgres",
+                                        "SELECT count(*) FROM pg_stat_replication WHERE sync_state = 'quorum'"))
+                                .isEqualTo("2"));
+                DailyChecks.checkBriefly(scenario, "shop");
+                return;
+            }
             failOver(scenario, members, withoutMailer);
             DailyChecks.checkBriefly(scenario, "shop");
             assertThatThrownBy(() -> client.as("mailer", "mailer", "SELECT"))

@@ -27,8 +27,19 @@ class ValkeyNodesTest {
 
     /** A change of logins is the rolling update. */
     @Test
+    @Tag("extended")
     @Tag("published-valkey")
     void whatIsPlannedLosesNoWrite() throws IOException {
+        secureScenario(true);
+    }
+
+    @Test
+    void aSecureStackSurvivesALostPrimary() throws IOException {
+        secureScenario(false);
+    }
+
+    /** Of the stages that all systems share, CI leaves the slow ones to {@link EtcdNodesTest}. */
+    private static void secureScenario(boolean hasAllStages) throws IOException {
         try (Scenario scenario = new Scenario("valkey")) {
             scenario.start(WITH_MAILER.yaml());
             Client orders = login(scenario, "orders");
@@ -43,10 +54,12 @@ class ValkeyNodesTest {
             scenario.loseDisk("cache-0");
             scenario.deleteByForce(primary(orders));
             awaitCertificate(scenario);
-            scenario.drainNodeOf(primary(orders));
-            scenario.update("a login is removed", SECURE.yaml());
-            assertThatThrownBy(() -> mailer.ask("primary", SENTINELS)).hasMessageContaining("WRONGPASS");
-            assertThatThrownBy(() -> mailer.ask("read", SERVER, EARLY)).hasMessageContaining("WRONGPASS");
+            if (hasAllStages) {
+                scenario.drainNodeOf(primary(orders));
+                scenario.update("a login is removed", SECURE.yaml());
+                assertThatThrownBy(() -> mailer.ask("primary", SENTINELS)).hasMessageContaining("WRONGPASS");
+                assertThatThrownBy(() -> mailer.ask("read", SERVER, EARLY)).hasMessageContaining("WRONGPASS");
+            }
             assertThat(orders.insist("read", SENTINELS, EARLY)).isEqualTo("kept");
         }
     }
