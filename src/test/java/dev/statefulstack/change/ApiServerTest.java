@@ -28,13 +28,10 @@ import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What {@code plan} says of a change is what Kubernetes' own code does with it. */
-@NeedsApiServer
 class ApiServerTest {
     /** Verdicts on a template that the object's controller compares. */
     private static final Set<String> TEMPLATE = Set.of("sts-rolls", "sts-on-delete", "workload-rolls");
@@ -87,7 +84,7 @@ class ApiServerTest {
             stack -> stack.firstOrdinal(1));
 
     @Test
-    @Tag("exhaustive")
+    @NeedsApiServer
     void everySingleChangeOfEveryField() throws IOException {
         List<String> differences = new ArrayList<>();
         String manifests = Files.readString(Path.of("src/test/resources/kube/every-field.yaml"));
@@ -102,9 +99,19 @@ class ApiServerTest {
         assertThat(differences).isEmpty();
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void everyRowOfTheCatalogue(ApiServer server) throws IOException {
+    @Test
+    @NeedsApiServer
+    void everyRowOfTheCatalogue() throws IOException {
+        checkCatalogue(ApiServer.NEWEST);
+    }
+
+    @Test
+    @Tag("extended")
+    void theOldestVersionAgreesOnTheCatalogue() throws IOException {
+        checkCatalogue(ApiServer.OLDEST);
+    }
+
+    private static void checkCatalogue(ApiServer server) throws IOException {
         List<String> differences = new ArrayList<>();
         for (CatalogueTest.Row row : CatalogueTest.rows()) {
             if (List.of("namespace-removed", "edited-in-cluster", "rollout-stuck", "orphans-adopted")
@@ -127,6 +134,7 @@ class ApiServerTest {
     }
 
     @Test
+    @NeedsApiServer
     void serverDefaultsAreNotDrift() throws IOException {
         List<String> differences = new ArrayList<>();
         for (String manifest :
@@ -145,24 +153,41 @@ class ApiServerTest {
         return Changes.between(Snapshot.ofCluster(List.of(stored)), Snapshot.ofText("manifest", manifest));
     }
 
-    /** Each case with some more options, and with the next case of its system. */
+    /** The options repeat after four cases, so every fifth case still has them all. */
     @Test
-    @Tag("exhaustive")
+    @NeedsApiServer
+    void changesOfEveryFifthStack() {
+        checkStacks(5);
+    }
+
+    @Test
+    @Tag("extended")
     void changesOfStacks() {
+        checkStacks(1);
+    }
+
+    /** Each case with some more options, and with the next case of its system. */
+    private static void checkStacks(int step) {
         List<String> differences = new ArrayList<>();
         int turn = 0;
         for (Golden.Cases system : Golden.systems()) {
-            String last = "";
+            AnyStack previous = null;
             for (Map.Entry<String, ? extends AnyStack> each : system.cases().entrySet()) {
+                int number = turn++;
+                AnyStack other = previous;
+                previous = each.getValue();
+                if (number % step != 0) {
+                    continue;
+                }
+                String last = other == null ? "" : other.yaml();
                 String yaml = each.getValue().yaml();
-                for (int i = turn++ % 4; i < OPTIONS.size(); i += 4) {
+                for (int i = number % 4; i < OPTIONS.size(); i += 4) {
                     String more = with(OPTIONS.get(i), each.getValue());
                     differences.addAll(differences(each.getKey() + " with option " + i, yaml, more, ApiServer.NEWEST));
                     differences.addAll(
                             differences(each.getKey() + " without option " + i, more, yaml, ApiServer.NEWEST));
                 }
                 differences.addAll(differences(each.getKey() + " after another case", last, yaml, ApiServer.NEWEST));
-                last = yaml;
             }
         }
         assertThat(differences).isEmpty();

@@ -1,5 +1,6 @@
 package dev.statefulstack.kube;
 
+import dev.statefulstack.script.Processes;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -20,12 +21,12 @@ import tools.jackson.databind.ObjectMapper;
  * The API server's own code, without a server: {@code src/kube/check}. It decodes, fills in defaults, validates and
  * merges as a server of its version does, some thousand objects a second.
  *
- * <p>Tests that use it are annotated with {@link NeedsApiServer}.
+ * <p>Tests that use it are annotated with {@link NeedsApiServer}, except extended tests, which wait for its build.
  */
 public enum ApiServer {
     /** The newest version that is published. */
     NEWEST("check"),
-    /** The oldest version whose sources can still be built. */
+    /** The oldest version whose sources can still be built. That takes minutes, so only extended tests use it. */
     OLDEST("check-oldest");
 
     /** What becomes of an object, as {@code src/kube/check/main.go} names it. */
@@ -134,6 +135,9 @@ public enum ApiServer {
 
     /** The process ends with this one, since its standard input does. */
     private void start() throws IOException {
+        if (!isBuilt()) {
+            Processes.output(new ProcessBuilder("bash", "src/kube/programs.sh", "build", program));
+        }
         ProcessBuilder builder =
                 new ProcessBuilder(Objects.requireNonNull(path()).toString());
         // It answers one question at a time, and its heap is small.

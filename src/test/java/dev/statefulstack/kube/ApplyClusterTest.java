@@ -247,6 +247,7 @@ class ApplyClusterTest {
     }
 
     @Test
+    @Tag("extended")
     void editedOrOutdatedProgressIsNotFollowed() throws IOException {
         CassandraStack ring =
                 StatefulStack.cassandra("ring").namespace("apply-edited").initialReplicas(3);
@@ -330,6 +331,7 @@ class ApplyClusterTest {
 
     /** Like Rancher, {@code kubectl proxy} serves the API below a path. {@code -Dkubectl.oldest=FILE} selects another old kubectl. */
     @Test
+    @Tag("extended")
     void aRolloutWorksBehindAProxyWithAPath() throws IOException {
         ZooKeeperStack stack = StatefulStack.zookeeper("zk").namespace("apply-proxy");
         running("apply-proxy", stack.yaml());
@@ -394,6 +396,7 @@ class ApplyClusterTest {
     }
 
     @Test
+    @Tag("extended")
     void aLargeWorkloadIsCreatedAndChanged() throws IOException {
         ZooKeeperStack stack = StatefulStack.zookeeper("zk").namespace("apply-large-set");
         for (String name : List.of("A", "B", "C")) {
@@ -433,6 +436,7 @@ class ApplyClusterTest {
     }
 
     @Test
+    @Tag("extended")
     void aManualStepPausesUntilItIsDone() throws IOException {
         ZooKeeperStack stack = StatefulStack.zookeeper("zk").namespace("apply-manual");
         running("apply-manual", stack.image("zookeeper:3.8.4").yaml());

@@ -12,12 +12,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What is approved, shown or explained anywhere in the project is what the API server takes. */
-@NeedsApiServer
 class DocumentedManifestsTest {
     /** What the oldest server refuses, and why that is right. */
     private static final Map<String, String> NEED_NEWER = Map.of(
@@ -26,8 +26,18 @@ class DocumentedManifestsTest {
 
     @ParameterizedTest
     @MethodSource("dev.statefulstack.Golden#names")
+    @NeedsApiServer
     void aGoldenCaseIsTaken(String name) {
-        assertTaken(Golden.read(name), !NEED_NEWER.containsKey(name));
+        assertThat(Refusals.of(ApiServer.NEWEST, Golden.read(name))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.statefulstack.Golden#names")
+    @Tag("extended")
+    void theOldestVersionAcceptsAGoldenCase(String name) {
+        assertThat(Refusals.of(ApiServer.OLDEST, Golden.read(name)).isEmpty())
+                .as("taken by the oldest version")
+                .isEqualTo(!NEED_NEWER.containsKey(name));
     }
 
     static List<Path> files() throws IOException {
@@ -40,15 +50,16 @@ class DocumentedManifestsTest {
 
     @ParameterizedTest
     @MethodSource("files")
+    @NeedsApiServer
     void aFileIsTaken(Path file) throws IOException {
-        assertTaken(Files.readString(file), true);
+        assertThat(Refusals.of(ApiServer.NEWEST, Files.readString(file))).isEmpty();
     }
 
-    private static void assertTaken(String yaml, boolean byOldest) {
-        assertThat(Refusals.of(ApiServer.NEWEST, yaml)).isEmpty();
-        assertThat(Refusals.of(ApiServer.OLDEST, yaml).isEmpty())
-                .as("taken by the oldest version")
-                .isEqualTo(byOldest);
+    @ParameterizedTest
+    @MethodSource("files")
+    @Tag("extended")
+    void theOldestVersionAcceptsAFile(Path file) throws IOException {
+        assertThat(Refusals.of(ApiServer.OLDEST, Files.readString(file))).isEmpty();
     }
 
     static List<Path> scripts() throws IOException {
@@ -57,6 +68,7 @@ class DocumentedManifestsTest {
 
     @ParameterizedTest
     @MethodSource("scripts")
+    @NeedsApiServer
     void whatAnExampleWritesIsTaken(Path script) {
         assertThat(Refusals.of(ApiServer.NEWEST, ExampleScripts.run(script).out()))
                 .isEmpty();
@@ -68,6 +80,7 @@ class DocumentedManifestsTest {
 
     @ParameterizedTest
     @MethodSource("pages")
+    @NeedsApiServer
     void whatAPageShowsIsTaken(Page page, @TempDir Path folder) throws Exception {
         for (AnyStack stack : page.stacks(folder)) {
             assertThat(Refusals.of(ApiServer.NEWEST, stack.yaml())).isEmpty();

@@ -19,12 +19,10 @@ public @interface NeedsApiServer {
     /** Looks for the programs once for all tests. */
     final class Condition implements ExecutionCondition {
         private static final String MISSING = "the tests that ask Kubernetes' own code, which is not built yet:"
-                + " src/kube/programs.sh build check check-oldest flux kubectl builds it, with Go, in some minutes";
+                + " src/kube/programs.sh build check flux kubectl builds it, with Go, in some minutes";
 
-        private static final boolean BUILT = ApiServer.NEWEST.isBuilt()
-                && ApiServer.OLDEST.isBuilt()
-                && ApiServer.isBuilt("flux")
-                && ApiServer.isBuilt("kubectl");
+        private static final boolean BUILT =
+                ApiServer.NEWEST.isBuilt() && ApiServer.isBuilt("flux") && ApiServer.isBuilt("kubectl");
 
         static {
             if (!BUILT) {

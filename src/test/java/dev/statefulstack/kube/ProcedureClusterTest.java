@@ -21,10 +21,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,8 +40,9 @@ class ProcedureClusterTest {
 
     private static final Pattern ASKED_FOR = Pattern.compile("(?m)^kubectl -n (\\S+) get secret ([\\w. -]+)$");
 
+    private static final AtomicInteger NEXT_NODE_PORT = new AtomicInteger(ControlPlane.FIRST_NODE_PORT);
+
     private final ControlPlane cluster = ControlPlane.get();
-    private final AtomicInteger nextNodePort = new AtomicInteger(ControlPlane.FIRST_NODE_PORT);
 
     @Test
     void theDisksOfACassandraGrow(@TempDir Path folder) throws Exception {
@@ -89,14 +92,25 @@ class ProcedureClusterTest {
         assertThat(cluster.run("kubectl diff -f " + now).success()).isEmpty();
     }
 
-    /** Each row in namespaces of its own. Programs in containers are not there, so what runs in them is left out. */
     @Test
-    void everyProcedureOfTheCatalogueEndsAtTheNewManifests(@TempDir Path folder) throws Exception {
+    void everyFourthProcedureOfTheCatalogueEndsAtTheNewManifests(@TempDir Path folder) throws Exception {
+        checkRows(number -> number % 4 == 0, folder);
+    }
+
+    @Test
+    @Tag("extended")
+    void theOtherProceduresOfTheCatalogueEndAtTheNewManifests(@TempDir Path folder) throws Exception {
+        checkRows(number -> number % 4 != 0, folder);
+    }
+
+    /** Each row in namespaces of its own. Programs in containers are not there, so what runs in them is left out. */
+    private void checkRows(IntPredicate isSelected, Path folder) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(6);
         List<Future<String>> results = new ArrayList<>();
         for (String row : CatalogueFiles.rows()) {
             int number = results.size();
-            results.add(threads.submit(() -> run(CatalogueFiles.folder(row), number, folder)));
+            results.add(
+                    threads.submit(() -> isSelected.test(number) ? run(CatalogueFiles.folder(row), number, folder) : ""));
         }
         threads.shutdown();
         List<String> failures = new ArrayList<>();
@@ -134,7 +148,7 @@ class ProcedureClusterTest {
             // A node port belongs to one Service in all namespaces.
             Map<String, String> ports = new HashMap<>();
             Function<MatchResult, String> unused = port ->
-                    ports.computeIfAbsent(port.group(), key -> Integer.toString(nextNodePort.getAndIncrement()));
+                    ports.computeIfAbsent(port.group(), key -> Integer.toString(NEXT_NODE_PORT.getAndIncrement()));
             old = NODE_PORT.matcher(old).replaceAll(unused);
             now = NODE_PORT.matcher(now).replaceAll(unused);
             Path before = Files.writeString(own.resolve("old.yaml"), old);

@@ -42,15 +42,26 @@ class RandomStacksTest {
     @Test
     @NeedsApiServer
     void whatAStackWritesIsTaken() {
+        checkStacks(ApiServer.NEWEST);
+    }
+
+    @Test
+    @Tag("extended")
+    void theOldestVersionAcceptsWhatAStackWrites() {
+        checkStacks(ApiServer.OLDEST);
+    }
+
+    private static void checkStacks(ApiServer server) {
         List<String> failures = new ArrayList<>();
         int emitted = 0;
         for (long seed = SEED; seed < SEED + COUNT && failures.size() < MOST_FAILURES; seed++) {
             RandomStack stack = RandomStack.of(seed);
             if (stack.isEmitted()) {
                 emitted++;
-                List<String> refusals = refusals(stack);
+                List<String> refusals = refusals(server, stack);
                 if (!refusals.isEmpty()) {
-                    failures.add("mvn test -Dtest=RandomStacksTest -Dstacks.count=1 -Dstacks.seed=" + seed + "\n"
+                    failures.add("mvn test -Dtest=RandomStacksTest -Dstacks.count=1 -Dstacks.seed=" + seed
+                            + (server == ApiServer.OLDEST ? " -Dleft.out=none\n" : "\n")
                             + stack + "\n" + String.join("\n", refusals));
                 }
             }
@@ -112,12 +123,13 @@ class RandomStacksTest {
         return options;
     }
 
-    private static List<String> refusals(RandomStack random) {
-        String yaml = random.stack().yaml();
-        List<String> refusals = new ArrayList<>(Refusals.of(ApiServer.NEWEST, yaml));
-        if (!random.kubernetesVersion().isAtLeast(new KubernetesVersion(OLDEST.minor() + 1))) {
-            refusals.addAll(Refusals.of(ApiServer.OLDEST, yaml));
+    private static List<String> refusals(ApiServer server, RandomStack random) {
+        if (server == ApiServer.OLDEST
+                && random.kubernetesVersion().isAtLeast(new KubernetesVersion(OLDEST.minor() + 1))) {
+            return List.of();
         }
+        String yaml = random.stack().yaml();
+        List<String> refusals = new ArrayList<>(Refusals.of(server, yaml));
         // These API servers have only IPv4 addresses for Services.
         refusals.removeIf(refusal -> refusal.contains("\"IPv6\": not configured on this cluster"));
         return refusals;

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -141,6 +142,7 @@ class SecretsClusterTest {
 
     /** cert-manager does not run here, so the test writes its Secret. */
     @Test
+    @Tag("extended")
     void applyRenewsAwaitsOrPausesForACertificate() throws Exception {
         KafkaStack kafka = StatefulStack.kafka("db").namespace("secrets-apply").secure();
         KafkaStack external = kafka.external(ExternalAccess.loadBalancers("broker-{id}.one.example.com"));

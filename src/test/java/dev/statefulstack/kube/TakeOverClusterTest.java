@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,9 +18,19 @@ class TakeOverClusterTest {
 
     private final ControlPlane cluster = ControlPlane.get();
 
+    @Test
+    void kafkaMigratesAndRollsBackAndMigrates(@TempDir Path folder) throws Exception {
+        migrate("kafka", folder);
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"kafka", "zookeeper", "etcd", "cassandra", "elasticsearch", "rabbitmq"})
+    @ValueSource(strings = {"zookeeper", "etcd", "cassandra", "elasticsearch", "rabbitmq"})
+    @Tag("extended")
     void aReleaseMovesAndGoesBackAndMoves(String system, @TempDir Path folder) throws Exception {
+        migrate(system, folder);
+    }
+
+    private void migrate(String system, Path folder) throws Exception {
         String page = Files.readString(Path.of("src/doc/migrate/bitnami.md"));
         Session session = new Session(cluster, folder);
         Path chart = Files.createDirectories(folder.resolve("chart/templates"));

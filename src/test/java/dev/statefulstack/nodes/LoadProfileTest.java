@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -22,6 +23,7 @@ class LoadProfileTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("exhaustive")
     void theWriterHasTheLoginAndEachRevisionChangesTheServers(TestedSystem system) {
         LoadProfile profile = system.load();
         String first = profile.yaml("loaded", 0);

@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -187,8 +188,18 @@ class OptionPairsTest {
 
     @Test
     void theManifestsShowBothCallsOrAFindingNamesTheLoss() {
+        checkManifests(Samples.size(60, 500));
+    }
+
+    @Test
+    @Tag("extended")
+    void theManifestsOfManyPairsShowBothCalls() {
+        checkManifests(3000);
+    }
+
+    private static void checkManifests(int count) {
         assertThat(PAIRS.stream()
-                        .limit(Integer.getInteger("pairs", Samples.size(60, 3000)))
+                        .limit(Integer.getInteger("pairs", count))
                         .flatMap(pair -> silentLosses(
                                 pair,
                                 pair.base() instanceof StackBase
@@ -264,10 +275,20 @@ class OptionPairsTest {
 
     @Test
     void callsInsideUsesAreNamedAndACopyMayLackThem() {
+        checkUses(Samples.size(30, 100));
+    }
+
+    @Test
+    @Tag("extended")
+    void manyCallsInsideUsesAreNamed() {
+        checkUses(500);
+    }
+
+    private static void checkUses(int count) {
         PAIRS.stream()
                 .filter(pair ->
                         pair.base() instanceof ServerBase && !pair.forward().contains(".namespace("))
-                .limit(Samples.size(30, 500))
+                .limit(count)
                 .forEach(pair -> {
                     String lost = lostInUses(pair.base(), pair.with(pair.forward()));
                     for (Call call : List.of(pair.first(), pair.second())) {

@@ -49,7 +49,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * </ul>
  */
 class FaultSweepTest {
-    private static final int SAMPLE = Integer.getInteger("sweep.sample", Samples.size(1, 5));
+    private static final int SAMPLE = Integer.getInteger("sweep.sample", Samples.size(1, 2));
     private static final long SEED = Long.getLong("sweep.seed", 1);
 
     private static final EtcdStack ETCD =

@@ -27,7 +27,7 @@ class SequencesTest {
     private static final int EXTENDED_COUNT = 10_000;
 
     static LongStream sample() {
-        return seeds(Integer.getInteger("sequences.count", Samples.size(1, 50)));
+        return seeds(Integer.getInteger("sequences.count", Samples.size(1, 20)));
     }
 
     static LongStream even() {
@@ -58,17 +58,25 @@ class SequencesTest {
     @MethodSource("files")
     @Tag("exhaustive")
     void aFixedSequenceBreaksNoInvariant(Path file) throws IOException {
+        checkFixed(file, RolloutBehavior.FROM_1_37);
+    }
+
+    @ParameterizedTest
+    @MethodSource("files")
+    @Tag("extended")
+    void aFixedSequenceBreaksNoInvariantBefore137(Path file) throws IOException {
+        checkFixed(file, RolloutBehavior.BEFORE_1_37);
+    }
+
+    private static void checkFixed(Path file, RolloutBehavior rollouts) throws IOException {
         Sequence sequence = Sequence.parse(Files.readString(file));
 
-        for (RolloutBehavior rollouts : RolloutBehavior.values()) {
-            Trial trial = Trial.of(sequence, stacks -> new SimulatedInstallation(stacks, rollouts));
-            assertThat(trial.violations())
-                    .as(() -> rollouts + trial.transcript())
-                    .isEmpty();
-            assertThat(trial.played())
-                    .as("each interruption and incident has happened")
-                    .isEqualTo(sequence);
-        }
+        Trial trial = Trial.of(sequence, stacks -> new SimulatedInstallation(stacks, rollouts));
+
+        assertThat(trial.violations()).as(() -> rollouts + trial.transcript()).isEmpty();
+        assertThat(trial.played())
+                .as("each interruption and incident has happened")
+                .isEqualTo(sequence);
     }
 
     static List<Sequence> operations() {
