@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
@@ -52,9 +51,6 @@ final class CertificateAuthority {
     /** The clocks of the Kubernetes nodes may be behind this one. */
     private static final Duration CLOCK_SKEW = Duration.ofHours(1);
 
-    private static final int P_256 = 256;
-    private static final int RSA_BITS = 2048;
-
     private final Secret secret;
     private final X509Certificate certificate;
     private final PrivateKey key;
@@ -67,7 +63,7 @@ final class CertificateAuthority {
 
     /** Fills an empty Secret with a new, self-signed CA. */
     static Secret create(Secret empty, Instant now) {
-        KeyPair pair = keyPair("EC", P_256);
+        KeyPair pair = KeyPairs.forCa();
         Secret withKey = empty.with(SecretNeed.PRIVATE_KEY, pem(pair.getPrivate()));
         // Stacks of one name exist in many clusters, and some clients find a CA by its subject alone.
         X500Name subject = new X500NameBuilder()
@@ -150,6 +146,7 @@ final class CertificateAuthority {
      */
     Secret issue(
             Secret target,
+            KeyPair pair,
             String commonName,
             Collection<String> names,
             @Nullable X509Certificate previous,
@@ -168,7 +165,6 @@ final class CertificateAuthority {
                 .map(name ->
                         new GeneralName(IPAddress.isValid(name) ? GeneralName.iPAddress : GeneralName.dNSName, name))
                 .toArray(GeneralName[]::new);
-        KeyPair pair = keyPair("RSA", RSA_BITS);
         Instant end = caEnd.isBefore(now.plus(lifetime)) ? caEnd : now.plus(lifetime);
         String pem;
         try {
@@ -237,15 +233,5 @@ final class CertificateAuthority {
 
     private static String pem(PrivateKey key) {
         return Pem.write("PRIVATE KEY", key.getEncoded());
-    }
-
-    private static KeyPair keyPair(String algorithm, int bits) {
-        try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
-            generator.initialize(bits);
-            return generator.generateKeyPair();
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JDK cannot generate an " + algorithm + " key", e);
-        }
     }
 }

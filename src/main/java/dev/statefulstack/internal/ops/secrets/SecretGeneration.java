@@ -3,6 +3,7 @@ package dev.statefulstack.internal.ops.secrets;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.manifest.credential.BackupCredentials;
+import dev.statefulstack.internal.manifest.credential.Credential;
 import dev.statefulstack.internal.manifest.credential.SecretNeed;
 import dev.statefulstack.internal.plan.action.KubectlText;
 import java.security.cert.X509Certificate;
@@ -26,6 +27,7 @@ final class SecretGeneration {
 
     private final SecretInspection cluster;
     private final Instant now;
+    private final KeyPairs keyPairs = new KeyPairs();
 
     /** A CA precedes what it signs and an original its copies, so an interrupted run can be repeated. */
     private final Map<String, SecretWrite> writes = new LinkedHashMap<>();
@@ -41,6 +43,10 @@ final class SecretGeneration {
 
     /** Adds the keys that are missing, and changes no other. */
     void create(List<SecretStatus> missing) {
+        keyPairs.prepare(missing.stream()
+                .filter(status -> status.keys().contains(SecretNeed.PRIVATE_KEY)
+                        && key(status.secret(), SecretNeed.PRIVATE_KEY).format() == Credential.Format.CERTIFICATE)
+                .count());
         for (SecretStatus status : missing) {
             SecretNeed need = status.secret();
             for (String name : status.keys()) {
@@ -92,12 +98,9 @@ final class SecretGeneration {
 
     /** Signs again each certificate of a private CA, unless cert-manager does. */
     void renew() {
-        for (SecretNeed need : cluster.needs()) {
-            X509Certificate previous = cluster.issuedByPrivateCa(need);
-            if (previous != null && current(need).certManager().isEmpty() && !outlastsRenewal(need, previous)) {
-                issue(need, previous, true);
-            }
-        }
+        List<SecretNeed> due = cluster.needs().stream().filter(this::isRenewable).toList();
+        keyPairs.prepare(due.size());
+        due.forEach(need -> issue(need, cluster.issuedByPrivateCa(need), true));
         for (SecretNeed need : cluster.needs()) {
             need.keys().forEach((name, key) -> {
                 SecretWrite original =
@@ -109,6 +112,11 @@ final class SecretGeneration {
                 }
             });
         }
+    }
+
+    private boolean isRenewable(SecretNeed need) {
+        X509Certificate previous = cluster.issuedByPrivateCa(need);
+        return previous != null && current(need).certManager().isEmpty() && !outlastsRenewal(need, previous);
     }
 
     /** Signs one certificate again. Its CA stays as it is, so clients need nothing new. */
@@ -136,7 +144,7 @@ final class SecretGeneration {
         try {
             CertificateAuthority ca = authority(need.namespace(), wanted.ca(), mayExtendCa);
             Secret secret =
-                    ca.issue(current(need), wanted.commonName(), names, previous, now, Duration.ofDays(wanted.days()));
+                    ca.issue(current(need), keyPairs.next(), wanted.commonName(), names, previous, now, Duration.ofDays(wanted.days()));
             List<String> keys = new ArrayList<>(List.of(SecretNeed.CERTIFICATE, SecretNeed.PRIVATE_KEY));
             // A bundle that the user has extended stays as it is, unless it lacks the CA's current certificate.
             String bundle = secret.text(SecretNeed.CA);
