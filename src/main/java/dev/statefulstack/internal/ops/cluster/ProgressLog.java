@@ -5,8 +5,10 @@ import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.text.redact.Redactor;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -21,6 +23,7 @@ public final class ProgressLog {
     private final PrintStream out;
     private final Timer timer;
     private final Duration start;
+    private final Set<List<Document>> hidden = new HashSet<>();
     private Function<String, String> known = Function.identity();
     private Duration last;
     private String status = "";
@@ -33,9 +36,11 @@ public final class ProgressLog {
         last = start;
     }
 
-    /** From now on, hides the secrets of these manifests. */
+    /** From now on, hides the secrets of these manifests. Each step group passes the same ones, which are scanned once. */
     public synchronized void hideSecretsOf(List<Document> documents) {
-        known = known.andThen(Document.redactor(documents)::message);
+        if (hidden.add(List.copyOf(documents))) {
+            known = known.andThen(Document.redactor(documents)::message);
+        }
     }
 
     /** Returns a message of ours without the secrets of the manifests. */
