@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.text.values;
 
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,10 @@ public record ImageReference(
                     + "(?::(?<tag>\\w[\\w.-]{0,127}))?"
                     + "(?:@(?<digest>sha256:[a-f0-9]{64}|sha384:[a-f0-9]{96}|sha512:[a-f0-9]{128}))?");
 
+    /** Each system asks for the image of each container. */
+    private static final Memo<String, Optional<ImageReference>> PARSED =
+            new Memo<>(ImageReference::read, (text, _) -> 2 * text.length());
+
     private static final int MAX_PATH_LENGTH = 255;
 
     /** Names a local image by its content, so it is no repository. */
@@ -33,13 +38,17 @@ public record ImageReference(
 
     /** Returns null if the text is not a valid image reference. */
     public static @Nullable ImageReference parse(String text) {
+        return PARSED.of(text).orElse(null);
+    }
+
+    private static Optional<ImageReference> read(String text) {
         Matcher parts = REFERENCE.matcher(text);
         boolean isValid = parts.matches()
                 && parts.group("path").length() <= MAX_PATH_LENGTH
                 && !IMAGE_ID.matcher(text).matches();
         return isValid
-                ? new ImageReference(parts.group("repository"), parts.group("tag"), parts.group("digest"))
-                : null;
+                ? Optional.of(new ImageReference(parts.group("repository"), parts.group("tag"), parts.group("digest")))
+                : Optional.empty();
     }
 
     /** Returns the reference as manifests spell it. */
