@@ -2,15 +2,11 @@ package dev.statefulstack.internal.manifest;
 
 import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.internal.text.tree.Node;
-import dev.statefulstack.internal.text.tree.ScalarNode;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.StringTokenizer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +25,9 @@ public final class Documents {
     private final Map<String, List<Workload>> workloads = new HashMap<>();
     private final Map<String, List<Workload>> byLabel = new HashMap<>();
 
-    /** By namespace and name. Built on first use, since most changes never need it. */
-    private @Nullable Map<String, Set<Document>> naming;
+    private final NameIndex inWorkloads = new NameIndex(byNamespace, this::template);
+    private final NameIndex inWorkloadsAndFiles = new NameIndex(
+            byNamespace, each -> each.kind().equals("ConfigMap") ? Nodes.find(each.root(), "data") : template(each));
 
     public Documents(List<Document> all) {
         this.all = List.copyOf(all);
@@ -109,7 +106,7 @@ public final class Documents {
 
     /** A workload whose pods refer to the object; null if there is none. */
     public @Nullable Document userOf(Document object) {
-        for (Document document : naming(object.namespace(), object.name())) {
+        for (Document document : workloadsNaming(object.namespace(), object.name())) {
             for (Workload workload : Workload.in(List.of(document))) {
                 if (PodReferences.in(workload.template(), object.kind()).containsKey(object.name())) {
                     return document;
@@ -121,24 +118,17 @@ public final class Documents {
 
     /** The ConfigMaps and workloads with a string that contains the name, alone or before a dot. */
     public Collection<Document> naming(String namespace, String name) {
-        if (naming == null) {
-            Map<String, Set<Document>> found = new HashMap<>();
-            for (Document document : all) {
-                Workload workload = byKey.get(document.key());
-                Node from = workload == null ? null : workload.template();
-                from = document.kind().equals("ConfigMap") ? Nodes.find(document.root(), "data") : from;
-                if (from != null) {
-                    for (ScalarNode scalar : from.scalars()) {
-                        for (String each : names(scalar.text())) {
-                            found.computeIfAbsent(document.namespace() + "/" + each, key -> new LinkedHashSet<>())
-                                    .add(document);
-                        }
-                    }
-                }
-            }
-            naming = found;
-        }
-        return naming.getOrDefault(namespace + "/" + first(name), Collections.emptySet());
+        return inWorkloadsAndFiles.naming(namespace, first(name));
+    }
+
+    /** Like {@link #naming}, without the ConfigMaps, which have most of the text. */
+    public Collection<Document> workloadsNaming(String namespace, String name) {
+        return inWorkloads.naming(namespace, first(name));
+    }
+
+    private @Nullable Node template(Document document) {
+        Workload workload = byKey.get(document.key());
+        return workload == null ? null : workload.template();
     }
 
     /** The possible object names in a string: its words, each up to its first dot. */

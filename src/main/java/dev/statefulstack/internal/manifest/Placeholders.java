@@ -131,6 +131,7 @@ public final class Placeholders {
                 }
             }
             case ListNode list -> list.items().forEach(item -> add(item, field, isForPod));
+            case ScalarNode scalar when !mayBeIn(scalar.text()) -> {}
             case ScalarNode scalar -> {
                 Matcher found = pattern.matcher(scalar.text());
                 while (found.find()) {
@@ -145,6 +146,11 @@ public final class Placeholders {
                 }
             }
         }
+    }
+
+    /** Few strings have the start of a placeholder, and this test costs far less than the pattern. */
+    private static boolean mayBeIn(String text) {
+        return text.indexOf('$') >= 0 || text.indexOf('<') >= 0 || text.contains("{{") || text.contains("ENC[");
     }
 
     private boolean isPlaceholder(Matcher found, String field, boolean isForPod, boolean isWhole) {

@@ -4,6 +4,7 @@ import dev.statefulstack.change.Spot;
 import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.plan.diff.Difference;
+import dev.statefulstack.internal.plan.diff.TreeEquality;
 import dev.statefulstack.internal.text.tree.Node;
 import dev.statefulstack.tree.Position;
 import java.util.Arrays;
@@ -47,6 +48,11 @@ public record Pair(@Nullable Document before, @Nullable Document after) {
     /** Whether the object is in both versions. */
     public boolean isKept() {
         return before != null && after != null;
+    }
+
+    /** Whether both versions have the object with the same content. */
+    public boolean isUnchanged() {
+        return before != null && after != null && TreeEquality.isUnchanged(before, after);
     }
 
     /** Whether it is a ConfigMap with another content hash: the old object stays beside the new one. */

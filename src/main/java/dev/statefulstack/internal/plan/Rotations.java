@@ -43,7 +43,10 @@ public final class Rotations {
             }
         }
         for (Workload workload : Workload.in(versions.after().all())) {
-            compare(versions.pairOf(workload.document()), workload);
+            // A pod reads only the Secrets and ConfigMaps of its own namespace.
+            if (versions.hasChangeIn(workload.namespace())) {
+                compare(versions.pairOf(workload.document()), workload);
+            }
         }
     }
 

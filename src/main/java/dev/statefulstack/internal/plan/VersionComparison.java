@@ -63,10 +63,15 @@ import dev.statefulstack.internal.plan.input.SkippedFile;
 import dev.statefulstack.internal.plan.steps.StopOrder;
 import dev.statefulstack.internal.plan.summary.Summary;
 import dev.statefulstack.internal.text.redact.Redactor;
+import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.plan.KubernetesVersion;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
 
@@ -163,9 +168,7 @@ public final class VersionComparison {
         DescriptionChange.check(applied, versions, verdicts);
         SkippedRelease.check(versions, verdicts);
         Overlays.check(applied, versions, systems, verdicts);
-        List<Document> both = new ArrayList<>(before.documents());
-        both.addAll(after.documents());
-        Redactor redactor = Document.redactor(both);
+        Redactor redactor = redactor(before, after);
         List<Verdict> found = verdicts.withoutSymptoms();
         return new Change(
                 types.over(cluster == null ? found : cluster.withLiveStatus(found)),
@@ -177,6 +180,18 @@ public final class VersionComparison {
                 skipped,
                 new ShellLine("", redactor::message),
                 all -> Summary.of(pairs, all, systems, redactor));
+    }
+
+    /** Scans a tree that both versions share only once. */
+    private static Redactor redactor(Snapshot before, Snapshot after) {
+        Set<MapNode> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        List<Document> both = new ArrayList<>();
+        for (Document document : Lists.concat(before.documents(), after.documents())) {
+            if (seen.add(document.root())) {
+                both.add(document);
+            }
+        }
+        return Document.redactor(both);
     }
 
     /** The rules that are not specific to a system. */

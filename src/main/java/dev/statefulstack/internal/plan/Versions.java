@@ -12,9 +12,11 @@ import dev.statefulstack.plan.KubernetesVersion;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Both versions of all manifests. */
@@ -27,6 +29,7 @@ public final class Versions {
     private final List<StatefulSetPair> sets;
     private final Map<String, List<StatefulSetPair>> setsByStack = new HashMap<>();
     private final Map<String, Integer> podsByService = new HashMap<>();
+    private final Set<String> changedNamespaces = new HashSet<>();
     private final KubernetesVersion kubernetes;
 
     Versions(
@@ -39,6 +42,12 @@ public final class Versions {
         List<StatefulSetPair> found = new ArrayList<>();
         for (Pair pair : pairs) {
             byKey.put(pair.document().key(), pair);
+            if (!pair.isUnchanged()) {
+                changedNamespaces.add(pair.namespace());
+                if (pair.before() != null) {
+                    changedNamespaces.add(pair.before().namespace());
+                }
+            }
             if (pair.before() != null && pair.isRenamed()) {
                 byKey.put(pair.before().key(), pair);
             }
@@ -88,6 +97,11 @@ public final class Versions {
     /** Every object of either version, in the order of the new one, followed by the removed objects. */
     public List<Pair> pairs() {
         return pairs;
+    }
+
+    /** Returns whether an object of the namespace is added, changed or removed. */
+    public boolean hasChangeIn(String namespace) {
+        return changedNamespaces.contains(namespace);
     }
 
     /** The version of the Kubernetes cluster that the new manifests are applied to. */

@@ -5,12 +5,15 @@ import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.tree.Node;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Traces the variables and files of a container back to the Secrets and ConfigMaps that they come from. */
 public final class ContainerValues {
@@ -27,6 +30,12 @@ public final class ContainerValues {
 
     /** Secrets of {@code envFrom} whose keys are unknown. */
     private final List<ValueSource> opaque = new ArrayList<>();
+
+    // A server has a mount, a volume and credentials for each login, so a search for each would take quadratic time.
+    private final Map<String, MapNode> mountsByPath = new HashMap<>();
+    private final Set<String> mountedVolumes = new HashSet<>();
+    private final Map<String, MapNode> volumes = new HashMap<>();
+    private @Nullable List<ContainerValues> initContainers;
 
     public ContainerValues(Workload workload, MapNode container, StoredValues stored) {
         this.workload = workload;
@@ -45,6 +54,14 @@ public final class ContainerValues {
         for (MapNode variable : Nodes.maps(container, "env")) {
             variables.put(Nodes.text(variable, "name"), source(variable));
         }
+        for (MapNode mount : Nodes.maps(container, "volumeMounts")) {
+            String path = Nodes.text(mount, "mountPath");
+            mountsByPath.putIfAbsent(path.endsWith("/") ? path.substring(0, path.length() - 1) : path, mount);
+            mountedVolumes.add(Nodes.text(mount, "name"));
+        }
+        for (MapNode volume : workload.volumes()) {
+            volumes.putIfAbsent(Nodes.text(volume, "name"), volume);
+        }
     }
 
     private static ValueSource source(MapNode variable) {
@@ -61,13 +78,15 @@ public final class ContainerValues {
     /** The sources of a credential, by variable name without {@code _FILE}. Files have the empty string as their key. */
     public Map<String, List<ValueSource>> of(Credential credential) {
         Map<String, List<ValueSource>> found = new LinkedHashMap<>();
-        variables.forEach((name, source) -> {
-            boolean isPath = name.endsWith(FILE);
-            String bare = isPath ? name.substring(0, name.length() - FILE.length()) : name;
-            if (credential.isIn(bare)) {
-                add(found, bare, isPath ? file(source.literal()) : expanded(source));
-            }
-        });
+        if (credential.hasVariables()) {
+            variables.forEach((name, source) -> {
+                boolean isPath = name.endsWith(FILE);
+                String bare = isPath ? name.substring(0, name.length() - FILE.length()) : name;
+                if (credential.isIn(bare)) {
+                    add(found, bare, isPath ? file(source.literal()) : expanded(source));
+                }
+            });
+        }
         credential.paths().forEach(path -> add(found, "", file(path)));
         if (found.isEmpty() && credential.hasVariables() && isEssential(credential)) {
             add(found, "", opaque);
@@ -113,20 +132,18 @@ public final class ContainerValues {
     }
 
     private List<ValueSource> file(String path, boolean followsCopies) {
-        MapNode mount = null;
-        String at = "";
-        for (MapNode each : Nodes.maps(container, "volumeMounts")) {
-            String mountPath = Nodes.text(each, "mountPath").replaceFirst("/$", "");
-            if ((path + "/").startsWith(mountPath + "/") && mountPath.length() > at.length()) {
-                mount = each;
-                at = mountPath;
-            }
+        // The innermost mount has the file.
+        String at = path;
+        while (!at.isEmpty() && !mountsByPath.containsKey(at)) {
+            at = at.substring(0, Math.max(0, at.lastIndexOf('/')));
         }
+        MapNode mount = at.isEmpty() ? null : mountsByPath.get(at);
         if (mount == null) {
             return List.of();
         }
         String volume = Nodes.text(mount, "name");
-        String inVolume = (Nodes.text(mount, "subPath") + path.substring(at.length())).replaceFirst("^/", "");
+        String below = Nodes.text(mount, "subPath") + path.substring(at.length());
+        String inVolume = below.startsWith("/") ? below.substring(1) : below;
         List<ValueSource> sources = inVolume(volume, inVolume);
         return sources.isEmpty() && followsCopies && !inVolume.isEmpty() ? copied(volume, fileName(inVolume)) : sources;
     }
@@ -137,7 +154,7 @@ public final class ContainerValues {
 
     /** @param path empty for all files */
     private List<ValueSource> inVolume(String name, String path) {
-        MapNode volume = Nodes.named(workload.volumes(), name);
+        MapNode volume = volumes.get(name);
         List<ValueSource> listed = new ArrayList<>();
         List<ValueSource> possible = new ArrayList<>();
         List<MapNode> parts = new ArrayList<>(Nodes.maps(volume, "projected", "sources"));
@@ -170,12 +187,11 @@ public final class ContainerValues {
     private List<ValueSource> copied(String volume, String name) {
         List<ValueSource> sameName = new ArrayList<>();
         List<ValueSource> others = new ArrayList<>();
-        for (MapNode init : workload.initContainers()) {
-            if (Nodes.named(Nodes.maps(init, "volumeMounts"), volume) == null) {
+        for (ContainerValues values : initContainers()) {
+            if (!values.mountedVolumes.contains(volume)) {
                 continue;
             }
-            ContainerValues values = new ContainerValues(workload, init, stored);
-            for (String statement : script(init).split("[;\n]|&&", -1)) {
+            for (String statement : script(values.container).split("[;\n]|&&", -1)) {
                 if (!statement.contains("/" + name)) {
                     continue;
                 }
@@ -188,6 +204,15 @@ public final class ContainerValues {
             }
         }
         return sameName.isEmpty() ? others : sameName;
+    }
+
+    private List<ContainerValues> initContainers() {
+        if (initContainers == null) {
+            initContainers = workload.initContainers().stream()
+                    .map(init -> new ContainerValues(workload, init, stored))
+                    .toList();
+        }
+        return initContainers;
     }
 
     private static String script(MapNode container) {

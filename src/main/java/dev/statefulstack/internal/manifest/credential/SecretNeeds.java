@@ -85,6 +85,16 @@ public final class SecretNeeds {
         return needs.secrets.values().stream().map(needs::need).toList();
     }
 
+    /** Like {@link #in}, but only the Secrets with a {@link SecretNeed#certificate}. */
+    public static List<SecretNeed> certificates(List<Document> documents, List<? extends CredentialSource> systems) {
+        SecretNeeds needs = new SecretNeeds(documents, systems);
+        ExternalPods.andWorkloadsIn(documents).forEach(needs::read);
+        return needs.secrets.values().stream()
+                .filter(References::isCertificate)
+                .map(needs::need)
+                .toList();
+    }
+
     /** Returns the credentials that the systems' servers and Jobs read. Exporters, proxies and applications are their clients. */
     public static List<SecretUse> uses(List<Document> documents, List<? extends CredentialSource> systems) {
         SecretNeeds needs = new SecretNeeds(documents, systems);

@@ -126,8 +126,8 @@ public final class BudgetChange {
         }
     }
 
-    /** How many pods it selects, how many of them must be healthy, and whether they vote. */
-    private record Budget(int pods, int healthy, boolean vote) {
+    /** How many pods it selects, how many of them must be healthy, and whether the others can be a majority of voters. */
+    private record Budget(int pods, int healthy, boolean allowsLoss) {
         static @Nullable Budget of(Document document, Documents documents) {
             Map<String, String> selector = Nodes.strings(document.root(), "spec", "selector", "matchLabels");
             List<Workload> workloads = new ArrayList<>();
@@ -150,17 +150,15 @@ public final class BudgetChange {
                 Amount amount = Amount.of(least);
                 healthy = amount == null ? 0 : amount.up(pods);
             }
-            boolean vote = workloads.size() == 1 && VoterList.isOf(workloads.getFirst(), documents);
-            return new Budget(pods, healthy, vote);
+            // Two voters are a majority only together, but a budget that keeps both would block all drains.
+            boolean allowsLoss = healthy < Math.min(pods / 2 + 1, pods - 1)
+                    && workloads.size() == 1
+                    && VoterList.isOf(workloads.getFirst(), documents);
+            return new Budget(pods, healthy, allowsLoss);
         }
 
         boolean isBlocking() {
             return healthy >= pods;
-        }
-
-        /** Two voters are a majority only together, but a budget that keeps both would block all drains. */
-        boolean allowsLoss() {
-            return vote && healthy < Math.min(pods / 2 + 1, pods - 1);
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.internal.findings.Rule;
 import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Documents;
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.manifest.credential.SecretNeed;
 import dev.statefulstack.internal.manifest.credential.SecretNeeds;
@@ -27,7 +28,7 @@ public final class CertificateChange {
 
     public static void check(Versions versions, List<SystemComparison> systems, Verdicts verdicts) {
         Map<String, List<String>> before = new HashMap<>();
-        for (SecretNeed need : SecretNeeds.in(versions.before().all(), systems)) {
+        for (SecretNeed need : certificates(versions.before(), versions, systems)) {
             if (need.certificate() != null) {
                 before.put(need.toString(), need.certificate().names());
             }
@@ -35,7 +36,7 @@ public final class CertificateChange {
         if (before.isEmpty()) {
             return;
         }
-        for (SecretNeed need : SecretNeeds.in(versions.after().all(), systems)) {
+        for (SecretNeed need : certificates(versions.after(), versions, systems)) {
             List<String> old = before.get(need.toString());
             // cert-manager follows the names of a Certificate.
             if (old == null || need.certificate() == null || need.provider().equals("Certificate")) {
@@ -57,6 +58,15 @@ public final class CertificateChange {
                                 + " with another tool, first run statefulstack secrets --renew with the new manifests");
             }
         }
+    }
+
+    /** A certificate's names come from the objects of its own namespace. */
+    private static List<SecretNeed> certificates(Documents version, Versions versions, List<SystemComparison> systems) {
+        return SecretNeeds.certificates(
+                version.all().stream()
+                        .filter(document -> versions.hasChangeIn(document.namespace()))
+                        .toList(),
+                systems);
     }
 
     /** Returns the plan with this warning only for the servers whose stored certificate lacks a name. */

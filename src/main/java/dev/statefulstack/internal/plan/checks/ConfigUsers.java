@@ -50,7 +50,7 @@ public final class ConfigUsers {
         Pair pair = subject.pair();
         Set<String> keys = new TreeSet<>();
         data.forEach(difference -> keys.add(difference.segment(1)));
-        for (Document document : subject.versions().after().naming(pair.namespace(), pair.name())) {
+        for (Document document : subject.versions().after().workloadsNaming(pair.namespace(), pair.name())) {
             for (Workload workload : Workload.in(List.of(document))) {
                 add(new ConfigReader(
                         workload, pair.kind(), pair.name(), keys.contains("") ? Collections.emptySet() : keys));

@@ -149,10 +149,7 @@ public final class LostClients {
 
     /** A port that closes for everybody is the Service's matter, unless a client is left without any. */
     private static List<String> ofPolicy(Document before, Document after, Versions versions) {
-        List<Access> own = ingress(after);
-        List<Access> gone = ingress(before).stream()
-                .filter(old -> own.stream().noneMatch(each -> covers(each, old, after.namespace())))
-                .toList();
+        List<Access> gone = notCovered(ingress(before), ingress(after), after.namespace());
         List<String> types = texts(after.root(), "spec", "policyTypes");
         if (gone.isEmpty() || (!types.isEmpty() && !types.contains("Ingress"))) {
             return List.of();
@@ -176,6 +173,24 @@ public final class LostClients {
                                 ? PolicyChange.peer(old.peer())
                                 : all(PolicyChange.peer(old.peer())))
                 .toList();
+    }
+
+    /** Each search starts at the previous match. Peers keep their order, so the time is linear in the number of clients. */
+    private static List<Access> notCovered(List<Access> before, List<Access> after, String namespace) {
+        List<Access> gone = new ArrayList<>();
+        int start = 0;
+        for (Access old : before) {
+            int skipped = 0;
+            while (skipped < after.size() && !covers(after.get((start + skipped) % after.size()), old, namespace)) {
+                skipped++;
+            }
+            if (skipped == after.size()) {
+                gone.add(old);
+            } else {
+                start = (start + skipped) % after.size();
+            }
+        }
+        return gone;
     }
 
     /** A part of the range may still be admitted. */

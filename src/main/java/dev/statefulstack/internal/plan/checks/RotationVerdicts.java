@@ -285,7 +285,7 @@ public final class RotationVerdicts {
         return clients.computeIfAbsent(new NamespacedSource(rotation.pair().namespace(), source), in -> {
             List<Document> found = new ArrayList<>();
             Set<String> keys = source.key().isEmpty() ? Collections.emptySet() : Collections.singleton(source.key());
-            for (Document document : versions.after().naming(in.namespace(), source.name())) {
+            for (Document document : versions.after().workloadsNaming(in.namespace(), source.name())) {
                 Pair pair = versions.pairOf(document);
                 for (Workload workload : Workload.in(List.of(document))) {
                     if (pair.isKept()

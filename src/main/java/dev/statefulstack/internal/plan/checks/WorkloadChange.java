@@ -65,6 +65,7 @@ public record WorkloadChange(ChangedObject subject, Document before, Document af
     public void check() {
         boolean job = subject.pair().kind().equals("Job");
         boolean template = false;
+        RequiredSecrets secrets = RequiredSecrets.of(subject.pair(), rotations);
         for (Difference difference : subject.below("spec")) {
             String field = difference.segment(1);
             if (job && JOB_FIELDS.contains(field) && !mayChange(difference)) {
@@ -73,7 +74,7 @@ public record WorkloadChange(ChangedObject subject, Document before, Document af
                         JOB,
                         difference,
                         difference.values(),
-                        RequiredSecrets.check(subject.pair(), rotations).recreate(after));
+                        secrets.check().recreate(after));
             } else if (field.equals("selector") && !subject.pair().kind().equals("CronJob")) {
                 subject.add(Effect.REJECTED, SELECTOR, difference, difference.values(), selector());
             } else if (field.equals("jobTemplate")) {
@@ -82,7 +83,7 @@ public record WorkloadChange(ChangedObject subject, Document before, Document af
                         CommonRules.IN_PLACE,
                         difference,
                         difference.values() + "; takes effect at the next run",
-                        RequiredSecrets.check(subject.pair(), rotations));
+                        secrets.check());
             } else if (field.equals("template") && !job) {
                 template = true;
             } else if (!ReplicasHandover.covers(subject.pair(), difference)) {
@@ -90,7 +91,7 @@ public record WorkloadChange(ChangedObject subject, Document before, Document af
             }
         }
         if (template) {
-            rolls();
+            rolls(secrets);
         }
     }
 
@@ -131,7 +132,7 @@ public record WorkloadChange(ChangedObject subject, Document before, Document af
                                 Selection.matching(labels.toString(), ResourceType.REPLICA_SET, ResourceType.POD))));
     }
 
-    private void rolls() {
+    private void rolls(RequiredSecrets secrets) {
         List<Difference> differences = subject.below("spec", "template");
         boolean deployment = after.kind().equals("Deployment");
         int pods = deployment ? new Workload(after).replicas() : 0;
@@ -150,7 +151,7 @@ public record WorkloadChange(ChangedObject subject, Document before, Document af
                         ROLLS,
                         TemplateChange.spot(subject, differences),
                         TemplateChange.fields(differences) + "\n" + how,
-                        RequiredSecrets.check(subject.pair(), rotations)
+                        secrets.check()
                                 .withDowntime(
                                         !paused && pods > 0 && strategy.equals("Recreate") ? "strategy Recreate" : "")
                                 .then(

@@ -51,11 +51,14 @@ public final class WrongTypes {
 
     public WrongTypes(List<Document> before, List<Document> after, KubernetesVersion version) {
         for (Pair pair : Matching.of(before, after)) {
+            List<Mismatch> inNew = pair.after() == null ? List.of() : FieldTypes.rejected(pair.after());
+            if (inNew.isEmpty() && pair.isUnchanged()) {
+                continue;
+            }
             // An object that comes from the API server was accepted by it.
             List<Mismatch> inOld = pair.before() == null || StoredObject.isStored(pair.before())
                     ? List.of()
                     : FieldTypes.rejected(pair.before());
-            List<Mismatch> inNew = pair.after() == null ? List.of() : FieldTypes.rejected(pair.after());
             if (!inOld.isEmpty() || !inNew.isEmpty()) {
                 check(pair, inOld, inNew, version);
             }

@@ -57,6 +57,9 @@ public final class Comparison {
     }
 
     public static Comparison of(Document before, Document after) {
+        if (TreeEquality.isUnchanged(before, after)) {
+            return new Comparison(false, Redactor.of(List.of()));
+        }
         MapNode old = Defaults.of(before);
         MapNode now = Defaults.over(before, after);
         Comparison comparison = new Comparison(

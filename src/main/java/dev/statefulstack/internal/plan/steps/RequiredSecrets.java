@@ -19,7 +19,11 @@ import java.util.TreeSet;
 public final class RequiredSecrets {
     private static final String CHECK = "New pods start only if ";
 
-    private RequiredSecrets() {}
+    private final List<Step> steps;
+
+    private RequiredSecrets(List<Step> steps) {
+        this.steps = steps;
+    }
 
     /** Whether the step only confirms that Secrets exist. */
     public static boolean isCheck(Step step) {
@@ -40,17 +44,16 @@ public final class RequiredSecrets {
                 + (check.keys().size() == 1 ? "the key " : "the keys ") + String.join(", ", check.keys()) + ".";
     }
 
-    /** The steps that check the Secrets and keys that are new in a workload, unless the manifests provide them. */
-    public static Fix check(Pair pair, Rotations rotations) {
-        Fix fix = Fix.steps();
+    /** Finds the Secrets and keys that are new in a workload, unless the manifests provide them. It reads the whole workload. */
+    public static RequiredSecrets of(Pair pair, Rotations rotations) {
         Workload before = rotations.predecessor(pair);
         if (before == null && rotations.of(pair.document()).isEmpty()) {
-            return fix;
+            return new RequiredSecrets(List.of());
         }
         Workload after = new Workload(pair.document());
         Map<String, Set<String>> known = before == null ? Collections.emptyMap() : references(before, rotations);
         List<String> missing = new ArrayList<>();
-        List<Step> keySteps = new ArrayList<>();
+        List<Step> steps = new ArrayList<>();
         references(after, rotations).forEach((secret, keys) -> {
             Set<String> knownKeys = known.get(secret);
             if (rotations.isProvided(after.namespace(), secret)) {
@@ -63,20 +66,25 @@ public final class RequiredSecrets {
             keys.removeAll(knownKeys);
             if (!keys.isEmpty()) {
                 ActionKind.CheckSecrets check = new ActionKind.CheckSecrets(List.of(secret), List.copyOf(keys));
-                keySteps.add(new Step(
+                steps.add(new Step(
                         "check-secret-keys:" + secret + ":" + String.join(",", keys),
                         CHECK + hasKeys(check),
                         List.of(Actions.of(after, check))));
             }
         });
         if (!missing.isEmpty()) {
-
-            fix.before(
+            steps.addFirst(new Step(
                     "check-secrets",
                     CHECK + "these Secrets exist. Create those that are not found.",
-                    List.of(Actions.of(after, new ActionKind.CheckSecrets(missing, List.of()))));
+                    List.of(Actions.of(after, new ActionKind.CheckSecrets(missing, List.of())))));
         }
-        keySteps.forEach(step -> fix.before(step.key(), step.title(), step.actions()));
+        return new RequiredSecrets(steps);
+    }
+
+    /** Returns a new fix with the steps that check them. */
+    public Fix check() {
+        Fix fix = Fix.steps();
+        steps.forEach(step -> fix.before(step.key(), step.title(), step.actions()));
         return fix;
     }
 

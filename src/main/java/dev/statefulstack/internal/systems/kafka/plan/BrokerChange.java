@@ -160,7 +160,7 @@ final class BrokerChange {
         String id = cluster(server);
         Collection<Document> near = id.isEmpty()
                 ? documents.same(server.set().document())
-                : documents.naming(server.set().namespace(), id);
+                : documents.workloadsNaming(server.set().namespace(), id);
         List<KafkaServer> brokers = new ArrayList<>();
         for (KafkaServer other : KafkaServer.in(List.copyOf(near))) {
             if (other.isBroker() && cluster(other).equals(id)) {
