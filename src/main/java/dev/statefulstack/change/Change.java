@@ -159,6 +159,9 @@ public final class Change {
 
     /** Returns the plan with commands that name this kubectl context. */
     public Change inContext(String context) {
+        if (context.isEmpty() && shell.context().isEmpty()) {
+            return this;
+        }
         String notes = KubectlText.inContext(context, hint);
         ShellLine named = new ShellLine(context, shell.redaction());
         return new Change(verdicts, applied, manifests, leftAlone, notes, applier, skippedFiles, named, stacks);
@@ -314,13 +317,10 @@ public final class Change {
      * @param changes by the folders of the clusters, in their order
      */
     public static String jsonOfAll(Map<String, Change> changes) {
-        if (changes.size() == 1) {
-            return changes.values().iterator().next().json();
-        }
         List<Verdict> all = changes.values().stream()
                 .flatMap(change -> change.verdicts.stream())
                 .toList();
-        return Json.write(JsonReport.ofAll(EffectLabels.summary(all), Reports.ofEach(changes)));
+        return Reports.jsonOfAll(Reports.ofEach(changes), all);
     }
 
     /**
@@ -329,7 +329,7 @@ public final class Change {
      * @param changes by the names of the environments, in their order
      */
     public static String json(Map<String, Change> changes) {
-        return Json.write(Json.object("environments", JsonReport.each(Reports.ofEach(changes))));
+        return Reports.jsonOfEach(Reports.ofEach(changes));
     }
 
     /**

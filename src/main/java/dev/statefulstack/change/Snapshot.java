@@ -13,6 +13,7 @@ import dev.statefulstack.internal.plan.diff.StoredObject;
 import dev.statefulstack.internal.plan.input.Git;
 import dev.statefulstack.internal.plan.input.InputException;
 import dev.statefulstack.internal.plan.input.RevisionTree;
+import dev.statefulstack.internal.plan.input.SharedTrees;
 import dev.statefulstack.internal.plan.input.SkippedFile;
 import dev.statefulstack.internal.plan.input.VersionFiles;
 import dev.statefulstack.internal.text.files.FileNames;
@@ -98,6 +99,12 @@ public final class Snapshot {
 
     /** Like {@link #read(String)}, with other settings for Kustomize. */
     public static Snapshot read(String argument, Kustomize kustomize) {
+        return read(argument, kustomize, new SharedTrees());
+    }
+
+    /** Like {@link #read(String, Kustomize)}, but does not parse the files again that the other version has too. */
+    @Internal
+    public static Snapshot read(String argument, Kustomize kustomize, SharedTrees trees) {
         if (argument.isEmpty()) {
             throw new UnusableInputException("the path of a version is empty; check for an unset shell variable");
         }
@@ -116,10 +123,10 @@ public final class Snapshot {
                             + "\n  fix: write its manifests to a file with statefulstack run, or pass the new version with --scripts");
         }
         if (Files.exists(path)) {
-            return of(path, kustomize);
+            return of(path, kustomize, trees);
         }
         if (argument.indexOf(':') > 0) {
-            return ofRevision(Path.of("."), argument, kustomize);
+            return ofRevision(Path.of("."), argument, kustomize, trees);
         }
         throw new UnusableInputException("there is no file or folder '" + argument
                 + "'; for a folder in a git revision, write HEAD:" + argument);
@@ -132,13 +139,13 @@ public final class Snapshot {
      * @throws UnusableInputException if one cannot be read, or there are no manifests
      */
     public static Snapshot of(Path path) {
-        return of(path, Kustomize.DEFAULT);
+        return of(path, Kustomize.DEFAULT, new SharedTrees());
     }
 
-    private static Snapshot of(Path path, Kustomize kustomize) {
+    private static Snapshot of(Path path, Kustomize kustomize, SharedTrees trees) {
         List<Source> files = files(path);
         String folder = slashes(path.startsWith(".") ? path.normalize() : path);
-        VersionFiles read = parse(folder, files, new DiskTree(List.of(slashes(path))), kustomize);
+        VersionFiles read = parse(folder, files, new DiskTree(List.of(slashes(path))), kustomize, trees);
         Snapshot all = required(new Snapshot(path.toString(), read, false, false));
         return Files.isDirectory(path) ? all : all.asPart();
     }
@@ -170,10 +177,14 @@ public final class Snapshot {
 
     /** Like {@link #ofRevision(Path, String)}, with other settings for Kustomize. */
     public static Snapshot ofRevision(Path repository, String place, Kustomize kustomize) {
+        return ofRevision(repository, place, kustomize, new SharedTrees());
+    }
+
+    private static Snapshot ofRevision(Path repository, String place, Kustomize kustomize, SharedTrees trees) {
         Git git = new Git(repository);
         List<Source> files = reading(() -> files(git, place));
         boolean isFile = !files.isEmpty() && files.getFirst().explicit();
-        VersionFiles read = parse(place, files, new RevisionTree(git, place), kustomize);
+        VersionFiles read = parse(place, files, new RevisionTree(git, place), kustomize, trees);
         Snapshot all = required(new Snapshot(place, read, true, false));
         return isFile ? all.asPart() : all;
     }
@@ -283,6 +294,13 @@ public final class Snapshot {
      * @throws UnusableInputException if a file is not a manifest
      */
     public static Snapshot ofFiles(String name, Map<String, String> files, Map<String, Object> origins) {
+        return ofFiles(name, files, origins, new SharedTrees());
+    }
+
+    /** Like {@link #ofFiles(String, Map, Map)}, but does not parse the files again that the other version has too. */
+    @Internal
+    public static Snapshot ofFiles(
+            String name, Map<String, String> files, Map<String, Object> origins, SharedTrees trees) {
         List<Source> sources = new ArrayList<>();
         Map<String, Object> lines = new HashMap<>();
         for (Map.Entry<String, String> file : files.entrySet()) {
@@ -290,7 +308,7 @@ public final class Snapshot {
             sources.add(new Source(path, file.getValue().getBytes(StandardCharsets.UTF_8), true));
             lines.put(path, origins.getOrDefault(file.getKey(), ""));
         }
-        return inMemory(name, sources, lines);
+        return inMemory(name, sources, lines, trees);
     }
 
     /**
@@ -359,17 +377,17 @@ public final class Snapshot {
     }
 
     /** Builds the kustomizations, which may read more files from the tree, and parses the result. */
-    private static VersionFiles parse(String folder, List<Source> files, FileTree tree, Kustomize kustomize) {
-        return reading(() -> VersionFiles.read(folder, new Rendering(files, tree, kustomize), Collections.emptyMap()));
+    private static VersionFiles parse(String folder, List<Source> files, FileTree tree, Kustomize kustomize, SharedTrees trees) {
+        return reading(() -> VersionFiles.read(folder, new Rendering(files, tree, kustomize, trees::parse), Collections.emptyMap()));
     }
 
-    private static Snapshot inMemory(String name, List<Source> sources, Map<String, Object> origins) {
-        Rendering rendering = new Rendering(sources, new DiskTree(List.of()), Kustomize.DEFAULT);
+    private static Snapshot inMemory(String name, List<Source> sources, Map<String, Object> origins, SharedTrees trees) {
+        Rendering rendering = new Rendering(sources, new DiskTree(List.of()), Kustomize.DEFAULT, trees::parse);
         return new Snapshot(name, reading(() -> VersionFiles.read(name, rendering, origins)), false, false);
     }
 
     private static Snapshot ofBytes(String name, byte[] bytes) {
-        return inMemory(name, List.of(new Source(name, bytes, true)), Collections.emptyMap());
+        return inMemory(name, List.of(new Source(name, bytes, true)), Collections.emptyMap(), new SharedTrees());
     }
 
     /**

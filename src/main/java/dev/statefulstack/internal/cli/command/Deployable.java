@@ -8,6 +8,7 @@ import dev.statefulstack.internal.cli.project.Project;
 import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.RightCluster;
+import dev.statefulstack.internal.plan.input.SharedTrees;
 import java.io.IOException;
 import java.io.PrintStream;
 import org.jspecify.annotations.Nullable;
@@ -20,10 +21,13 @@ import org.jspecify.annotations.Nullable;
 record Deployable(Snapshot manifests, NamedContext context) {
     static final String CONTEXT_DEFAULT = "Default: the one that the environment names, or else the current one";
 
-    /** A script or a project always has whole stacks. */
     static Deployable of(String name, Project.Folder folder) {
-        return new Deployable(
-                Snapshot.ofFiles(name, folder.texts(), folder.origins()).withWholeStacks(), folder.context());
+        return new Deployable(manifests(name, folder, new SharedTrees()), folder.context());
+    }
+
+    /** A script or a project always has whole stacks. */
+    static Snapshot manifests(String name, Project.Folder folder, SharedTrees trees) {
+        return Snapshot.ofFiles(name, folder.texts(), folder.origins(), trees).withWholeStacks();
     }
 
     /** @param input the argument that the manifests were read from */
@@ -46,6 +50,10 @@ record Deployable(Snapshot manifests, NamedContext context) {
 
     /** Returns the context for printed commands, without reading a kubeconfig; empty for none. */
     String printedContext(@Nullable String given) {
+        return printedContext(context, given);
+    }
+
+    static String printedContext(NamedContext context, @Nullable String given) {
         try {
             return given == null ? context.ofAll() : given;
         } catch (UserError e) {

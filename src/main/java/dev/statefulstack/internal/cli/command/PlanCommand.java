@@ -4,14 +4,19 @@ import dev.statefulstack.change.Applier;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.change.Verdict;
 import dev.statefulstack.internal.cli.script.UserCode;
 import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.manifest.Documents;
+import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.RestoreTimes;
 import dev.statefulstack.internal.ops.drift.PlanDrift;
 import dev.statefulstack.internal.ops.live.PrimaryLosses;
 import dev.statefulstack.internal.ops.status.UnfinishedOperations;
+import dev.statefulstack.internal.plan.report.ChangeReport;
+import dev.statefulstack.internal.plan.report.MarkdownReport;
 import dev.statefulstack.internal.plan.report.PlanText;
 import dev.statefulstack.internal.plan.summary.Reports;
 import dev.statefulstack.internal.systems.catalog.Systems;
@@ -24,6 +29,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -62,6 +69,21 @@ final class PlanCommand extends CommandBase {
             return Applier.Tool.valueOf(name().toUpperCase(Locale.ROOT));
         }
     }
+
+    /**
+     * What is printed about one environment. It does not keep the unchanged manifests in memory.
+     *
+     * @param text the environment's part of the text format
+     * @param notes the lines for standard error
+     */
+    private record Outcome(
+            String environment,
+            boolean hasHeading,
+            ChangeReport report,
+            List<Verdict> verdicts,
+            String text,
+            List<String> notes,
+            int exitCode) {}
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -126,7 +148,6 @@ final class PlanCommand extends CommandBase {
     }
 
     private Integer exitCode() {
-        PrintStream out = main.out;
         PrintStream err = main.err;
         KubernetesVersion to = version("--kubernetes-version", kubernetes);
         KubernetesVersion was = from == null ? to : version("--from-kubernetes-version", from);
@@ -136,64 +157,17 @@ final class PlanCommand extends CommandBase {
                     "--prune", "kubectl", "set the tool that prunes: --applied-by argocd or flux; or add --live");
         }
         try {
-            boolean fails = false;
             PlanDrift drift = new PlanDrift();
-            boolean isSame = true;
-            Map<String, Change> changes = new LinkedHashMap<>();
-            boolean isIncomplete = false;
-            List<VersionOptions.Comparison> comparisons = versions.comparisons(sources, err);
-            boolean areClusters =
-                    comparisons.size() > 1 && comparisons.getFirst().heading().isEmpty();
-            for (VersionOptions.Comparison comparison : comparisons) {
-                Change change = comparison
-                        .change(was, to, prune)
-                        .appliedBy(new Applier(appliedBy.tool(), prune && appliedBy != By.kubectl));
-                changes.put(comparison.environment(), change);
-                if (comparison.cluster() != null) {
-                    UnfinishedOperations.ofManifests(
-                                    comparison.cluster().kube(),
-                                    comparison.now().documents())
-                            .forEach(record ->
-                                    main.err.print("note: apply may have other steps, because " + record.report()));
-                    err.print(PrimaryLosses.warnings(
-                            comparison.cluster().kube(),
-                            change,
-                            new Documents(comparison.now().documents()),
-                            Systems.stackOps()));
-                }
-                String differences = comparison.cluster() == null
-                        ? ""
-                        : drift.add(comparison.environment(), comparison.cluster(), comparison.now(), change);
-                if (format == Format.text && !areClusters) {
-                    out.print(comparison.heading() + text(comparison, change) + differences);
-                }
-                if (!change.hint().isEmpty()) {
-                    err.println(change.hint());
-                }
-                if (comparison.cluster() != null) {
-                    RestoreTimes.warnings(comparison.now()).forEach(err::println);
-                }
-                fails |= change.has(failing) || (drift.fails() && failing.contains(Effect.IGNORED));
-                isIncomplete |= change.isIncomplete();
-                isSame &= change.steps().isEmpty();
-            }
-            if (versions.areFilesOld() && !isSame) {
-                err.println("note: the files still have the old version; run generate before you apply them");
-            }
-            if (format == Format.text && areClusters) {
-                out.print(PlanText.ofClusters(
-                        Reports.ofEach(changes), report -> new PlanText(report, details).forPlan("")));
-            }
-            if (format == Format.json) {
-                out.print(
-                        versions.areNamed()
-                                ? Change.jsonOfAll(changes)
-                                : versions.isLive() ? drift.json(changes) : Change.json(changes));
-            }
-            if (format == Format.markdown) {
-                out.print(Change.markdown(changes) + drift.markdown());
-            }
-            return isIncomplete ? 2 : fails ? 1 : 0;
+            Function<VersionOptions.Comparison, Outcome> plan = comparison -> outcome(
+                    comparison,
+                    comparison
+                            .change(was, to, prune)
+                            .appliedBy(new Applier(appliedBy.tool(), prune && appliedBy != By.kubectl)),
+                    failing,
+                    drift);
+            List<Supplier<Outcome>> outcomes = outcomes(versions.comparisons(sources, err), plan);
+            int exitCode = print(outcomes, drift);
+            return Math.max(exitCode, drift.fails() && failing.contains(Effect.IGNORED) ? 1 : 0);
         } catch (UnusableInputException e) {
             main.failure.println(Printable.text("plan: " + e.getMessage()));
             return 2;
@@ -206,10 +180,86 @@ final class PlanCommand extends CommandBase {
         }
     }
 
-    private String text(VersionOptions.Comparison comparison, Change change) {
-        boolean hasSteps = change.isApplicable() && !change.steps().isEmpty();
-        return (hasSteps ? versions.first() : "")
-                + new PlanText(Reports.of(change), details).forPlan(versions.createSecrets(comparison));
+    /** Files are compared in parallel, and nothing is printed if one is unreadable. Clusters are read one at a time, between the output. */
+    private List<Supplier<Outcome>> outcomes(
+            List<Supplier<VersionOptions.Comparison>> comparisons, Function<VersionOptions.Comparison, Outcome> plan) {
+        if (versions.isLive()) {
+            return comparisons.stream()
+                    .<Supplier<Outcome>>map(comparison -> () -> plan.apply(comparison.get()))
+                    .toList();
+        }
+        return Attempts.inParallel(comparisons, unread -> {
+            VersionOptions.Comparison comparison = unread.get();
+            return Attempts.run(() -> plan.apply(comparison));
+        });
+    }
+
+    private Outcome outcome(VersionOptions.Comparison comparison, Change change, List<Effect> failing, PlanDrift drift) {
+        List<String> notes = new ArrayList<>(change.hint().isEmpty() ? List.of() : List.of(change.hint()));
+        String differences = "";
+        Cluster cluster = comparison.cluster();
+        if (cluster != null) {
+            List<Document> manifests = comparison.now().documents();
+            UnfinishedOperations.ofManifests(cluster.kube(), manifests)
+                    .forEach(record -> main.err.print("note: apply may have other steps, because " + record.report()));
+            main.err.print(
+                    PrimaryLosses.warnings(cluster.kube(), change, new Documents(manifests), Systems.stackOps()));
+            differences = drift.add(comparison.environment(), cluster, comparison.now(), change);
+            notes.addAll(RestoreTimes.warnings(comparison.now()));
+        }
+        ChangeReport report = Reports.of(change);
+        boolean hasSteps = change.isApplicable() && !report.steps().isEmpty();
+        String text = format == Format.text
+                ? comparison.heading()
+                        + (hasSteps ? versions.first() : "")
+                        + new PlanText(report, details).forPlan(versions.createSecrets(comparison))
+                        + differences
+                : "";
+        return new Outcome(
+                comparison.environment(),
+                !comparison.heading().isEmpty(),
+                report,
+                change.verdicts(),
+                text,
+                notes,
+                change.isIncomplete() ? 2 : change.has(failing) ? 1 : 0);
+    }
+
+    /** Prints the plan, and returns the highest exit code. */
+    private int print(List<Supplier<Outcome>> outcomes, PlanDrift drift) {
+        PrintStream out = main.out;
+        Map<String, ChangeReport> reports = new LinkedHashMap<>();
+        List<Verdict> verdicts = new ArrayList<>();
+        boolean areClusters = false;
+        int exitCode = 0;
+        for (Supplier<Outcome> each : outcomes) {
+            Outcome outcome = each.get();
+            areClusters = outcomes.size() > 1 && !outcome.hasHeading();
+            if (!areClusters) {
+                out.print(outcome.text());
+            }
+            outcome.notes().forEach(main.err::println);
+            reports.put(outcome.environment(), outcome.report());
+            verdicts.addAll(outcome.verdicts());
+            exitCode = Math.max(exitCode, outcome.exitCode());
+        }
+        if (versions.areFilesOld()
+                && reports.values().stream().anyMatch(report -> !report.steps().isEmpty())) {
+            main.err.println("note: the files still have the old version; run generate before you apply them");
+        }
+        out.print(
+                switch (format) {
+                    case text ->
+                        areClusters
+                                ? PlanText.ofClusters(reports, report -> new PlanText(report, details).forPlan(""))
+                                : "";
+                    case json ->
+                        versions.areNamed()
+                                ? Reports.jsonOfAll(reports, verdicts)
+                                : versions.isLive() ? drift.json(reports) : Reports.jsonOfEach(reports);
+                    case markdown -> MarkdownReport.of(reports) + drift.markdown();
+                });
+        return exitCode;
     }
 
     private List<Effect> failing() {

@@ -9,6 +9,7 @@ import dev.statefulstack.internal.cli.project.Layout;
 import dev.statefulstack.internal.cli.project.Project;
 import dev.statefulstack.internal.cli.project.WrittenFiles;
 import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.plan.input.SharedTrees;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.plan.KubernetesVersion;
 import java.util.Collections;
@@ -66,27 +67,34 @@ final class Risks {
      * @param origins the source lines that the files come from, by path in the directory
      */
     String text(Map<String, Object> origins) {
-        StringBuilder out = new StringBuilder();
-        texts().forEach((environment, files) -> {
-            Map<String, String> old = before.getOrDefault(environment, Map.of());
-            if (!old.isEmpty() && !old.equals(files)) {
-                try {
-                    String folder = target.folder().toString();
-                    Snapshot now = Snapshot.ofFiles(folder, files, origins);
-                    appendRisks(environment, Systems.change(Snapshot.ofFiles(folder, old), now, VERSION, VERSION), out);
-                } catch (UnusableInputException edited) {
-                    // The old files were edited manually, and cannot be compared.
-                }
-            }
-        });
-        return Printable.text(out.toString());
+        List<String> risks = Attempts.inParallel(
+                List.copyOf(texts().entrySet()), each -> text(each.getKey(), each.getValue(), origins));
+        return Printable.text(String.join("", risks));
     }
 
-    private void appendRisks(String environment, Change change, StringBuilder out) {
+    private String text(String environment, Map<String, String> files, Map<String, Object> origins) {
+        Map<String, String> old = before.getOrDefault(environment, Map.of());
+        if (old.isEmpty() || old.equals(files)) {
+            return "";
+        }
+        try {
+            String folder = target.folder().toString();
+            SharedTrees trees = new SharedTrees();
+            Snapshot now = Snapshot.ofFiles(folder, files, origins, trees);
+            return text(
+                    environment, Systems.change(Snapshot.ofFiles(folder, old, Map.of(), trees), now, VERSION, VERSION));
+        } catch (UnusableInputException edited) {
+            // The old files were edited manually, and cannot be compared.
+            return "";
+        }
+    }
+
+    private String text(String environment, Change change) {
         List<Verdict> dangers = change.of(Effect.FAILING);
         if (dangers.isEmpty()) {
-            return;
+            return "";
         }
+        StringBuilder out = new StringBuilder();
         out.append(environment.isEmpty() ? target.folder() : environment)
                 .append(": ")
                 .append(change.summary())
@@ -97,6 +105,6 @@ final class Risks {
                     verdict.spot().object().title() + ": " + verdict.what().replace("\n", "; ")));
             out.append('\n');
         }
-        out.append(change.procedure());
+        return out.append(change.procedure()).toString();
     }
 }

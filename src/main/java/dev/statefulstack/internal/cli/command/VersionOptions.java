@@ -16,6 +16,7 @@ import dev.statefulstack.internal.ops.cluster.ClientPods;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.plan.SnapshotParts;
 import dev.statefulstack.internal.plan.action.KubectlText;
+import dev.statefulstack.internal.plan.input.SharedTrees;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.internal.text.files.FileNames;
 import dev.statefulstack.plan.KubernetesVersion;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -138,20 +140,27 @@ final class VersionOptions {
                 && Files.exists(FileNames.path(old));
     }
 
-    /** Returns one comparison per environment, because environments may have objects with the same names. */
-    List<Comparison> comparisons(SourceOptions sources, PrintStream err) throws UserError, IOException {
-        List<Comparison> all = read(sources, err);
+    /**
+     * Returns one comparison per environment, because environments may have objects with the same names. A project's environments are
+     * parsed by their suppliers, so that they need not be in memory together.
+     */
+    List<Supplier<Comparison>> comparisons(SourceOptions sources, PrintStream err) throws UserError, IOException {
+        List<Supplier<Comparison>> all = read(sources, err);
         if (live || context == null) {
             return all;
         }
         if (all.size() == 1) {
-            return List.of(all.getFirst().inContext(context));
+            return supplied(List.of(all.getFirst().get().inContext(context)));
         }
         err.println("warning: --context is not used, because the plan has several environments; select one");
         return all;
     }
 
-    private List<Comparison> read(SourceOptions sources, PrintStream err) throws UserError, IOException {
+    private static List<Supplier<Comparison>> supplied(List<Comparison> comparisons) {
+        return comparisons.stream().<Supplier<Comparison>>map(each -> () -> each).toList();
+    }
+
+    private List<Supplier<Comparison>> read(SourceOptions sources, PrintStream err) throws UserError, IOException {
         if (now != null && (live || against != null)) {
             throw unusable("NEW", now, "with --live or --against, pass only one directory");
         }
@@ -159,16 +168,17 @@ final class VersionOptions {
             throw unusable("--against", against, "use either --live or --against");
         }
         if (ScriptOptions.isScript(input()) || ScriptOptions.isScript(old)) {
-            return List.of(withScript(sources, err));
+            return supplied(List.of(withScript(sources, err)));
         }
         String place = live ? "" : against == null ? old : Snapshot.base(old, against);
         if (now != null || ((live || against != null) && !sources.areGiven())) {
-            Snapshot manifests = Snapshot.read(now == null ? old : now, kustomize.kustomize());
+            SharedTrees trees = new SharedTrees();
+            Snapshot manifests = Snapshot.read(now == null ? old : now, kustomize.kustomize(), trees);
             new GeneratedFiles(input(), manifests.documents()).requireBothHalves();
             // The directory may be new on this branch. The live state is read later.
             Snapshot before = place.isEmpty() && (live || against != null)
                     ? Snapshot.ofFiles(old, Map.of())
-                    : Snapshot.read(place, kustomize.kustomize());
+                    : Snapshot.read(place, kustomize.kustomize(), trees);
             List<Comparison> clusters = new ArrayList<>();
             for (Snapshot.InCluster each : Snapshot.byCluster(before, manifests)) {
                 clusters.add(new Comparison(each.name(), "", null, "", each.before(), each.after()));
@@ -181,7 +191,7 @@ final class VersionOptions {
                                 " or ",
                                 clusters.stream().map(Comparison::environment).toList()));
             }
-            return live
+            return supplied(live
                     ? List.of(live(
                             clusters.getFirst().environment(),
                             "",
@@ -190,7 +200,7 @@ final class VersionOptions {
                     : byContext(
                             clusters,
                             new FolderContexts(place, before.documents(), Snapshot::texts),
-                            new FolderContexts(input(), manifests.documents(), Snapshot::texts));
+                            new FolderContexts(input(), manifests.documents(), Snapshot::texts)));
         }
         sources.requireSource("there is no NEW, and ");
         Map<String, Project.Folder> all = sources.project(err, Progress.NONE).files(layout, environments);
@@ -205,25 +215,27 @@ final class VersionOptions {
             written.keySet().retainAll(environments);
         }
         String folder = Snapshot.folder(old);
-        List<Comparison> comparisons = new ArrayList<>();
+        List<Supplier<Comparison>> comparisons = new ArrayList<>();
         for (Map.Entry<String, List<String>> environment : written.entrySet()) {
             String name = environment.getKey();
             Project.Folder made = all.getOrDefault(
                     name,
                     new Project.Folder(Map.of(), Map.of(), new NamedContext(FolderContexts.in(index, name), Set.of())));
-            Deployable manifests =
-                    Deployable.of(Path.of(folder, name).toString().replace('\\', '/'), made);
+            String path = Path.of(folder, name).toString().replace('\\', '/');
             String heading = written.size() > 1 ? heading(name, comparisons.isEmpty()) : "";
-            comparisons.add(
-                    live
-                            ? live(name, heading, manifests, err)
-                            : new Comparison(
-                                    name,
-                                    heading,
-                                    null,
-                                    manifests.printedContext(written.size() == 1 ? context : null),
-                                    Snapshot.ofFiles(place, Snapshot.texts(place, environment.getValue())),
-                                    manifests.manifests()));
+            if (live) {
+                Comparison comparison = live(name, heading, Deployable.of(path, made), err);
+                comparisons.add(() -> comparison);
+            } else {
+                String printed = Deployable.printedContext(made.context(), written.size() == 1 ? context : null);
+                comparisons.add(() -> {
+                    SharedTrees trees = new SharedTrees();
+                    Snapshot after = Deployable.manifests(path, made, trees);
+                    Map<String, String> texts = Snapshot.texts(place, environment.getValue());
+                    return new Comparison(
+                            name, heading, null, printed, Snapshot.ofFiles(place, texts, Map.of(), trees), after);
+                });
+            }
         }
         return List.copyOf(comparisons);
     }

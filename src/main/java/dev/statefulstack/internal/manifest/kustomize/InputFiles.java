@@ -2,7 +2,6 @@ package dev.statefulstack.internal.manifest.kustomize;
 
 import dev.statefulstack.internal.text.yaml.ParsedFile;
 import dev.statefulstack.internal.text.yaml.Source;
-import dev.statefulstack.internal.text.yaml.YamlReader;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -11,16 +10,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The files that the user named, and those that their kustomizations refer to. Each is read and parsed once. */
 final class InputFiles {
     private final FileTree tree;
+    private final Function<Source, ParsedFile> parser;
     private final Map<String, Source> byPath = new LinkedHashMap<>();
     private final Set<String> missing = new HashSet<>();
     private final IdentityHashMap<Source, ParsedFile> parsed = new IdentityHashMap<>();
 
-    InputFiles(List<Source> sources, FileTree tree) {
+    InputFiles(List<Source> sources, FileTree tree, Function<Source, ParsedFile> parser) {
+        this.parser = parser;
         this.tree = tree;
         sources.forEach(source -> byPath.putIfAbsent(tree.path(source.name()), source));
     }
@@ -50,7 +52,7 @@ final class InputFiles {
     }
 
     ParsedFile parsed(Source source) {
-        return parsed.computeIfAbsent(source, each -> YamlReader.read(each.name(), each.bytes()));
+        return parsed.computeIfAbsent(source, parser);
     }
 
     List<Source> all() {

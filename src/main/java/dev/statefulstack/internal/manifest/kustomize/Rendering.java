@@ -5,6 +5,7 @@ import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.yaml.ParsedFile;
 import dev.statefulstack.internal.text.yaml.Source;
 import dev.statefulstack.internal.text.yaml.YamlDocument;
+import dev.statefulstack.internal.text.yaml.YamlReader;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -12,6 +13,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,8 +55,13 @@ public final class Rendering {
 
     /** @param tree has the files that kustomizations refer to, if they are not among the sources */
     public Rendering(List<Source> sources, FileTree tree, Kustomize kustomize) {
+        this(sources, tree, kustomize, source -> YamlReader.read(source.name(), source.bytes()));
+    }
+
+    /** Like the other constructor, with a parser that may reuse earlier results. */
+    public Rendering(List<Source> sources, FileTree tree, Kustomize kustomize, Function<Source, ParsedFile> parser) {
         hasKustomization = sources.stream().anyMatch(source -> isKustomization(source.name()));
-        files = new InputFiles(hasKustomization ? sources : List.of(), tree);
+        files = new InputFiles(hasKustomization ? sources : List.of(), tree, parser);
         if (!hasKustomization) {
             sources.forEach(this::addAlone);
             return;

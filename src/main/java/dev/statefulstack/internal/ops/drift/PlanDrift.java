@@ -4,8 +4,8 @@ import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.plan.action.KubectlText;
+import dev.statefulstack.internal.plan.report.ChangeReport;
 import dev.statefulstack.internal.plan.report.JsonReport;
-import dev.statefulstack.internal.plan.summary.Reports;
 import dev.statefulstack.internal.text.yaml.Json;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,8 +48,8 @@ public final class PlanDrift {
     }
 
     /** Returns the whole JSON report. */
-    public String json(Map<String, Change> changes) {
-        return Json.write(Json.object("environments", JsonReport.each(Reports.ofEach(changes)), "drift", differences));
+    public String json(Map<String, ChangeReport> reports) {
+        return Json.write(Json.object("environments", JsonReport.each(reports), "drift", differences));
     }
 
     /** Returns the end of the pull request comment. */

@@ -12,10 +12,12 @@ import dev.statefulstack.internal.plan.action.Write;
 import dev.statefulstack.internal.plan.checks.CommonRules;
 import dev.statefulstack.internal.plan.checks.TemplateChange;
 import dev.statefulstack.internal.plan.report.ChangeReport;
+import dev.statefulstack.internal.plan.report.JsonReport;
 import dev.statefulstack.internal.plan.report.ReportEntry;
 import dev.statefulstack.internal.plan.report.ReportStep;
 import dev.statefulstack.internal.plan.report.Risk;
 import dev.statefulstack.internal.plan.steps.RequiredSecrets;
+import dev.statefulstack.internal.text.yaml.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,6 +65,19 @@ public final class Reports {
         Map<String, ChangeReport> reports = new LinkedHashMap<>();
         changes.forEach((name, change) -> reports.put(name, of(change)));
         return reports;
+    }
+
+    /** Returns what {@link Change#jsonOfAll} does, given the reports and the verdicts of all changes. */
+    public static String jsonOfAll(Map<String, ChangeReport> reports, List<Verdict> verdicts) {
+        return Json.write(
+                reports.size() == 1
+                        ? JsonReport.of(reports.values().iterator().next())
+                        : JsonReport.ofAll(EffectLabels.summary(verdicts), reports));
+    }
+
+    /** Returns what {@link Change#json(Map)} does, given the reports. */
+    public static String jsonOfEach(Map<String, ChangeReport> reports) {
+        return Json.write(Json.object("environments", JsonReport.each(reports)));
     }
 
     private static ReportEntry entry(Verdict verdict) {

@@ -14,6 +14,7 @@ import dev.statefulstack.internal.ops.cluster.ProgressLog;
 import dev.statefulstack.internal.ops.cluster.Timer;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.plan.summary.Reports;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.kafka.KafkaStack;
@@ -188,7 +189,7 @@ class DriftTest {
             assertThat(List.of(
                             plan.add("eu", new Cluster(kube, Timer.SYSTEM, "", System.err), now, change),
                             plan.markdown(),
-                            plan.json(Map.of("eu", change))))
+                            plan.json(Map.of("eu", Reports.of(change)))))
                     .allMatch(text -> text.contains("too few replicas"));
             assertThat(plan.fails()).isEqualTo(yaml.equals(MANIFESTS));
         }
