@@ -1,11 +1,14 @@
 package dev.statefulstack.internal.manifest;
 
+import dev.statefulstack.internal.text.values.TextScan;
 import java.util.List;
 
 /** Hides the comments of embedded files and scripts from the rules, because comments are not configuration. */
 public final class Comments {
     /** In these formats, a comment may also follow a value. In a properties file, it would be a part of the value. */
     private static final List<String> WITH_TRAILING = List.of("yaml", "yml", "toml", "sh", "bash");
+
+    private static final TextScan<String> BLANKED = new TextScan<>(Comments::scan);
 
     private Comments() {}
 
@@ -15,6 +18,10 @@ public final class Comments {
      * @param name the ConfigMap key or variable name; may be empty
      */
     public static String blanked(String name, String text) {
+        return BLANKED.of(name, text);
+    }
+
+    private static String scan(String name, String text) {
         String extension = name.indexOf('.') < 0 ? "" : name.substring(name.lastIndexOf('.') + 1);
         String marker = marker(extension);
         boolean hasTrailing = WITH_TRAILING.contains(extension);

@@ -11,6 +11,7 @@ import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.tree.Node;
 import dev.statefulstack.internal.text.tree.ScalarNode;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.tree.Position;
 import java.util.ArrayList;
 import java.util.List;
@@ -230,6 +231,14 @@ public final class Document {
     /** Whether it was read from a file, and not generated in this run. */
     public boolean isFromFile() {
         return root.position().line() > 0;
+    }
+
+    /**
+     * Whether a string in it is a template without placeholders, generated in this run. Checks need not search it for secrets or
+     * addresses, because {@code FixedTextsTest} does.
+     */
+    public boolean isFixedText(String text) {
+        return !isFromFile() && Template.isFixed(text);
     }
 
     /** Whether a stack generated it, in this run or earlier. Its mistakes must then be fixed in Java. */

@@ -3,42 +3,19 @@ package dev.statefulstack.internal.manifest;
 import dev.statefulstack.internal.findings.Nearest;
 import dev.statefulstack.internal.findings.Rule;
 import dev.statefulstack.internal.manifest.MemberAddress.Use;
-import dev.statefulstack.internal.model.Identity;
 import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.tree.Node;
 import dev.statefulstack.internal.text.values.Names;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Finds in-cluster addresses in variables, commands, probes, hooks and ConfigMaps. */
 public final class MemberAddresses {
-    /** The delimiters of addresses in lists, URLs, assignments and scripts. */
-    private static final String SEPARATORS = " \t\r\n,;=@\"'/\\()[]{}<>|&`";
-
-    private static final boolean[] SEPARATES = new boolean[128];
-
-    static {
-        for (int i = 0; i < SEPARATORS.length(); i++) {
-            SEPARATES[SEPARATORS.charAt(i)] = true;
-        }
-    }
-
-    /** MinIO's range notation for several members. */
-    private static final Pattern RANGE =
-            Pattern.compile("([a-z0-9][a-z0-9-]*-)\\{([0-9]{1,4})\\.{2,3}([0-9]{1,4})}([a-z0-9.:-]*)");
-
-    /** Parts of names of variables that list members. */
-    private static final List<String> LISTS = List.of("SEED", "PEER", "JOIN", "VOTERS", "INITIAL_CLUSTER");
-
     private static final List<String> WORDS = List.of("command", "args");
     private static final List<String> PROBES = List.of("startupProbe", "readinessProbe", "livenessProbe");
     private static final List<String> HOOKS = List.of("postStart", "preStop");
@@ -196,95 +173,27 @@ public final class MemberAddresses {
     }
 
     private void read(Use use) {
-        String text = withoutComments(use);
-        // The pattern is slow on scripts, which are full of other braces.
-        if (text.contains("-{")) {
-            text = readRanges(text, use);
-        }
-        int start = 0;
-        while (start < text.length()) {
-            while (start < text.length() && isSeparator(text.charAt(start))) {
-                start++;
+        String text = Nodes.text(use.value());
+        if (!use.document().isFixedText(text)) {
+            for (AddressWords.Word word : AddressWords.in(use.variable(), text)) {
+                resolve(word, use);
             }
-            int end = start;
-            boolean hasParts = false;
-            for (; end < text.length() && !isSeparator(text.charAt(end)); end++) {
-                hasParts |= text.charAt(end) == '.' || text.charAt(end) == ':';
-            }
-            boolean inUrl = text.startsWith("//", start - 2);
-            // In a URL, the user and password precede an at sign.
-            boolean user = end < text.length() && text.charAt(end) == '@' && inUrl;
-            if (end > start && !user && (hasParts || inUrl)) {
-                token(text.substring(start, end), start, inUrl, use);
-            }
-            start = end;
         }
     }
 
-    /** Reads the members of {@code minio-{0...3}.minio-headless:9000}, and returns the text without them. */
-    private String readRanges(String text, Use use) {
-        Matcher range = RANGE.matcher(text);
-        StringBuilder rest = new StringBuilder(text);
-        while (range.find()) {
-            int last = Math.min(Integer.parseInt(range.group(3)), Identity.MAX_REPLICAS);
-            for (int i = Integer.parseInt(range.group(2)); i <= last; i++) {
-                token(
-                        range.group(1) + i + range.group(4),
-                        range.start(),
-                        text.startsWith("//", range.start() - 2),
-                        use);
-            }
-            for (int i = range.start(); i < range.end(); i++) {
-                rest.setCharAt(i, ' ');
-            }
-        }
-        return rest.toString();
-    }
-
-    private static boolean isSeparator(char c) {
-        return c < SEPARATES.length && SEPARATES[c];
-    }
-
-    private void token(String text, int index, boolean inUrl, Use use) {
-        // The part after a variable is unknown, and "::" starts an id.
-        int end = Math.max(text.indexOf(".$"), text.indexOf("::"));
-        String token = end > 0 ? text.substring(0, end) : text;
-        int colon = token.indexOf(':');
-        String host = colon < 0 ? token : token.substring(0, colon);
-        int dot = host.indexOf('.');
-        if (dot < 0 && colon < 0 && !inUrl) {
-            return;
-        }
-        String pod = dot < 0 ? host : host.substring(0, dot);
-        if (pod.isEmpty()) {
-            // $(POD_NAME).kafka-headless.production.svc: only the pod is not known.
-            if (host.contains(".svc")) {
-                tokens.add(new Token(
-                        use, index + 1, Arrays.asList(host.substring(1).split("\\.")), "", false));
-            }
-            return;
-        }
-        int dash = pod.lastIndexOf('-');
-        boolean numbered = dash > 0 && Names.isDecimal(pod.substring(dash + 1), 9);
-        boolean listed = pod.charAt(0) == '_' || listsMembers(use.variable());
-        boolean port = colon >= 0 && Names.isDecimal(token.substring(colon + 1), 5);
-        boolean service = dot < 0 ? inUrl || port : host.contains(".svc");
-        if (!numbered && !listed && !service) {
-            return;
-        }
-        List<String> labels = Arrays.asList(host.split("\\."));
-        Workload owner = numbered ? owner(pod.substring(0, dash), labels, use.workload()) : null;
+    private void resolve(AddressWords.Word word, Use use) {
+        List<String> labels = word.labels();
+        Workload owner = word.owner().isEmpty() ? null : owner(word.owner(), labels, use.workload());
         if (owner == null) {
-            if (listed || service || dot > 0) {
-                tokens.add(new Token(use, index, labels, port ? token.substring(colon + 1) : "", listed));
+            if (word.isName()) {
+                tokens.add(new Token(use, word.index(), labels, word.port(), word.listed()));
             }
             return;
         }
-        List<String> ports =
-                colon < 0 ? List.of() : Arrays.asList(token.substring(colon + 1).split(":"));
-        boolean address = inUrl || (!ports.isEmpty() && Names.isDecimal(ports.getFirst(), 5));
+        List<String> ports = word.ports();
+        boolean address = word.inUrl() || (!ports.isEmpty() && Names.isDecimal(ports.getFirst(), 5));
         if (!isFile(labels, address, owner) && !isService(labels, use.workload())) {
-            add(new MemberAddress(use, index, owner, labels, domain(host), ports));
+            add(new MemberAddress(use, word.index(), owner, labels, domain(word.host()), ports));
         }
     }
 
@@ -298,16 +207,6 @@ public final class MemberAddresses {
             }
         }
         return host.substring(at + 1);
-    }
-
-    private static boolean listsMembers(String variable) {
-        String upper = variable.toUpperCase(Locale.ROOT);
-        for (String part : LISTS) {
-            if (upper.contains(part)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private @Nullable Workload owner(String name, List<String> labels, Workload from) {

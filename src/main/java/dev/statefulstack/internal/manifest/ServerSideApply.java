@@ -4,6 +4,7 @@ import dev.statefulstack.internal.text.tree.ListNode;
 import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.tree.Node;
 import dev.statefulstack.internal.text.tree.ScalarNode;
+import dev.statefulstack.internal.text.values.TextScan;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -27,6 +28,8 @@ public final class ServerSideApply {
 
     /** Room for what the manifest lacks: its namespace, a rollout's hold, and the annotations of controllers and GitOps tools. */
     private static final int RESERVE = 4096;
+
+    private static final TextScan<Long> QUOTED_BYTES = new TextScan<>((_, text) -> quotedBytes(text));
 
     private ServerSideApply() {}
 
@@ -68,19 +71,23 @@ public final class ServerSideApply {
 
     private static long jsonBytes(Node node) {
         return switch (node) {
-            case MapNode map ->
-                enclosed(map.entries().size())
-                        + map.entries().stream()
-                                .mapToLong(entry -> quotedBytes(entry.key().text()) + 1 + jsonBytes(entry.value()))
-                                .sum();
-            case ListNode list ->
-                enclosed(list.items().size())
-                        + list.items().stream()
-                                .mapToLong(ServerSideApply::jsonBytes)
-                                .sum();
+            case MapNode map -> {
+                long bytes = enclosed(map.entries().size());
+                for (MapNode.Entry entry : map.entries()) {
+                    bytes += quotedBytes(entry.key().text()) + 1 + jsonBytes(entry.value());
+                }
+                yield bytes;
+            }
+            case ListNode list -> {
+                long bytes = enclosed(list.items().size());
+                for (Node item : list.items()) {
+                    bytes += jsonBytes(item);
+                }
+                yield bytes;
+            }
             case ScalarNode scalar ->
                 scalar.kind() == ScalarNode.Kind.STRING
-                        ? quotedBytes(scalar.text())
+                        ? QUOTED_BYTES.of("", scalar.text())
                         : scalar.text().length();
         };
     }

@@ -11,10 +11,9 @@ import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.internal.text.redact.Span;
 import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.tree.ScalarNode;
-import java.util.HashMap;
+import dev.statefulstack.internal.text.values.TextScan;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -37,6 +36,8 @@ final class ConfigSecrets implements ManifestCheck {
     private static final Pattern LOCALIZED = Pattern.compile(".+_[a-z]{2}(_[A-Z]{2})?\\.properties");
     private static final Pattern LABEL = Pattern.compile("[\\p{L}\\p{M}]+[.:?!]?");
 
+    private static final TextScan<List<Span>> SECRETS = new TextScan<>(Redactor::secrets);
+
     @Override
     public List<Rule> rules() {
         return List.of(AS_TEXT);
@@ -44,19 +45,15 @@ final class ConfigSecrets implements ManifestCheck {
 
     @Override
     public void check(Inventory all) {
-        // Namespaces and overlays repeat the same files, so each is scanned once.
-        Map<List<String>, List<Span>> scanned = new HashMap<>();
         for (Document document : all.documents()) {
             // A stack that knows its server's secret settings has reported them at the user's call.
             if (document.kind().equals("ConfigMap")
                     && document.root().get("data") instanceof MapNode data
                     && (!document.isGenerated() || !document.isReportedByStack(AS_TEXT))) {
                 for (MapNode.Entry entry : data.entries()) {
-                    if (entry.value() instanceof ScalarNode value) {
+                    if (entry.value() instanceof ScalarNode value && !document.isFixedText(value.text())) {
                         String key = entry.key().text();
-                        List<Span> secrets = scanned.computeIfAbsent(
-                                List.of(key, value.text()), file -> Redactor.secrets(key, value.text()));
-                        check(document, key, value, secrets);
+                        check(document, key, value, SECRETS.of(key, value.text()));
                     }
                 }
             }

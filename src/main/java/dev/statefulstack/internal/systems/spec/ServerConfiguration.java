@@ -6,10 +6,13 @@ import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.tree.Node;
+import dev.statefulstack.internal.text.values.TextScan;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The variables, commands and configuration files of a workload's pods, for rules about a setting that is missing.
@@ -19,10 +22,11 @@ import java.util.Map;
  * ETCD_AUTO_COMPACTION_MODE}.
  */
 public final class ServerConfiguration {
-    private final StringBuilder collected = new StringBuilder();
+    private static final TextScan<Searchable> SEARCHABLE = new TextScan<>((_, lines) -> new Searchable(lines));
+
+    private final List<Searchable> texts = new ArrayList<>();
     private final Workload pods;
     private final Inventory all;
-    private final String text;
     private boolean isComplete = true;
 
     public ServerConfiguration(Workload pods, Inventory all) {
@@ -37,14 +41,15 @@ public final class ServerConfiguration {
                 addFiles(source, volume);
             }
         }
-        text = collected.toString();
     }
 
     /** Whether one of the names, in lower case and with underscores, occurs outside comment lines. */
     public boolean mentions(String... names) {
         for (String name : names) {
-            if (text.contains(name)) {
-                return true;
+            for (Searchable text : texts) {
+                if (text.contains(name)) {
+                    return true;
+                }
             }
         }
         return false;
@@ -132,16 +137,34 @@ public final class ServerConfiguration {
     }
 
     private void add(String lines) {
-        boolean isIndent = true;
-        boolean isComment = false;
-        for (int i = 0; i < lines.length(); i++) {
-            char c = lines.charAt(i);
-            isComment = c != '\n' && (isComment || (isIndent && c == '#'));
-            isIndent = c == '\n' || (isIndent && c <= ' ');
-            if (!isComment) {
-                collected.append(c == '-' || c == '.' ? '_' : Character.toLowerCase(c));
+        texts.add(SEARCHABLE.of("", lines));
+    }
+
+    /** A string in lower case, with underscores and without comment lines. */
+    private static final class Searchable {
+        private final String text;
+
+        /** The rules ask every stack's programs for the same few names. */
+        private final Map<String, Boolean> answers = new ConcurrentHashMap<>();
+
+        Searchable(String lines) {
+            char[] kept = new char[lines.length()];
+            int length = 0;
+            boolean isIndent = true;
+            boolean isComment = false;
+            for (int i = 0; i < lines.length(); i++) {
+                char c = lines.charAt(i);
+                isComment = c != '\n' && (isComment || (isIndent && c == '#'));
+                isIndent = c == '\n' || (isIndent && c <= ' ');
+                if (!isComment) {
+                    kept[length++] = c == '-' || c == '.' ? '_' : Character.toLowerCase(c);
+                }
             }
+            text = new String(kept, 0, length) + '\n';
         }
-        collected.append('\n');
+
+        boolean contains(String name) {
+            return answers.computeIfAbsent(name, text::contains);
+        }
     }
 }

@@ -1,7 +1,9 @@
 package dev.statefulstack.internal.text.values;
 
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A template for a generated file, with <code>@{name}</code> placeholders. This syntax has no meaning to Kubernetes, shells, Helm or
@@ -10,6 +12,11 @@ import java.util.Set;
  * <p>A placeholder without a value, or a value without a placeholder, is a bug and throws.
  */
 public final class Template {
+    private static final Map<String, Template> LOADED = new ConcurrentHashMap<>();
+
+    /** The texts of the loaded templates that have no placeholders. */
+    private static final Set<String> FIXED = ConcurrentHashMap.newKeySet();
+
     private final String file;
     private final String text;
 
@@ -20,15 +27,32 @@ public final class Template {
 
     /** Loads {@code templates/<file>} of the source tree. */
     public static Template load(String file) {
-        return of(file, Texts.of(file));
+        return LOADED.computeIfAbsent(file, Template::read);
+    }
+
+    private static Template read(String file) {
+        String text = Texts.of(file);
+        if (!text.contains("@{")) {
+            FIXED.add(text);
+        }
+        return of(file, text);
     }
 
     static Template of(String file, String text) {
         return new Template(file, text);
     }
 
+    /** Whether the string is the unchanged text of a template without placeholders, which cannot depend on the user. */
+    public static boolean isFixed(String text) {
+        return FIXED.contains(text);
+    }
+
     /** Fills in the placeholders. The arguments alternate between name and value. */
     public String fill(String... marksAndValues) {
+        if (marksAndValues.length == 0 && isFixed(text)) {
+            // All stacks share one instance, which keeps its hash code.
+            return text;
+        }
         Set<String> unused = new LinkedHashSet<>();
         for (int i = 0; i < marksAndValues.length; i += 2) {
             unused.add(marksAndValues[i]);

@@ -1,0 +1,72 @@
+package dev.statefulstack.internal.text.values;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
+
+/**
+ * A scan of a string that runs once for each distinct long string. Stacks and environments repeat the same scripts and files, and
+ * several passes check each manifest. Instances are thread-safe, and their memory is bounded.
+ *
+ * @param <T> the result, which all callers share
+ */
+public final class TextScan<T> {
+    /** A shorter string is scanned about as fast as it is looked up. */
+    static final int SHORTEST = 200;
+
+    /** Characters; several times all programs of all systems. */
+    static final int CAPACITY = 4 << 20;
+
+    /** Not a record: linking a record's {@code hashCode} slows down every start. */
+    private static final class Key {
+        private final String name;
+        private final String text;
+
+        Key(String name, String text) {
+            this.name = name;
+            this.text = text;
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Key key && name.equals(key.name) && text.equals(key.text);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * name.hashCode() + text.hashCode();
+        }
+    }
+
+    private final BiFunction<String, String, T> scan;
+    private final Map<Key, T> results = new ConcurrentHashMap<>();
+    private final AtomicLong characters = new AtomicLong();
+
+    /** Wraps a pure function of a name and a string. */
+    public TextScan(BiFunction<String, String, T> scan) {
+        this.scan = scan;
+    }
+
+    /**
+     * Returns the result for a string.
+     *
+     * @param name its ConfigMap key or variable name; empty if the scan ignores it
+     */
+    public T of(String name, String text) {
+        if (text.length() < SHORTEST || text.length() > CAPACITY) {
+            return scan.apply(name, text);
+        }
+        Key key = new Key(name, text);
+        T result = results.get(key);
+        if (result == null) {
+            result = scan.apply(name, text);
+            if (characters.addAndGet(text.length()) > CAPACITY) {
+                characters.set(text.length());
+                results.clear();
+            }
+            results.put(key, result);
+        }
+        return result;
+    }
+}
