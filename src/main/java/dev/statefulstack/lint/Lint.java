@@ -214,9 +214,12 @@ public final class Lint {
         Rendering rendering = new Rendering(sources.sources(), new DiskTree(paths), kustomize);
         Content content = new Content(rendering, namespace);
         ClusterFindings all = new ClusterFindings();
-        for (Clusters.Cluster<Content.Manifest> cluster : content.clusters()) {
-            check(content, cluster, all);
-        }
+        List<Clusters.Cluster<Content.Manifest>> clusters = content.clusters();
+        // Clusters share only immutable trees. Their findings are merged in order.
+        List<Checked> checked = (clusters.size() > 1 ? clusters.parallelStream() : clusters.stream())
+                .map(cluster -> check(content, cluster))
+                .toList();
+        checked.forEach(each -> all.add(each.cluster(), each.documents(), each.findings()));
         List<Finding> findings = all.findings();
         findings.addAll(content.unparsed());
         if (isIncomplete(findings)) {
@@ -268,21 +271,22 @@ public final class Lint {
         return false;
     }
 
-    private void check(Content content, Clusters.Cluster<Content.Manifest> cluster, ClusterFindings all) {
+    private record Checked(String cluster, List<Document> documents, List<Finding> findings) {}
+
+    private Checked check(Content content, Clusters.Cluster<Content.Manifest> cluster) {
         // Redacted later, with the secrets of all manifests.
         Report report = Report.unredacted();
         List<Document> documents = content.documents(cluster, root -> root, report);
         if (documents.stream().noneMatch(document -> UnknownReplicas.areIn(document.root()))) {
             check(documents);
-            all.add(cluster.name(), documents, report.findings());
-            return;
+            return new Checked(cluster.name(), documents, report.findings());
         }
         Report other = Report.unredacted();
         check(content.documents(cluster, root -> UnknownReplicas.assume(root, UnknownReplicas.FEW), report));
         check(content.documents(cluster, root -> UnknownReplicas.assume(root, UnknownReplicas.MANY), other));
         List<Finding> findings = new ArrayList<>(report.findings());
         findings.retainAll(new HashSet<>(other.findings()));
-        all.add(cluster.name(), documents, findings);
+        return new Checked(cluster.name(), documents, findings);
     }
 
     private void check(List<Document> documents) {

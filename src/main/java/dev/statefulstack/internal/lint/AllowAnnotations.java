@@ -16,11 +16,13 @@ public final class AllowAnnotations {
 
     /** Loads the rules only if an annotation names one. */
     public static void check(List<Document> documents, Supplier<Map<String, Rule>> known) {
+        Map<String, Rule> rules = null;
         for (Document document : documents) {
             if (Nodes.find(document.root(), "metadata", "annotations") instanceof MapNode annotations) {
                 for (MapNode.Entry entry : annotations.entries()) {
                     if (entry.key().text().startsWith(Document.ALLOW)) {
-                        check(document, entry, known.get());
+                        rules = rules == null ? known.get() : rules;
+                        check(document, entry, rules);
                     }
                 }
             }

@@ -53,6 +53,16 @@ final class InputFiles {
         return parsed.computeIfAbsent(source, each -> YamlReader.read(each.name(), each.bytes()));
     }
 
+    /** Parses those of the files that are not parsed yet, which is faster than one at a time. */
+    void parse(List<Source> sources) {
+        List<Source> rest =
+                sources.stream().filter(source -> !parsed.containsKey(source)).toList();
+        List<ParsedFile> read = YamlReader.read(rest);
+        for (int i = 0; i < rest.size(); i++) {
+            parsed.put(rest.get(i), read.get(i));
+        }
+    }
+
     List<Source> all() {
         return List.copyOf(byPath.values());
     }

@@ -56,7 +56,7 @@ public final class Rendering {
         hasKustomization = sources.stream().anyMatch(source -> isKustomization(source.name()));
         files = new InputFiles(hasKustomization ? sources : List.of(), tree);
         if (!hasKustomization) {
-            sources.forEach(this::addAlone);
+            addAlone(sources);
             return;
         }
         Kustomizations kustomizations = new Kustomizations(sources, files, kustomize.remoteBases());
@@ -72,6 +72,7 @@ public final class Rendering {
                 }
             }
         }
+        List<Source> alone = new ArrayList<>();
         for (Source source : sources) {
             if (used.contains(source)) {
                 continue;
@@ -83,9 +84,10 @@ public final class Rendering {
             } else if (isBeside) {
                 unlisted.add(source);
             } else {
-                addAlone(source);
+                alone.add(source);
             }
         }
+        addAlone(alone);
         files.all().stream().filter(file -> !isUnchanged.contains(file)).forEach(others::add);
     }
 
@@ -125,10 +127,13 @@ public final class Rendering {
         return all;
     }
 
-    private void addAlone(Source source) {
-        addUnchanged(source);
-        for (YamlDocument document : files.parsed(source).documents()) {
-            items.add(new Item(document.root(), document.template(), source, "", null));
+    private void addAlone(List<Source> sources) {
+        files.parse(sources);
+        for (Source source : sources) {
+            addUnchanged(source);
+            for (YamlDocument document : files.parsed(source).documents()) {
+                items.add(new Item(document.root(), document.template(), source, "", null));
+            }
         }
     }
 

@@ -62,7 +62,7 @@ final class Composer {
         }
     }
 
-    /** @param strings one instance of each string that the file has had so far; its new strings are added */
+    /** @param strings one instance of each string that was read so far; new strings are added */
     Composer(Chunk chunk, Limits limits, List<YamlProblem> problems, Map<String, String> strings) {
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(Integer.MAX_VALUE);
@@ -201,11 +201,13 @@ final class Composer {
                     key instanceof ScalarNode ? "a key is null" : "a key is a map or a list",
                     "quote the key");
         }
-        return new ScalarNode(Kind.STRING, scalar.text(), scalar.position(), scalar.spelling());
+        return scalar.kind() == Kind.STRING && scalar.indent() == 0
+                ? scalar
+                : new ScalarNode(Kind.STRING, scalar.text(), scalar.position(), scalar.spelling());
     }
 
     private ScalarNode scalar(ScalarEvent event, Position position) throws ParseFailure {
-        String text = strings.computeIfAbsent(event.getValue(), Function.identity());
+        String text = shared(event.getValue());
         if (hasTabAsIndentation(event)) {
             throw failure(
                     YamlProblem.Kind.SYNTAX,
@@ -227,6 +229,12 @@ final class Composer {
                     "quote it if it is meant as a string");
         }
         return scalar;
+    }
+
+    private String shared(String text) {
+        // Unlike computeIfAbsent, get never waits for another thread.
+        String known = strings.get(text);
+        return known != null ? known : strings.computeIfAbsent(text, Function.identity());
     }
 
     /** Kubernetes' parser rejects a tab there (goyaml.v2/scannerc.go, yaml_parser_scan_block_scalar_breaks). */

@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.text.yaml;
 
+import java.util.Arrays;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.reader.ReaderException;
 import org.yaml.snakeyaml.reader.StreamReader;
@@ -13,6 +14,7 @@ final class InMemoryReader extends StreamReader {
     /** What the scanner knows as the end. */
     private static final int END = 0;
 
+    private final String text;
     private final int[] codePoints;
     private int at;
     private int line;
@@ -22,14 +24,24 @@ final class InMemoryReader extends StreamReader {
     /** @throws ReaderException for a character that YAML forbids, with its index in the text */
     InMemoryReader(String text) {
         super("");
-        codePoints = new int[text.codePointCount(0, text.length())];
-        for (int i = 0, index = 0; i < codePoints.length; i++) {
-            codePoints[i] = text.codePointAt(index);
-            if (!isPrintable(codePoints[i])) {
-                throw new ReaderException("", index, codePoints[i], "special characters are not allowed");
+        this.text = text;
+        char[] chars = text.toCharArray();
+        int[] all = new int[chars.length];
+        int count = 0;
+        int index = 0;
+        while (index < chars.length) {
+            int c = chars[index];
+            if ((c < ' ' || c > '~') && c != '\n') {
+                c = Character.codePointAt(chars, index);
+                if (!isPrintable(c)) {
+                    throw new ReaderException("", index, c, "special characters are not allowed");
+                }
+                index += Character.charCount(c) - 1;
             }
-            index += Character.charCount(codePoints[i]);
+            all[count++] = c;
+            index++;
         }
+        codePoints = count == all.length ? all : Arrays.copyOf(all, count);
     }
 
     @Override
@@ -67,7 +79,9 @@ final class InMemoryReader extends StreamReader {
 
     @Override
     public String prefix(int length) {
-        return new String(codePoints, at, Math.min(length, codePoints.length - at));
+        int count = Math.min(length, codePoints.length - at);
+        // Without surrogate pairs, both have the same indexes.
+        return codePoints.length == text.length() ? text.substring(at, at + count) : new String(codePoints, at, count);
     }
 
     @Override

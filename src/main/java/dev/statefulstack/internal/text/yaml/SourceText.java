@@ -15,7 +15,11 @@ public final class SourceText {
      * @throws IOException if the bytes have another encoding
      */
     public static String decode(byte[] bytes) throws IOException {
-        return new UnicodeReader(new ByteArrayInputStream(bytes)).readAllAsString();
+        // Several times faster than a reader, and the same unless there is a byte order mark or an invalid byte.
+        String text = new String(bytes, StandardCharsets.UTF_8);
+        return text.startsWith("\uFEFF") || text.indexOf('\uFFFD') >= 0
+                ? new UnicodeReader(new ByteArrayInputStream(bytes)).readAllAsString()
+                : text;
     }
 
     /** Returns the text of any file, to search or quote it. Bytes that cannot be decoded become U+FFFD. */

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -47,13 +48,14 @@ public final class YamlReader {
     private final List<YamlProblem> problems = new ArrayList<>();
 
     /** Manifests repeat nearly all their keys and values. Sharing them halves the memory, and keeps lookups in the CPU cache. */
-    private final Map<String, String> strings = new HashMap<>();
+    private final Map<String, String> strings;
 
     private int chunks;
 
     private boolean template;
 
-    private YamlReader(String file, String text) {
+    private YamlReader(String file, String text, Map<String, String> strings) {
+        this.strings = strings;
         this.file = file;
         // kubectl appends a missing final line break, which changes a block scalar at the end of the file.
         this.text = text.isEmpty() || text.endsWith("\n") ? text : text + "\n";
@@ -65,11 +67,23 @@ public final class YamlReader {
      * @param file its name, for positions
      */
     public static ParsedFile read(String file, byte[] bytes) {
+        return read(file, bytes, new HashMap<>());
+    }
+
+    /** Reads files in parallel, and returns them in the same order. Their trees share equal strings. */
+    public static List<ParsedFile> read(List<Source> files) {
+        Map<String, String> strings = new ConcurrentHashMap<>();
+        return (files.size() > 1 ? files.parallelStream() : files.stream())
+                .map(file -> read(file.name(), file.bytes(), strings))
+                .toList();
+    }
+
+    private static ParsedFile read(String file, byte[] bytes, Map<String, String> strings) {
         if (bytes.length > Limits.BYTES) {
             return tooLarge(file);
         }
         try {
-            return new YamlReader(file, SourceText.decode(bytes)).read();
+            return new YamlReader(file, SourceText.decode(bytes), strings).read();
         } catch (IOException e) {
             String text = SourceText.lenient(bytes);
             return new ParsedFile(
@@ -88,7 +102,7 @@ public final class YamlReader {
      * @param file where it comes from, for positions
      */
     public static ParsedFile read(String file, String text) {
-        return text.length() > Limits.BYTES ? tooLarge(file) : new YamlReader(file, text).read();
+        return text.length() > Limits.BYTES ? tooLarge(file) : new YamlReader(file, text, new HashMap<>()).read();
     }
 
     /** The maximum file size, so that callers need not read more. */
