@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 
 /**
  * Tells which objects need server-side apply. Client-side apply copies an object's JSON into an annotation, and the API server limits
@@ -35,7 +36,10 @@ public final class ServerSideApply {
 
     /** Whether client-side apply of the manifest could exceed the limit. */
     public static boolean isNeeded(Document manifest) {
-        return annotationBytes(manifest) > ANNOTATION_BYTES - RESERVE;
+        int limit = ANNOTATION_BYTES - RESERVE;
+        // Nearly all objects fit even if each character is escaped, and is in an annotation too. Those need no exact count.
+        long most = LAST_APPLIED.length() + 2 * jsonBytes(manifest.root(), text -> 2 + 6L * text.length());
+        return most > limit && annotationBytes(manifest) > limit;
     }
 
     /** Returns the size of the annotations after a client-side apply. The manifest's own count twice, because the JSON has them too. */
@@ -49,7 +53,7 @@ public final class ServerSideApply {
                 own += (each.getKey() + each.getValue()).getBytes(StandardCharsets.UTF_8).length;
             }
         }
-        return own + LAST_APPLIED.length() + jsonBytes(root);
+        return own + LAST_APPLIED.length() + jsonBytes(root, text -> QUOTED_BYTES.of("", text));
     }
 
     /**
@@ -69,25 +73,25 @@ public final class ServerSideApply {
         return manifest.with("stringData", null).withEntry("data", data);
     }
 
-    private static long jsonBytes(Node node) {
+    private static long jsonBytes(Node node, ToLongFunction<String> quoted) {
         return switch (node) {
             case MapNode map -> {
                 long bytes = enclosed(map.entries().size());
                 for (MapNode.Entry entry : map.entries()) {
-                    bytes += quotedBytes(entry.key().text()) + 1 + jsonBytes(entry.value());
+                    bytes += quoted.applyAsLong(entry.key().text()) + 1 + jsonBytes(entry.value(), quoted);
                 }
                 yield bytes;
             }
             case ListNode list -> {
                 long bytes = enclosed(list.items().size());
                 for (Node item : list.items()) {
-                    bytes += jsonBytes(item);
+                    bytes += jsonBytes(item, quoted);
                 }
                 yield bytes;
             }
             case ScalarNode scalar ->
                 scalar.kind() == ScalarNode.Kind.STRING
-                        ? QUOTED_BYTES.of("", scalar.text())
+                        ? quoted.applyAsLong(scalar.text())
                         : scalar.text().length();
         };
     }

@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.text.yaml;
 
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.reader.ReaderException;
 import org.yaml.snakeyaml.reader.StreamReader;
@@ -20,6 +21,7 @@ final class InMemoryReader extends StreamReader {
     private int line;
     private int column;
     private int documentStart;
+    private @Nullable Mark mark;
 
     /** @throws ReaderException for a character that YAML forbids, with its index in the text */
     InMemoryReader(String text) {
@@ -46,7 +48,11 @@ final class InMemoryReader extends StreamReader {
 
     @Override
     public Mark getMark() {
-        return new Mark("", at, line, column, codePoints, at);
+        // The scanner asks several times at each place, and a mark is immutable.
+        if (mark == null || mark.getPointer() != at) {
+            mark = new Mark("", at, line, column, codePoints, at);
+        }
+        return mark;
     }
 
     @Override
@@ -69,7 +75,7 @@ final class InMemoryReader extends StreamReader {
 
     @Override
     public int peek() {
-        return peek(0);
+        return at < codePoints.length ? codePoints[at] : END;
     }
 
     @Override

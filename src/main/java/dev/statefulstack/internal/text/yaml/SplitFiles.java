@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.text.yaml;
 
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** The two files of a stack in the layout {@code split}. Neither works alone, so whoever reads one reads both. */
@@ -16,7 +17,14 @@ public final class SplitFiles {
 
     /** Returns the name that a generated file's other half has, if it exists; null for any other file. */
     public static @Nullable String otherHalf(Source file) {
-        return SourceText.lenient(file.bytes()).startsWith(HEADING) ? otherHalf(file.name()) : null;
+        return isGenerated(file.bytes()) ? otherHalf(file.name()) : null;
+    }
+
+    private static boolean isGenerated(byte[] bytes) {
+        // A file without a byte order mark need not be decoded to its end.
+        boolean isPlain = bytes.length > HEADING.length() && bytes[0] >= 0;
+        return SourceText.lenient(isPlain ? Arrays.copyOf(bytes, HEADING.length()) : bytes)
+                .startsWith(HEADING);
     }
 
     /** Returns {@code db.programs.yaml} for {@code db.yaml}, and the reverse; null for another extension. */

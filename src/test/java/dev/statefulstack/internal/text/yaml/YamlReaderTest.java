@@ -11,6 +11,7 @@ import dev.statefulstack.tree.Position;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -349,5 +350,26 @@ class YamlReaderTest {
         return only(read).entries().stream()
                 .map(entry -> entry.key().text() + "=" + ((ScalarNode) entry.value()).text())
                 .toList();
+    }
+
+    @Test
+    void filesThatAreReadTogetherKeepTheirOrderAndShareTheirStrings() {
+        List<Source> files = IntStream.range(0, 50)
+                .mapToObj(i -> new Source(
+                        i + ".yaml",
+                        ("script: |\n  echo \uD83D\uDE00\nnumber: " + i + "\nnumber: 1\n")
+                                .getBytes(StandardCharsets.UTF_8),
+                        true))
+                .toList();
+        List<ParsedFile> read = YamlReader.read(files);
+        assertThat(read)
+                .isEqualTo(files.stream()
+                        .map(file -> YamlReader.read(file.name(), file.bytes()))
+                        .toList());
+        List<String> scripts = read.stream()
+                .map(file ->
+                        file.documents().getFirst().root().scalars().getFirst().text())
+                .toList();
+        assertThat(scripts).allSatisfy(script -> assertThat(script).isSameAs(scripts.getFirst()));
     }
 }
