@@ -4,10 +4,12 @@ import dev.statefulstack.internal.text.tree.ListNode;
 import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.tree.Node;
 import dev.statefulstack.internal.text.tree.ScalarNode;
+import dev.statefulstack.internal.text.values.TextScan;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 
 /**
  * Tells which objects need server-side apply. Client-side apply copies an object's JSON into an annotation, and the API server limits
@@ -28,11 +30,16 @@ public final class ServerSideApply {
     /** Room for what the manifest lacks: its namespace, a rollout's hold, and the annotations of controllers and GitOps tools. */
     private static final int RESERVE = 4096;
 
+    private static final TextScan<Long> QUOTED_BYTES = new TextScan<>((_, text) -> quotedBytes(text));
+
     private ServerSideApply() {}
 
     /** Whether client-side apply of the manifest could exceed the limit. */
     public static boolean isNeeded(Document manifest) {
-        return annotationBytes(manifest) > ANNOTATION_BYTES - RESERVE;
+        int limit = ANNOTATION_BYTES - RESERVE;
+        // Nearly all objects fit even if each character is escaped, and is in an annotation too. Those need no exact count.
+        long most = LAST_APPLIED.length() + 2 * jsonBytes(manifest.root(), text -> 2 + 6L * text.length());
+        return most > limit && annotationBytes(manifest) > limit;
     }
 
     /** Returns the size of the annotations after a client-side apply. The manifest's own count twice, because the JSON has them too. */
@@ -46,7 +53,7 @@ public final class ServerSideApply {
                 own += (each.getKey() + each.getValue()).getBytes(StandardCharsets.UTF_8).length;
             }
         }
-        return own + LAST_APPLIED.length() + jsonBytes(root);
+        return own + LAST_APPLIED.length() + jsonBytes(root, text -> QUOTED_BYTES.of("", text));
     }
 
     /**
@@ -66,21 +73,25 @@ public final class ServerSideApply {
         return manifest.with("stringData", null).withEntry("data", data);
     }
 
-    private static long jsonBytes(Node node) {
+    private static long jsonBytes(Node node, ToLongFunction<String> quoted) {
         return switch (node) {
-            case MapNode map ->
-                enclosed(map.entries().size())
-                        + map.entries().stream()
-                                .mapToLong(entry -> quotedBytes(entry.key().text()) + 1 + jsonBytes(entry.value()))
-                                .sum();
-            case ListNode list ->
-                enclosed(list.items().size())
-                        + list.items().stream()
-                                .mapToLong(ServerSideApply::jsonBytes)
-                                .sum();
+            case MapNode map -> {
+                long bytes = enclosed(map.entries().size());
+                for (MapNode.Entry entry : map.entries()) {
+                    bytes += quoted.applyAsLong(entry.key().text()) + 1 + jsonBytes(entry.value(), quoted);
+                }
+                yield bytes;
+            }
+            case ListNode list -> {
+                long bytes = enclosed(list.items().size());
+                for (Node item : list.items()) {
+                    bytes += jsonBytes(item, quoted);
+                }
+                yield bytes;
+            }
             case ScalarNode scalar ->
                 scalar.kind() == ScalarNode.Kind.STRING
-                        ? quotedBytes(scalar.text())
+                        ? quoted.applyAsLong(scalar.text())
                         : scalar.text().length();
         };
     }

@@ -63,7 +63,7 @@ public final class Rendering {
         hasKustomization = sources.stream().anyMatch(source -> isKustomization(source.name()));
         files = new InputFiles(hasKustomization ? sources : List.of(), tree, parser);
         if (!hasKustomization) {
-            sources.forEach(this::addAlone);
+            addAlone(sources);
             return;
         }
         Kustomizations kustomizations = new Kustomizations(sources, files, kustomize.remoteBases());
@@ -79,6 +79,7 @@ public final class Rendering {
                 }
             }
         }
+        List<Source> alone = new ArrayList<>();
         for (Source source : sources) {
             if (used.contains(source)) {
                 continue;
@@ -90,9 +91,10 @@ public final class Rendering {
             } else if (isBeside) {
                 unlisted.add(source);
             } else {
-                addAlone(source);
+                alone.add(source);
             }
         }
+        addAlone(alone);
         files.all().stream().filter(file -> !isUnchanged.contains(file)).forEach(others::add);
     }
 
@@ -132,10 +134,13 @@ public final class Rendering {
         return all;
     }
 
-    private void addAlone(Source source) {
-        addUnchanged(source);
-        for (YamlDocument document : files.parsed(source).documents()) {
-            items.add(new Item(document.root(), document.template(), source, "", null));
+    private void addAlone(List<Source> sources) {
+        files.parse(sources);
+        for (Source source : sources) {
+            addUnchanged(source);
+            for (YamlDocument document : files.parsed(source).documents()) {
+                items.add(new Item(document.root(), document.template(), source, "", null));
+            }
         }
     }
 
