@@ -12,7 +12,7 @@ import java.util.function.ToIntBiFunction;
  */
 public final class Memo<K, V> {
     /** Several times the distinct text of a large environment. */
-    private static final int MAX_CHARACTERS = 4 << 20;
+    static final int MAX_CHARACTERS = 4 << 20;
 
     /** What an entry costs apart from its text. */
     private static final int OVERHEAD = 100;

@@ -15,9 +15,6 @@ public final class TextScan<T> {
     /** A shorter string is scanned about as fast as it is looked up. */
     static final int SHORTEST = 200;
 
-    /** Characters; several times all programs of all systems. */
-    static final int CAPACITY = 4 << 20;
-
     /** Not a record: linking a record's {@code hashCode} slows down every start. */
     private static final class Key {
         private final String name;
@@ -40,12 +37,12 @@ public final class TextScan<T> {
     }
 
     private final BiFunction<String, String, T> scan;
-    private final Map<Key, T> results = new ConcurrentHashMap<>();
-    private final AtomicLong characters = new AtomicLong();
+    private final Memo<Key, T> results;
 
     /** Wraps a pure function of a name and a string. */
     public TextScan(BiFunction<String, String, T> scan) {
         this.scan = scan;
+        results = new Memo<>(key -> scan.apply(key.name, key.text), (key, _) -> key.text.length());
     }
 
     /**
@@ -54,19 +51,6 @@ public final class TextScan<T> {
      * @param name its ConfigMap key or variable name; empty if the scan ignores it
      */
     public T of(String name, String text) {
-        if (text.length() < SHORTEST || text.length() > CAPACITY) {
-            return scan.apply(name, text);
-        }
-        Key key = new Key(name, text);
-        T result = results.get(key);
-        if (result == null) {
-            result = scan.apply(name, text);
-            if (characters.addAndGet(text.length()) > CAPACITY) {
-                characters.set(text.length());
-                results.clear();
-            }
-            results.put(key, result);
-        }
-        return result;
+        return text.length() < SHORTEST ? scan.apply(name, text) : results.of(new Key(name, text));
     }
 }

@@ -29,7 +29,7 @@ class TextScanTest {
     @Test
     void forgetsResultsBeyondItsCapacity() {
         for (String letter : new String[] {"x", "y", "z", "x"}) {
-            assertThat(scan.of("", letter.repeat(TextScan.CAPACITY / 2))).isEqualTo(letter);
+            assertThat(scan.of("", letter.repeat(Memo.MAX_CHARACTERS / 2))).isEqualTo(letter);
         }
         assertThat(scans).hasValue(4);
     }
