@@ -82,7 +82,7 @@ class Repository:
     is_generated: dict[Company, bool] = field(default_factory=dict)
 
     def measure(self, name: str, company: Company) -> Usage | None:
-        """Returns None if generating the command's input timed out."""
+        """Returns None if generating the command's input failed or timed out."""
         command = COMMANDS[name]
         if company and company.former:
             former = self.manifests(Size(company.environments, company.former))
@@ -95,6 +95,7 @@ class Repository:
         folder = self._folder(company)
         if name == "generate":
             shutil.rmtree(folder, ignore_errors=True)
+            self.is_generated[company] = False
             usage = self._run(command, company, folder)
             self.is_generated[company] = math.isfinite(usage.seconds)
             return usage

@@ -16,6 +16,10 @@ from pathlib import Path
 type Arguments = Sequence[str | Path]
 
 
+class CommandError(Exception):
+    """A command failed. The message has the end of its output."""
+
+
 @dataclass(frozen=True)
 class Usage:
     """The wall time, which is infinite after a timeout, and the peak resident memory."""
@@ -32,7 +36,7 @@ def measure(
     exit_codes: Sequence[int] = (0,),
     expected: str = "",
 ) -> Usage:
-    """Runs the command, and exits unless it succeeds and prints the expected string: a failure would look fast."""
+    """Runs the command, which must succeed and print the expected string: a failure would look fast."""
     reader, writer = os.pipe()
     with tempfile.TemporaryFile() as out, open(reader, "rb") as descendants:
         start = time.perf_counter()
@@ -66,5 +70,5 @@ def measure(
         elif process.returncode not in exit_codes or (expected and not any(expected.encode() in line for line in out)):
             out.seek(max(0, out.seek(0, os.SEEK_END) - 4000))
             problem = f"did not print {expected!r}" if process.returncode in exit_codes else f"exited with code {process.returncode}"
-            sys.exit(f"{out.read().decode(errors='replace')}\n{shlex.join(map(str, command))} {problem}")
+            raise CommandError(f"{out.read().decode(errors='replace')}\n{shlex.join(map(str, command))} {problem}")
     return Usage(seconds, usage.ru_maxrss / (1 << 20 if sys.platform == "darwin" else 1 << 10))

@@ -6,19 +6,19 @@ groups:
   reference  the --commands on the reference company, through the --routes
   sizes      the --commands on seeded companies of the --sizes, through the --routes
 
-Each round runs every case once, as a whole process. After an interruption or a failure, it prints what it has measured.
+Each round runs every case once, as a whole process. After an interruption, it prints what it has measured.
 """
 
 import argparse
 import signal
 import sys
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Callable
 from pathlib import Path
 
 from cases import COMMANDS, Company, Repository, Size, applies
 from peers import Peers
-from processes import Usage
+from processes import CommandError, Usage
 from results import HELM, HELM_KAFKA, KUBE_SCORE, PEERS, RUN, Case, Results
 from routes import PROJECT, ROUTES, Build, unpack
 
@@ -72,46 +72,61 @@ def select_cases(options: argparse.Namespace) -> list[Case]:
     return list(dict.fromkeys(cases))
 
 
-def run_round(
-    cases: list[Case], builds: list[Build], peers: Peers | None, seed: int, options: argparse.Namespace
-) -> Iterator[tuple[Case, list[Build], Usage | None]]:
-    """Yields each measurement with the builds whose tables show it."""
+def median_of_several(short_run: Callable[[], Usage]) -> Usage:
+    return sorted((short_run() for _ in range(5)), key=lambda usage: usage.seconds)[2]
+
+
+def measure_case(case: Case, repository: Repository, peers: Peers | None) -> Usage | None:
+    if peers and case == HELM:
+        return peers.render_company()
+    if peers and case == HELM_KAFKA:
+        return median_of_several(peers.render_kafka)
+    if peers and case == KUBE_SCORE:
+        manifests = repository.manifests(None)
+        return peers.score(manifests) if manifests else None
+    return median_of_several(repository.build.run_kafka) if case == RUN else repository.measure(case.command, case.company)
+
+
+def run_round(number: int, results: dict[Build, Results], peers: Peers | None, options: argparse.Namespace) -> bool:
+    """Returns whether every case succeeded. A failed one does not end the round."""
+    succeeded = True
     with tempfile.TemporaryDirectory(dir=options.work) as folder:
         repositories = {
-            (build, route): Repository(build, route, seed, Path(folder, f"{number}-{route}"), options.timeout)
-            for number, build in enumerate(builds)
+            (build, route): Repository(build, route, SEEDS[options.seeds] + number, Path(folder, f"{index}-{route}"), options.timeout)
+            for index, build in enumerate(results)
             for route in ROUTES
         }
-        for case in cases:
-            if peers and case == HELM:
-                yield case, builds, peers.render_company()
-            elif peers and case == HELM_KAFKA:
-                yield case, builds, peers.render_kafka()
-            elif peers and case == KUBE_SCORE:
-                manifests = repositories[builds[0], "CLI"].manifests(None)
-                yield case, builds, peers.score(manifests) if manifests else None
-            else:
-                for build in builds:
-                    repository = repositories[build, case.route]
-                    yield case, [build], build.run_kafka() if case == RUN else repository.measure(case.command, case.company)
+        for case in select_cases(options):
+            is_peer = case.route not in ROUTES
+            # A peer runs once for all builds.
+            for builds in [list(results)] if is_peer else [[build] for build in results]:
+                try:
+                    usage = measure_case(case, repositories[builds[0], "CLI" if is_peer else case.route], peers)
+                except CommandError as error:
+                    print(error, file=sys.stderr)
+                    usage, succeeded = None, False
+                figures = f"{usage.seconds:.2f} s, {usage.megabytes:.0f} MB" if usage else "not measured"
+                print(f"round {number + 1}, {case.company or 'reference'}, {case.command}, {case.route}: {figures}", file=sys.stderr)
+                if usage:
+                    for build in builds:
+                        results[build].rounds[case][number] = usage
+    return succeeded
 
 
 def main() -> None:
     options = parse_options()
     signal.signal(signal.SIGTERM, signal.default_int_handler)
-    cases = select_cases(options)
-    with_maven = any(case.route == "Maven" for case in cases)
-    builds = [Build(home, options.work, with_maven) for home in options.home or [unpack(options.work)]]
-    peers = Peers(options.work / "tools", options.charts, options.helm) if "peers" in options.groups else None
-    results = {build: Results(options.timeout) for build in builds}
+    with_maven = any(case.route == "Maven" for case in select_cases(options))
+    results: dict[Build, Results] = {}
     try:
-        for number in range(options.rounds):
-            for case, measured, usage in run_round(cases, builds, peers, SEEDS[options.seeds] + number, options):
-                figures = f"{usage.seconds:.2f} s, {usage.megabytes:.0f} MB" if usage else "skipped, because generate timed out"
-                print(f"round {number + 1}, {case.company or 'reference'}, {case.command}, {case.route}: {figures}", file=sys.stderr)
-                for build in measured:
-                    if usage:
-                        results[build].rounds[case][number] = usage
+        for home in options.home or [unpack(options.work)]:
+            results[Build(home, options.work, with_maven)] = Results(options.timeout)
+        peers = Peers(options.work / "tools", options.charts, options.helm) if "peers" in options.groups else None
+        successes = [run_round(number, results, peers, options) for number in range(options.rounds)]
+        if not all(successes):
+            sys.exit("a case failed; its output is above")
+    except CommandError as error:
+        sys.exit(str(error))
     except KeyboardInterrupt:
         sys.exit("interrupted")
     finally:
