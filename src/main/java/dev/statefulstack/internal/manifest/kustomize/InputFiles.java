@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 /** The files that the user named, and those that their kustomizations refer to. Each is read and parsed once. */
 final class InputFiles {
     private final FileTree tree;
-    private final Function<Source, ParsedFile> parser;
+    private final Function<List<Source>, List<ParsedFile>> parser;
     private final Map<String, Source> byPath = new LinkedHashMap<>();
     private final Set<String> missing = new HashSet<>();
     private final IdentityHashMap<Source, ParsedFile> parsed = new IdentityHashMap<>();
 
-    InputFiles(List<Source> sources, FileTree tree, Function<Source, ParsedFile> parser) {
+    InputFiles(List<Source> sources, FileTree tree, Function<List<Source>, List<ParsedFile>> parser) {
         this.parser = parser;
         this.tree = tree;
         sources.forEach(source -> byPath.putIfAbsent(tree.path(source.name()), source));
@@ -52,14 +52,14 @@ final class InputFiles {
     }
 
     ParsedFile parsed(Source source) {
-        return parsed.computeIfAbsent(source, parser);
+        return parsed.computeIfAbsent(source, one -> parser.apply(List.of(one)).getFirst());
     }
 
     /** Parses those of the files that are not parsed yet, which is faster than one at a time. */
     void parse(List<Source> sources) {
         List<Source> rest =
                 sources.stream().filter(source -> !parsed.containsKey(source)).toList();
-        List<ParsedFile> read = YamlReader.read(rest);
+        List<ParsedFile> read = parser.apply(rest);
         for (int i = 0; i < rest.size(); i++) {
             parsed.put(rest.get(i), read.get(i));
         }

@@ -55,11 +55,11 @@ public final class Rendering {
 
     /** @param tree has the files that kustomizations refer to, if they are not among the sources */
     public Rendering(List<Source> sources, FileTree tree, Kustomize kustomize) {
-        this(sources, tree, kustomize, source -> YamlReader.read(source.name(), source.bytes()));
+        this(sources, tree, kustomize, YamlReader::read);
     }
 
     /** Like the other constructor, with a parser that may reuse earlier results. */
-    public Rendering(List<Source> sources, FileTree tree, Kustomize kustomize, Function<Source, ParsedFile> parser) {
+    public Rendering(List<Source> sources, FileTree tree, Kustomize kustomize, Function<List<Source>, List<ParsedFile>> parser) {
         hasKustomization = sources.stream().anyMatch(source -> isKustomization(source.name()));
         files = new InputFiles(hasKustomization ? sources : List.of(), tree, parser);
         if (!hasKustomization) {

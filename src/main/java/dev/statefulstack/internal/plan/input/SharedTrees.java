@@ -1,4 +1,6 @@
 package dev.statefulstack.internal.plan.input;
+import org.jspecify.annotations.Nullable;
+import java.util.Iterator;
 
 import dev.statefulstack.internal.text.tree.ListNode;
 import dev.statefulstack.internal.text.tree.MapNode;
@@ -23,22 +25,46 @@ public final class SharedTrees {
     /** By the checksum of the bytes. */
     private final Map<Long, Known> known = new ConcurrentHashMap<>();
 
-    /** Returns what {@link YamlReader} returns for the file. */
-    public ParsedFile parse(Source source) {
-        CRC32 checksum = new CRC32();
-        checksum.update(source.bytes());
-        Known first = known.get(checksum.getValue());
-        if (first != null && Arrays.equals(first.source().bytes(), source.bytes())) {
-            return first.source().name().equals(source.name())
-                    ? first.parsed()
-                    : inFile(source.name(), first.parsed());
+    /** Returns what {@link YamlReader} returns for the files. */
+    public List<ParsedFile> parse(List<Source> sources) {
+        List<@Nullable ParsedFile> reused = new ArrayList<>(sources.size());
+        List<Source> unknown = new ArrayList<>();
+        for (Source source : sources) {
+            ParsedFile parsed = reuse(source);
+            reused.add(parsed);
+            if (parsed == null) {
+                unknown.add(source);
+            }
         }
-        ParsedFile parsed = YamlReader.read(source.name(), source.bytes());
+        Iterator<ParsedFile> read = YamlReader.read(unknown).iterator();
+        List<ParsedFile> all = new ArrayList<>(sources.size());
+        for (int i = 0; i < sources.size(); i++) {
+            ParsedFile parsed = reused.get(i);
+            all.add(parsed == null ? remember(sources.get(i), read.next()) : parsed);
+        }
+        return all;
+    }
+
+    private @Nullable ParsedFile reuse(Source source) {
+        Known first = known.get(checksum(source));
+        if (first == null || !Arrays.equals(first.source().bytes(), source.bytes())) {
+            return null;
+        }
+        return first.source().name().equals(source.name()) ? first.parsed() : inFile(source.name(), first.parsed());
+    }
+
+    private ParsedFile remember(Source source, ParsedFile parsed) {
         // The text of a problem may name its file.
         if (parsed.problems().isEmpty()) {
-            known.put(checksum.getValue(), new Known(source, parsed));
+            known.put(checksum(source), new Known(source, parsed));
         }
         return parsed;
+    }
+
+    private static long checksum(Source source) {
+        CRC32 checksum = new CRC32();
+        checksum.update(source.bytes());
+        return checksum.getValue();
     }
 
     /** The copy shares the strings, which are most of a tree. */

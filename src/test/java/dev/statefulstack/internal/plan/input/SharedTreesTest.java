@@ -1,4 +1,5 @@
 package dev.statefulstack.internal.plan.input;
+import java.util.List;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,7 +19,7 @@ class SharedTreesTest {
     private final SharedTrees trees = new SharedTrees();
 
     private ParsedFile parse(String name, String text) {
-        return trees.parse(new Source(name, text.getBytes(UTF_8), true));
+        return trees.parse(List.of(new Source(name, text.getBytes(UTF_8), true))).getFirst();
     }
 
     @Test
