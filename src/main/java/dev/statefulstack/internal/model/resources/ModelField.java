@@ -5,6 +5,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.statefulstack.internal.text.tree.ScalarNode;
 import java.lang.annotation.Annotation;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
 import java.util.Collection;
 import java.util.List;
@@ -18,6 +20,10 @@ final class ModelField {
             + ".convertValue(resource, GenericKubernetesResource.class).";
 
     private final Field field;
+
+    /** {@link Field#get} would make the JVM generate a class for each field that is read often, which slows down a short run. */
+    private final VarHandle handle;
+
     private final ScalarNode key;
     private final boolean ignored;
     private final boolean omittedIfEmpty;
@@ -25,8 +31,8 @@ final class ModelField {
     private final @Nullable String refusal;
 
     private ModelField(Field field, String name, boolean ignored, boolean leftOutIfEmpty, @Nullable String problem) {
-        field.setAccessible(true);
         this.field = field;
+        this.handle = handle(field);
         this.key = ScalarNode.string(name);
         this.ignored = ignored;
         this.omittedIfEmpty = leftOutIfEmpty;
@@ -87,12 +93,7 @@ final class ModelField {
      */
     @Nullable
     Object read(Object object) {
-        Object value;
-        try {
-            value = field.get(object);
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException("Can't read " + describe(field), e);
-        }
+        Object value = handle.get(object);
         if (value == null || (omittedIfEmpty && isEmpty(value))) {
             return null;
         }
@@ -107,6 +108,15 @@ final class ModelField {
     public String toString() {
         return describe(field) + " as " + key.text() + (ignored ? ", ignored" : omittedIfEmpty ? ", unless empty" : "")
                 + (refusal == null ? "" : ", refused");
+    }
+
+    private static VarHandle handle(Field field) {
+        try {
+            return MethodHandles.privateLookupIn(field.getDeclaringClass(), MethodHandles.lookup())
+                    .unreflectVarHandle(field);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("Can't read " + describe(field), e);
+        }
     }
 
     private boolean isEmpty(Object value) {
