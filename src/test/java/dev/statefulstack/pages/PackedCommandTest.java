@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The archive to download, unpacked. It has every class that the library has, so it writes the same manifests, and its start
@@ -136,27 +137,48 @@ class PackedCommandTest {
     /** The launcher hides its output, so a failure would only show as a slower start. */
     @Test
     @Tag("exhaustive")
-    void theScriptForTheClassArchiveGeneratesAndLints() throws Exception {
-        Processes.Result result = statefulstack(
-                Path.of(System.getProperty("java.home")),
-                "run",
-                unpacked.resolve("lib/first-start.jsh").toString());
+    void theScriptForTheClassArchiveRunsEachCommand(@TempDir Path output) throws Exception {
+        Path training = unpacked.resolve("lib/training");
+        String properties = "-Dtraining.scripts=" + training.resolve("scripts") + " -Dtraining.output=" + output;
+
+        Processes.Result result = Processes.run(
+                folder,
+                Map.of("JAVA_HOME", JAVA_HOME, "JAVA_TOOL_OPTIONS", properties, "STATEFULSTACK_CACHE", "off"),
+                List.of(
+                        unpacked.resolve("bin/statefulstack").toString(),
+                        "run",
+                        training.resolve("commands.jsh").toString()));
 
         assertThat(result.exitCode()).as(result.err()).isZero();
         assertThat(result.err()).contains("[pdb-blocks-all-drains]", "kafka-0 does not answer");
+        assertThat(result.err().lines().filter(line -> line.matches("[a-z]+ exits with code \\d")))
+                .as(result.err())
+                .containsExactly(
+                        "generate exits with code 0",
+                        "check exits with code 0",
+                        "lint exits with code 0",
+                        "plan exits with code 0",
+                        "plan exits with code 0",
+                        "generate exits with code 0",
+                        "lint exits with code 1",
+                        "status exits with code 0");
     }
 
     @ParameterizedTest
-    @CsvSource({"-Dunrelated=1, Using Serial", "-XX:+UseParallelGC, Using Parallel"})
+    @CsvSource({
+        "-Dunrelated=1, Using Serial",
+        "-XX:+UseParallelGC, Using Parallel",
+        "-XX:MaxHeapSize=64m, Heap Max Capacity: 64M"
+    })
     @Tag("exhaustive")
-    void lintUsesTheSerialCollectorUnlessTheUserChoosesOne(String option, String logged) throws Exception {
+    void theCollectorIsSerialUnlessTheUserSetsOneOrASize(String option, String logged) throws Exception {
         Files.writeString(
                 folder.resolve("etcd.yaml"),
                 StatefulStack.etcd("etcd").namespace("shop").yaml());
 
         Processes.Result result = Processes.run(
                 folder,
-                Map.of("JAVA_TOOL_OPTIONS", option + " -Xlog:gc:stderr", "STATEFULSTACK_CACHE", "off"),
+                Map.of("JAVA_TOOL_OPTIONS", option + " -Xlog:gc,gc+init:stderr", "STATEFULSTACK_CACHE", "off"),
                 List.of(unpacked.resolve("bin/statefulstack").toString(), "lint", "etcd.yaml"));
 
         assertThat(result.exitCode()).as(result.err()).isZero();
@@ -261,17 +283,17 @@ class PackedCommandTest {
         return Processes.run(directory, environment, List.of("sh", "-c", "{ " + script + "\n} 3>&1 | cat"));
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"-Dunrelated=1", "-XX:-UseCompactObjectHeaders"})
     @Tag("exhaustive")
-    void theJvmUsesTheClassArchiveAndDeletesACorruptOne(@TempDir Path cache) throws Exception {
+    void theJvmUsesTheClassArchiveAndDeletesACorruptOne(String option, @TempDir Path cache) throws Exception {
         Map<String, String> environment = Map.of(
-                "STATEFULSTACK_CACHE",
-                cache.toString(),
-                "JAVA_TOOL_OPTIONS",
-                "-XX:+UseCompactObjectHeaders -Xlog:class+load:stderr");
+                "STATEFULSTACK_CACHE", cache.toString(), "JAVA_TOOL_OPTIONS", option + " -Xlog:class+load:stderr");
         String version = version(environment).out();
 
-        assertThat(version(environment).err()).contains("dev.statefulstack.Main source: shared objects file");
+        assertThat(version(environment).err())
+                .contains("dev.statefulstack.Main source: shared objects file")
+                .contains("picocli.CommandLine source: shared objects file");
 
         Path archive = only(only(cache.resolve("classes"), ""), "java.jsa");
         Files.delete(archive);
@@ -300,6 +322,8 @@ class PackedCommandTest {
                     echo >> builds
                     [ ! -e broken ] || kill -9 $PPID
                     for word; do case $word in -XX:SharedArchiveFile=*) touch "${word#*=}" ;; esac; done ;;
+                  *DumpLoadedClassList*)
+                    for word; do case $word in -XX:DumpLoadedClassList=*) touch "${word#*=}" ;; esac; done ;;
                   *SharedArchiveFile*) printf 'warm ' ;;
                   *) printf 'cold ' ;;
                 esac
@@ -321,6 +345,7 @@ class PackedCommandTest {
             cp -Rp jdk other && JAVA_HOME=other                                 | cold warm 2
             cp -Rp app copy && run copy && run copy                             | cold warm warm warm 2
             export JDK_JAVA_OPTIONS=-XX:+UseCompactObjectHeaders                | cold warm 2
+            export JDK_JAVA_OPTIONS=-XX:-UseCompactObjectHeaders                | cold warm 2
             export JAVA_TOOL_OPTIONS=-Xmx40g                                    | cold warm 2
             export JAVA_TOOL_OPTIONS='-Xmx4g -Dunrelated=*'                     | warm warm 1
             export JAVA_TOOL_OPTIONS=-XX:AOTCache=own.aot                       | cold cold 1
