@@ -1,4 +1,7 @@
 package dev.statefulstack.internal.generate;
+import dev.statefulstack.internal.manifest.ConfigNames;
+import dev.statefulstack.stack.StackValues;
+import dev.statefulstack.internal.text.yaml.YamlWriter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -63,7 +66,7 @@ class ProgramsTest {
     }
 
     private static String programs(ServerBase<?> server, String bucket) {
-        return Programs.yaml(
+        return half(
                 Environment.only(server.namespace("shop").login("orders"))
                         .secure()
                         .backup(Backup.toS3(bucket, "keys"))
@@ -85,8 +88,8 @@ class ProgramsTest {
     void theFirstTopicShowsAReviewerNoProgram() {
         Manifests manifests = KAFKA.topic("orders", 3).manifests();
 
-        assertThat(Programs.yaml(manifests, false)).contains("topic orders 3").doesNotContainPattern("\\.(sh|java): ");
-        assertThat(Programs.yaml(manifests, true))
+        assertThat(half(manifests, false)).contains("topic orders 3").doesNotContainPattern("\\.(sh|java): ");
+        assertThat(half(manifests, true))
                 .contains("Reconcile.java: ", "gate.sh: ")
                 .doesNotContain("topic orders 3");
     }
@@ -100,15 +103,15 @@ class ProgramsTest {
                 .edit(ConfigMap.class, "db-gate", edit)
                 .manifests();
 
-        assertThat(Programs.yaml(manifests, false))
+        assertThat(half(manifests, false))
                 .contains("run.sh: ", "gate.sh: ")
                 .doesNotContain("Reconcile.java: ");
-        assertThat(Programs.yaml(manifests, true)).doesNotContain("# mine");
+        assertThat(half(manifests, true)).doesNotContain("# mine");
     }
 
     @Test
     void aCustomStacksScriptsAreTheUsersData() {
-        assertThat(Programs.yaml(
+        assertThat(half(
                         StatefulStack.of("app")
                                 .image("app:1")
                                 .user(1000)
@@ -160,5 +163,13 @@ class ProgramsTest {
                 }
             }
         }
+    }
+
+    /** Returns the YAML of the programs' ConfigMaps, or else of all other objects. */
+    private static String half(Manifests manifests, boolean ofPrograms) {
+        return YamlWriter.write(StackValues.documents(manifests).stream()
+                .filter(each -> ConfigNames.hasPrograms(each) == ofPrograms)
+                .map(Document::root)
+                .toList());
     }
 }
