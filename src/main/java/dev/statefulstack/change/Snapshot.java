@@ -377,11 +377,14 @@ public final class Snapshot {
     }
 
     /** Builds the kustomizations, which may read more files from the tree, and parses the result. */
-    private static VersionFiles parse(String folder, List<Source> files, FileTree tree, Kustomize kustomize, SharedTrees trees) {
-        return reading(() -> VersionFiles.read(folder, new Rendering(files, tree, kustomize, trees::parse), Collections.emptyMap()));
+    private static VersionFiles parse(
+            String folder, List<Source> files, FileTree tree, Kustomize kustomize, SharedTrees trees) {
+        return reading(() ->
+                VersionFiles.read(folder, new Rendering(files, tree, kustomize, trees::parse), Collections.emptyMap()));
     }
 
-    private static Snapshot inMemory(String name, List<Source> sources, Map<String, Object> origins, SharedTrees trees) {
+    private static Snapshot inMemory(
+            String name, List<Source> sources, Map<String, Object> origins, SharedTrees trees) {
         Rendering rendering = new Rendering(sources, new DiskTree(List.of()), Kustomize.DEFAULT, trees::parse);
         return new Snapshot(name, reading(() -> VersionFiles.read(name, rendering, origins)), false, false);
     }

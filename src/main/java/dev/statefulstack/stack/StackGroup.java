@@ -1,5 +1,4 @@
 package dev.statefulstack.stack;
-import org.jspecify.annotations.Nullable;
 
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.internal.Internal;
@@ -12,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Collects stacks with their source locations, and validates them together. */
 @Internal

@@ -1,5 +1,4 @@
 package dev.statefulstack.stack;
-import dev.statefulstack.internal.model.StackModel;
 
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.internal.findings.Rule;
@@ -16,6 +15,7 @@ import dev.statefulstack.internal.model.Client;
 import dev.statefulstack.internal.model.Connection;
 import dev.statefulstack.internal.model.Group;
 import dev.statefulstack.internal.model.Login;
+import dev.statefulstack.internal.model.StackModel;
 import dev.statefulstack.internal.model.SyncWave;
 import dev.statefulstack.plan.ClientView;
 import dev.statefulstack.plan.Grant;

@@ -109,8 +109,8 @@ class ProcedureClusterTest {
         List<Future<String>> results = new ArrayList<>();
         for (String row : CatalogueFiles.rows()) {
             int number = results.size();
-            results.add(
-                    threads.submit(() -> isSelected.test(number) ? run(CatalogueFiles.folder(row), number, folder) : ""));
+            results.add(threads.submit(
+                    () -> isSelected.test(number) ? run(CatalogueFiles.folder(row), number, folder) : ""));
         }
         threads.shutdown();
         List<String> failures = new ArrayList<>();

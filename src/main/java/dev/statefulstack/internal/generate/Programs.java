@@ -1,13 +1,9 @@
 package dev.statefulstack.internal.generate;
 
 import dev.statefulstack.internal.manifest.ConfigNames;
-import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.model.ConfigData;
 import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.internal.model.resources.ConfigReferences;
-import dev.statefulstack.internal.text.yaml.YamlWriter;
-import dev.statefulstack.stack.Manifests;
-import dev.statefulstack.stack.StackValues;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;

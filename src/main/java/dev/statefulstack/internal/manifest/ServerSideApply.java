@@ -37,7 +37,8 @@ public final class ServerSideApply {
     /** Whether client-side apply of the manifest could exceed the limit. */
     public static boolean isNeeded(Document manifest) {
         int limit = ANNOTATION_BYTES - RESERVE;
-        // Nearly all objects fit even if each character is escaped, and is in an annotation too. Those need no exact count.
+        // Nearly all objects fit even if each character is escaped, and is in an annotation too. Those need no exact
+        // count.
         long most = LAST_APPLIED.length() + 2 * jsonBytes(manifest.root(), text -> 2 + 6L * text.length());
         return most > limit && annotationBytes(manifest) > limit;
     }

@@ -1,6 +1,6 @@
 package dev.statefulstack.internal.model;
-import dev.statefulstack.internal.text.values.Memo;
 
+import dev.statefulstack.internal.text.values.Memo;
 import dev.statefulstack.internal.text.values.Sha256;
 import java.util.Collections;
 import java.util.HexFormat;

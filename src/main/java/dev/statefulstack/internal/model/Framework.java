@@ -25,6 +25,8 @@ public enum Framework {
     /** Returns whether the framework would take a server's plain variable for one of its own properties. */
     public boolean misreads(String variable) {
         // The application's HTTP server.
-        return this == SPRING_BOOT && variable.contains("SERVER_") && variable.matches("(MANAGEMENT_)?SERVER_(ADDRESS|PORT)");
+        return this == SPRING_BOOT
+                && variable.contains("SERVER_")
+                && variable.matches("(MANAGEMENT_)?SERVER_(ADDRESS|PORT)");
     }
 }

@@ -1,7 +1,4 @@
 package dev.statefulstack.internal.generate;
-import dev.statefulstack.internal.manifest.ConfigNames;
-import dev.statefulstack.stack.StackValues;
-import dev.statefulstack.internal.text.yaml.YamlWriter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,16 +6,19 @@ import dev.statefulstack.Golden;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.compat.LastRelease;
+import dev.statefulstack.internal.manifest.ConfigNames;
 import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.manifest.Documents;
 import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.Manifests;
 import dev.statefulstack.stack.ServerBase;
+import dev.statefulstack.stack.StackValues;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapVolumeSource;
 import io.fabric8.kubernetes.api.model.KeyToPath;
@@ -103,9 +103,7 @@ class ProgramsTest {
                 .edit(ConfigMap.class, "db-gate", edit)
                 .manifests();
 
-        assertThat(half(manifests, false))
-                .contains("run.sh: ", "gate.sh: ")
-                .doesNotContain("Reconcile.java: ");
+        assertThat(half(manifests, false)).contains("run.sh: ", "gate.sh: ").doesNotContain("Reconcile.java: ");
         assertThat(half(manifests, true)).doesNotContain("# mine");
     }
 

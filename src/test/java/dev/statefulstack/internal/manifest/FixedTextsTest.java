@@ -29,7 +29,8 @@ class FixedTextsTest {
             return files.filter(Files::isRegularFile)
                     .map(file -> folder.relativize(file).toString().replace('\\', '/'))
                     // The files of a new project are in no manifest.
-                    .filter(file -> !file.startsWith("project/") && !Texts.of(file).contains("@{"))
+                    .filter(file ->
+                            !file.startsWith("project/") && !Texts.of(file).contains("@{"))
                     .sorted()
                     .toList();
         }
@@ -58,7 +59,8 @@ class FixedTextsTest {
         boolean isSrv = labels.size() > 2 && labels.get(1).startsWith("_");
         // A single letter after two slashes is a flag of sed.
         boolean isService = labels.size() == 1 && word.host().matches("[a-z][a-z0-9-]+");
-        return (!word.owner().isEmpty() && (labels.size() > 1 || word.inUrl() || !word.ports().isEmpty()))
+        return (!word.owner().isEmpty()
+                        && (labels.size() > 1 || word.inUrl() || !word.ports().isEmpty()))
                 || labels.contains("svc")
                 || isSrv
                 || (word.isName() && isService && !word.host().equals("localhost"));

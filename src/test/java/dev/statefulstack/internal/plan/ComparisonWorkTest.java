@@ -67,7 +67,8 @@ class ComparisonWorkTest {
 
     @Test
     void anUnchangedNamespaceIsNotTraced() {
-        String other = "---\n" + StatefulStack.etcd("etcd").namespace("other").secure().yaml();
+        String other =
+                "---\n" + StatefulStack.etcd("etcd").namespace("other").secure().yaml();
         assertThat(traced(workload("CronJob", 1) + other, workload("CronJob", 2) + other))
                 .containsOnly("shop");
     }

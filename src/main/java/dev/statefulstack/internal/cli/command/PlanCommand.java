@@ -194,7 +194,8 @@ final class PlanCommand extends CommandBase {
         });
     }
 
-    private Outcome outcome(VersionOptions.Comparison comparison, Change change, List<Effect> failing, PlanDrift drift) {
+    private Outcome outcome(
+            VersionOptions.Comparison comparison, Change change, List<Effect> failing, PlanDrift drift) {
         List<String> notes = new ArrayList<>(change.hint().isEmpty() ? List.of() : List.of(change.hint()));
         String differences = "";
         Cluster cluster = comparison.cluster();

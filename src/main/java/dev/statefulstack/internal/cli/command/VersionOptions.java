@@ -157,7 +157,9 @@ final class VersionOptions {
     }
 
     private static List<Supplier<Comparison>> supplied(List<Comparison> comparisons) {
-        return comparisons.stream().<Supplier<Comparison>>map(each -> () -> each).toList();
+        return comparisons.stream()
+                .<Supplier<Comparison>>map(each -> () -> each)
+                .toList();
     }
 
     private List<Supplier<Comparison>> read(SourceOptions sources, PrintStream err) throws UserError, IOException {
@@ -191,16 +193,17 @@ final class VersionOptions {
                                 " or ",
                                 clusters.stream().map(Comparison::environment).toList()));
             }
-            return supplied(live
-                    ? List.of(live(
-                            clusters.getFirst().environment(),
-                            "",
-                            Deployable.of(old, clusters.getFirst().now()),
-                            err))
-                    : byContext(
-                            clusters,
-                            new FolderContexts(place, before.documents(), Snapshot::texts),
-                            new FolderContexts(input(), manifests.documents(), Snapshot::texts)));
+            return supplied(
+                    live
+                            ? List.of(live(
+                                    clusters.getFirst().environment(),
+                                    "",
+                                    Deployable.of(old, clusters.getFirst().now()),
+                                    err))
+                            : byContext(
+                                    clusters,
+                                    new FolderContexts(place, before.documents(), Snapshot::texts),
+                                    new FolderContexts(input(), manifests.documents(), Snapshot::texts)));
         }
         sources.requireSource("there is no NEW, and ");
         Map<String, Project.Folder> all = sources.project(err, Progress.NONE).files(layout, environments);

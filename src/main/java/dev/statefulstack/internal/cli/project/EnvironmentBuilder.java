@@ -60,7 +60,8 @@ final class EnvironmentBuilder {
         if (similar == null) {
             similar = firstOfClass.putIfAbsent(type, member.manifests());
         }
-        Manifests shared = similar == null ? member.manifests() : member.manifests().sharing(similar);
+        Manifests shared =
+                similar == null ? member.manifests() : member.manifests().sharing(similar);
         firstOfName.putIfAbsent(name, shared);
         return shared;
     }

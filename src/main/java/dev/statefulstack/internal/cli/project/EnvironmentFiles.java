@@ -42,7 +42,8 @@ record EnvironmentFiles(List<Finding> errors, List<Links> links, List<Remark> re
         List<Planned> valid = new ArrayList<>();
         List<Remark> remarks = new ArrayList<>();
         for (Planned stack : stacks) {
-            if (valid.size() < members.size() && members.get(valid.size()).stack().equals(stack.stack())) {
+            if (valid.size() < members.size()
+                    && members.get(valid.size()).stack().equals(stack.stack())) {
                 boolean isNew = !Files.exists(layout.path(folder.path(), prefix + names.get(stack)));
                 remarks.add(new Remark(members.get(valid.size()).remarks(), isNew));
                 valid.add(stack);

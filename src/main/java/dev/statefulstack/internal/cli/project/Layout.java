@@ -1,13 +1,9 @@
 package dev.statefulstack.internal.cli.project;
-import dev.statefulstack.stack.StackValues;
-import dev.statefulstack.internal.manifest.ConfigNames;
-import dev.statefulstack.internal.manifest.Document;
-import java.util.stream.Collectors;
-import java.util.function.Supplier;
 
 import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.internal.findings.Printable;
-import dev.statefulstack.internal.generate.Programs;
+import dev.statefulstack.internal.manifest.ConfigNames;
+import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.text.tree.ListNode;
 import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.tree.Node;
@@ -15,15 +11,17 @@ import dev.statefulstack.internal.text.tree.ScalarNode;
 import dev.statefulstack.internal.text.yaml.SplitFiles;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.stack.Manifests;
+import dev.statefulstack.stack.StackValues;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** How manifests are split into files. In every layout, each named environment has a separate folder. */
 public enum Layout {
@@ -72,7 +70,8 @@ public enum Layout {
         contents.forEach((file, documents) -> files.put(
                 file,
                 () -> heading(source)
-                        + YamlWriter.write(documents.stream().map(Document::root).toList())));
+                        + YamlWriter.write(
+                                documents.stream().map(Document::root).toList())));
         return files;
     }
 

@@ -1,7 +1,4 @@
 package dev.statefulstack.internal.cli.project;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import java.util.Arrays;
 
 import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.internal.model.Labels;
@@ -11,14 +8,17 @@ import dev.statefulstack.internal.text.yaml.SourceText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Compares a project's generated files with its output folder, and updates the folder. */
 final class Output {
@@ -29,8 +29,7 @@ final class Output {
      * @param origin the source line that defines it, or empty; converted to a string lazily
      */
     record File(String name, @Nullable Supplier<String> text, Object origin) {
-        static File compare(OutputFolder folder, String name, Supplier<String> text, Object origin)
-                throws IOException {
+        static File compare(OutputFolder folder, String name, Supplier<String> text, Object origin) throws IOException {
             Optional<byte[]> there = folder.read(name);
             boolean isUpToDate =
                     there.isPresent() && Arrays.equals(there.get(), text.get().getBytes(StandardCharsets.UTF_8));
@@ -212,7 +211,8 @@ final class Output {
         for (int start = 0; start < names.size(); start += RENDERED_AT_ONCE) {
             List<String> some = names.subList(start, Math.min(start + RENDERED_AT_ONCE, names.size()));
             List<byte[]> texts = some.parallelStream()
-                    .map(name -> Objects.requireNonNull(different.get(name)).get().getBytes(StandardCharsets.UTF_8))
+                    .map(name ->
+                            Objects.requireNonNull(different.get(name)).get().getBytes(StandardCharsets.UTF_8))
                     .toList();
             for (int i = 0; i < some.size(); i++) {
                 write(some.get(i), texts.get(i));

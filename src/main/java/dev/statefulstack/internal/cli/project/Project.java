@@ -1,6 +1,4 @@
 package dev.statefulstack.internal.cli.project;
-import java.io.UncheckedIOException;
-import java.util.Iterator;
 
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.internal.cli.script.UserError;
@@ -12,14 +10,15 @@ import dev.statefulstack.internal.text.files.OutputFolder;
 import dev.statefulstack.internal.text.values.Registries;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.stack.InvalidStackException;
-import dev.statefulstack.stack.Links;
 import dev.statefulstack.stack.Requirement;
 import dev.statefulstack.stack.StackGroup;
 import dev.statefulstack.stack.StackValues;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -281,7 +280,8 @@ public final class Project {
         Map<String, StackGroup> groups = validated(planned, environments);
         Map<String, Map<Planned, String>> names = new LinkedHashMap<>();
         for (String name : groups.keySet()) {
-            names.put(name, Layout.names(Objects.requireNonNull(planned.get(name)).stacks()));
+            names.put(
+                    name, Layout.names(Objects.requireNonNull(planned.get(name)).stacks()));
             layout.validateNames(Objects.requireNonNull(names.get(name)));
         }
         names.entrySet().parallelStream()

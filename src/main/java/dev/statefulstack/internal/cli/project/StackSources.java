@@ -163,7 +163,8 @@ public record StackSources(
         }
         ProjectFindings errors = new ProjectFindings(groups.size() > 1);
         EnvironmentBuilder builder = new EnvironmentBuilder(Progress.NONE);
-        groups.forEach((name, group) -> errors.add(name, builder.build(group.stacks()).errors()));
+        groups.forEach(
+                (name, group) -> errors.add(name, builder.build(group.stacks()).errors()));
         for (Finding error : errors.all()) {
             messages.add(error.toString());
         }

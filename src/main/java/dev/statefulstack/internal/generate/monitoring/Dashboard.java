@@ -1,5 +1,4 @@
 package dev.statefulstack.internal.generate.monitoring;
-import java.util.stream.Collectors;
 
 import dev.statefulstack.internal.model.ConfigData;
 import dev.statefulstack.internal.model.StackModel;
@@ -10,6 +9,7 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
 
 /** Generates a stack's Grafana dashboard. The JSON contains no <code>${...}</code>, which Flux would substitute. */
 final class Dashboard {
@@ -28,7 +28,10 @@ final class Dashboard {
         // One line per panel keeps the manifest readable in pull requests.
         StringJoiner lines = new StringJoiner(",\n    ");
         for (int i = 0; i < panels.size(); i++) {
-            lines.add(Json.write(panel(panels.get(i), i, own)).lines().map(String::stripLeading).collect(Collectors.joining()));
+            lines.add(Json.write(panel(panels.get(i), i, own))
+                    .lines()
+                    .map(String::stripLeading)
+                    .collect(Collectors.joining()));
         }
         String id = namespace + "/" + stack;
         String text = Template.load("monitoring/dashboard.json")

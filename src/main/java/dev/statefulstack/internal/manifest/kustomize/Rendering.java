@@ -59,7 +59,8 @@ public final class Rendering {
     }
 
     /** Like the other constructor, with a parser that may reuse earlier results. */
-    public Rendering(List<Source> sources, FileTree tree, Kustomize kustomize, Function<List<Source>, List<ParsedFile>> parser) {
+    public Rendering(
+            List<Source> sources, FileTree tree, Kustomize kustomize, Function<List<Source>, List<ParsedFile>> parser) {
         hasKustomization = sources.stream().anyMatch(source -> isKustomization(source.name()));
         files = new InputFiles(hasKustomization ? sources : List.of(), tree, parser);
         if (!hasKustomization) {

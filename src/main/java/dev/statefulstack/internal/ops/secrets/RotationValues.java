@@ -227,7 +227,14 @@ public final class RotationValues {
         Set<String> names = Pem.names(previous);
         wanted.names().forEach(name -> names.add(Pem.canonical(name)));
         Secret fresh = CertificateAuthority.of(read(need.namespace(), wanted.ca()))
-                .issue(secret, KeyPairs.forServer(), wanted.commonName(), names, previous, now, Duration.ofDays(wanted.days()));
+                .issue(
+                        secret,
+                        KeyPairs.forServer(),
+                        wanted.commonName(),
+                        names,
+                        previous,
+                        now,
+                        Duration.ofDays(wanted.days()));
         return secret.has(SecretNeed.COMBINED) ? SecretGeneration.combined(fresh) : fresh;
     }
 

@@ -98,7 +98,8 @@ final class SecretGeneration {
 
     /** Signs again each certificate of a private CA, unless cert-manager does. */
     void renew() {
-        List<SecretNeed> due = cluster.needs().stream().filter(this::isRenewable).toList();
+        List<SecretNeed> due =
+                cluster.needs().stream().filter(this::isRenewable).toList();
         keyPairs.prepare(due.size());
         due.forEach(need -> issue(need, cluster.issuedByPrivateCa(need), true));
         for (SecretNeed need : cluster.needs()) {
@@ -143,8 +144,14 @@ final class SecretGeneration {
         wanted.names().forEach(name -> names.add(Pem.canonical(name)));
         try {
             CertificateAuthority ca = authority(need.namespace(), wanted.ca(), mayExtendCa);
-            Secret secret =
-                    ca.issue(current(need), keyPairs.next(), wanted.commonName(), names, previous, now, Duration.ofDays(wanted.days()));
+            Secret secret = ca.issue(
+                    current(need),
+                    keyPairs.next(),
+                    wanted.commonName(),
+                    names,
+                    previous,
+                    now,
+                    Duration.ofDays(wanted.days()));
             List<String> keys = new ArrayList<>(List.of(SecretNeed.CERTIFICATE, SecretNeed.PRIVATE_KEY));
             // A bundle that the user has extended stays as it is, unless it lacks the CA's current certificate.
             String bundle = secret.text(SecretNeed.CA);

@@ -126,7 +126,12 @@ public final class AddedAndRemoved {
     }
 
     private void created(Pair pair, Document document) {
-        verdicts.add(Effect.CREATED, CommonRules.CREATED, pair.spot(), "new", RequiredSecrets.of(pair, rotations).check());
+        verdicts.add(
+                Effect.CREATED,
+                CommonRules.CREATED,
+                pair.spot(),
+                "new",
+                RequiredSecrets.of(pair, rotations).check());
         if (document.kind().equals("StatefulSet") && document.name().length() > Names.STATEFUL_SET) {
             verdicts.add(
                     Effect.IGNORED,

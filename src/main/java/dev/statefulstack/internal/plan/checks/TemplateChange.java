@@ -57,7 +57,8 @@ public final class TemplateChange {
                     ON_DELETE,
                     spot,
                     fields(differences),
-                    RequiredSecrets.of(set.pair(), rotations).check()
+                    RequiredSecrets.of(set.pair(), rotations)
+                            .check()
                             .after(
                                     "replace-pods:" + after.name(),
                                     "Replace the pods of " + after.document() + " when you are ready.",
@@ -76,7 +77,8 @@ public final class TemplateChange {
                                                 ? "\nthe pods get it when they start"
                                                 : "\nall pods above the partition are new, so none is replaced")
                                 : fields(differences) + "\n" + rollout.text(),
-                        RequiredSecrets.of(set.pair(), rotations).check()
+                        RequiredSecrets.of(set.pair(), rotations)
+                                .check()
                                 .then(Actions.rolled(after))
                                 .withDowntime(isDown ? "its only pod restarts" : ""),
                         rollout.pods().size()));

@@ -1,6 +1,4 @@
 package dev.statefulstack.internal.plan.input;
-import org.jspecify.annotations.Nullable;
-import java.util.Iterator;
 
 import dev.statefulstack.internal.text.tree.ListNode;
 import dev.statefulstack.internal.text.tree.MapNode;
@@ -13,10 +11,12 @@ import dev.statefulstack.internal.text.yaml.YamlReader;
 import dev.statefulstack.tree.Position;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.CRC32;
+import org.jspecify.annotations.Nullable;
 
 /** Parses the files of two versions, and those with equal bytes only once. Use an instance for one comparison: it keeps every tree. */
 public final class SharedTrees {

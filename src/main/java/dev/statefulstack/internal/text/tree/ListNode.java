@@ -24,7 +24,8 @@ public record ListNode(List<Node> items, Position position) implements Node {
 
     @Override
     public boolean equals(Object other) {
-        return this == other || (other instanceof ListNode list && position.equals(list.position) && items.equals(list.items));
+        return this == other
+                || (other instanceof ListNode list && position.equals(list.position) && items.equals(list.items));
     }
 
     @Override

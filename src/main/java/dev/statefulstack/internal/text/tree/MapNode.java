@@ -16,7 +16,8 @@ public record MapNode(List<Entry> entries, Position position) implements Node {
 
         @Override
         public boolean equals(Object other) {
-            return this == other || (other instanceof Entry entry && key.equals(entry.key) && value.equals(entry.value));
+            return this == other
+                    || (other instanceof Entry entry && key.equals(entry.key) && value.equals(entry.value));
         }
 
         @Override
@@ -116,7 +117,8 @@ public record MapNode(List<Entry> entries, Position position) implements Node {
 
     @Override
     public boolean equals(Object other) {
-        return this == other || (other instanceof MapNode map && position.equals(map.position) && entries.equals(map.entries));
+        return this == other
+                || (other instanceof MapNode map && position.equals(map.position) && entries.equals(map.entries));
     }
 
     @Override

@@ -1,15 +1,15 @@
 package dev.statefulstack.internal.text.yaml;
-import dev.statefulstack.internal.text.values.Memo;
-import java.util.ArrayList;
 
 import dev.statefulstack.internal.text.tree.ListNode;
 import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.tree.Node;
 import dev.statefulstack.internal.text.tree.ScalarNode;
+import dev.statefulstack.internal.text.values.Memo;
 import dev.statefulstack.internal.text.values.Names;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.util.ArrayList;
 import java.util.List;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.DumperOptions.FlowStyle;
@@ -81,7 +81,9 @@ public final class YamlWriter {
     }
 
     private static void addPieces(MapNode.Entry top, boolean last, List<String> texts) {
-        if (top.value() instanceof MapNode map && !map.entries().isEmpty() && PARENTS.contains(top.key().text())) {
+        if (top.value() instanceof MapNode map
+                && !map.entries().isEmpty()
+                && PARENTS.contains(top.key().text())) {
             texts.add(top.key().text() + ":\n");
             int left = map.entries().size();
             for (MapNode.Entry entry : map.entries()) {

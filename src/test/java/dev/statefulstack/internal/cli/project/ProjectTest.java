@@ -1,6 +1,4 @@
 package dev.statefulstack.internal.cli.project;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import java.util.concurrent.atomic.AtomicInteger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -14,6 +12,7 @@ import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.StackProvider;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.io.ByteArrayOutputStream;
 import java.io.IOError;
 import java.io.IOException;
@@ -28,6 +27,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -166,15 +166,16 @@ public class ProjectTest {
     @Test
     void aServerIsBuiltOnceHoweverManyNamespacesUseIt() throws Exception {
         AtomicInteger builds = new AtomicInteger();
-        KafkaStack events = StatefulStack.kafka("events")
-                .namespace("data")
-                .edit(StatefulSet.class, "events", set -> {
-                    builds.incrementAndGet();
-                    set.getSpec().setMinReadySeconds(61);
-                });
+        KafkaStack events = StatefulStack.kafka("events").namespace("data").edit(StatefulSet.class, "events", set -> {
+            builds.incrementAndGet();
+            set.getSpec().setMinReadySeconds(61);
+        });
         List<AnyStack> stacks = new ArrayList<>(List.of(events));
         for (String team : List.of("a", "b", "c")) {
-            stacks.add(StatefulStack.deployment(team).namespace(team).image("example.com/app:1").uses(events));
+            stacks.add(StatefulStack.deployment(team)
+                    .namespace(team)
+                    .image("example.com/app:1")
+                    .uses(events));
         }
         assertThat(events.yaml()).contains("minReadySeconds: 61");
         int callsOfOneBuild = builds.getAndSet(0);

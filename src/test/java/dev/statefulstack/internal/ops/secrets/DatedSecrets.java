@@ -27,7 +27,14 @@ public final class DatedSecrets {
     public static Map<String, String> foreign(List<String> names, int daysAgo) {
         CertificateAuthority ca = CertificateAuthority.of(
                 CertificateAuthority.create(Secret.empty("", "company", Secret.TLS), ago(daysAgo)));
-        return ca.issue(Secret.empty("", "tls", Secret.TLS), KeyPairs.forServer(), "server", names, null, ago(daysAgo), Duration.ofDays(365))
+        return ca.issue(
+                        Secret.empty("", "tls", Secret.TLS),
+                        KeyPairs.forServer(),
+                        "server",
+                        names,
+                        null,
+                        ago(daysAgo),
+                        Duration.ofDays(365))
                 .with("ca.crt", ca.trusted())
                 .data();
     }

@@ -1,5 +1,4 @@
 package dev.statefulstack.internal.plan.input;
-import java.util.List;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +8,7 @@ import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.text.yaml.ParsedFile;
 import dev.statefulstack.internal.text.yaml.Source;
 import dev.statefulstack.internal.text.yaml.YamlReader;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,7 +19,8 @@ class SharedTreesTest {
     private final SharedTrees trees = new SharedTrees();
 
     private ParsedFile parse(String name, String text) {
-        return trees.parse(List.of(new Source(name, text.getBytes(UTF_8), true))).getFirst();
+        return trees.parse(List.of(new Source(name, text.getBytes(UTF_8), true)))
+                .getFirst();
     }
 
     @Test
@@ -38,7 +39,14 @@ class SharedTreesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "a: &x [1, 0x1F, ~]\nb: *x\n", "# Source: c/templates/a.yaml\na: |\n  b\n", "a: [", "a: 1\na: 2\n"})
+    @ValueSource(
+            strings = {
+                "",
+                "a: &x [1, 0x1F, ~]\nb: *x\n",
+                "# Source: c/templates/a.yaml\na: |\n  b\n",
+                "a: [",
+                "a: 1\na: 2\n"
+            })
     void theResultIsThatOfTheReader(String text) {
         assertThat(parse("a.yaml", text)).isEqualTo(YamlReader.read("a.yaml", text));
         assertThat(parse("b.yaml", text)).isEqualTo(YamlReader.read("b.yaml", text));

@@ -56,7 +56,10 @@ class YamlLayoutTest {
 
     @Test
     void anEntryThatWasWrittenBeforeStillDependsOnItsPlace() {
-        assertThat(yaml(map("data", map("a", "x\n\n", "b", 1)), map("data", map("a", "x\n\n")), map("a", "x\n\n", "spec", map())))
+        assertThat(yaml(
+                        map("data", map("a", "x\n\n", "b", 1)),
+                        map("data", map("a", "x\n\n")),
+                        map("a", "x\n\n", "spec", map())))
                 .isEqualTo("""
                         data:
                           a: |+
