@@ -11,7 +11,6 @@ import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.internal.text.redact.Span;
 import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.tree.ScalarNode;
-import dev.statefulstack.internal.text.values.TextScan;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -36,8 +35,6 @@ final class ConfigSecrets implements ManifestCheck {
     private static final Pattern LOCALIZED = Pattern.compile(".+_[a-z]{2}(_[A-Z]{2})?\\.properties");
     private static final Pattern LABEL = Pattern.compile("[\\p{L}\\p{M}]+[.:?!]?");
 
-    private static final TextScan<List<Span>> SECRETS = new TextScan<>(Redactor::secrets);
-
     @Override
     public List<Rule> rules() {
         return List.of(AS_TEXT);
@@ -53,7 +50,7 @@ final class ConfigSecrets implements ManifestCheck {
                 for (MapNode.Entry entry : data.entries()) {
                     if (entry.value() instanceof ScalarNode value && !document.isFixedText(value.text())) {
                         String key = entry.key().text();
-                        check(document, key, value, SECRETS.of(key, value.text()));
+                        check(document, key, value, Redactor.secrets(key, value.text()));
                     }
                 }
             }

@@ -1,4 +1,5 @@
 package dev.statefulstack.internal.text.redact;
+import dev.statefulstack.internal.text.values.TextScan;
 
 import dev.statefulstack.internal.text.redact.SecretNames.Level;
 import java.util.ArrayList;
@@ -10,6 +11,8 @@ import java.util.Locale;
  * It makes one pass, and uses no regular expression.
  */
 final class TextScanner {
+    private static final TextScan<List<Span>> SPANS = new TextScan<>((_, text) -> find(text));
+
     /** How far behind a program's name its flags are expected. */
     private static final int COMMAND_LENGTH = 400;
 
@@ -45,6 +48,10 @@ final class TextScanner {
 
     /** In no particular order; they may overlap. */
     static List<Span> scan(String text) {
+        return new ArrayList<>(SPANS.of("", text));
+    }
+
+    private static List<Span> find(String text) {
         TextScanner scanner = new TextScanner(text);
         int at = 0;
         while (at < text.length()) {
