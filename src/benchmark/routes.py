@@ -85,8 +85,9 @@ class Build:
         (installed / f"{self.jar.stem}.pom").write_text(f"<project><modelVersion>4.0.0</modelVersion>{library}</project>\n")
         (self.project / "pom.xml").write_text(POM.format(library=library))
         shutil.copytree(SOURCES, self.project / "src/main/java/com/example", dirs_exist_ok=True)
-        # Without it, Maven would take the JVM options of a directory above.
+        # The JVM options that init writes.
         (self.project / ".mvn").mkdir(exist_ok=True)
+        (PROJECT / "templates/project/jvm.config").copy_into(self.project / ".mvn")
         measure([*self.maven, "compile"], directory=self.project)
 
     def run_kafka(self) -> Usage:

@@ -31,6 +31,8 @@ public record NewProject(String system, List<String> staging, List<String> produ
     /** The file that the user edits next. */
     public static final String SOURCE = "src/main/java/com/example/Platform.java";
 
+    private static final String JVM_CONFIG = ".mvn/jvm.config";
+
     private static final String MANIFESTS = "manifests";
 
     /** The owner that the Maven goal "check" derives from the POM. */
@@ -44,6 +46,8 @@ public record NewProject(String system, List<String> staging, List<String> produ
                 ".gitattributes",
                 "* text=auto eol=lf\n*" + SplitFiles.PROGRAMS + " linguist-generated gitlab-generated\n");
         files.put(".gitignore", "target/\n");
+        // On a few cores, the C2 compiler doubles the time of a goal.
+        files.put(JVM_CONFIG, Template.load("project/jvm.config").fill());
         files.put("pom.xml", Template.load("project/pom.xml").fill());
         files.put(SOURCE, source());
         return files;
@@ -77,6 +81,10 @@ public record NewProject(String system, List<String> staging, List<String> produ
      */
     public void write(Path folder) throws UserError, IOException {
         Map<String, String> files = files();
+        if (Files.exists(folder.resolve(".mvn"), LinkOption.NOFOLLOW_LINKS)) {
+            // The user has configured Maven already, for example its wrapper.
+            files.remove(JVM_CONFIG);
+        }
         refuseExisting(folder, files);
         Path classes = Files.createTempDirectory("statefulstack");
         try {

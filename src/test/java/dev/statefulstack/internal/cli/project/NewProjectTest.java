@@ -78,6 +78,7 @@ class NewProjectTest {
                 .containsExactly(
                         "my platform/.gitattributes",
                         "my platform/.gitignore",
+                        "my platform/.mvn/jvm.config",
                         "my platform/manifests/.statefulstack",
                         "my platform/manifests/production/orders.yaml",
                         "my platform/manifests/staging/orders.yaml",
