@@ -908,6 +908,7 @@
                 <include>dev/statefulstack/elasticsearch/ElasticsearchImage.java</include>
                 <include>dev/statefulstack/elasticsearch/ElasticsearchStack.java</include>
                 <include>dev/statefulstack/etcd/EtcdStack.java</include>
+                <include>dev/statefulstack/kafka/DeclaredTopic.java</include>
                 <include>dev/statefulstack/kafka/ExternalAccess.java</include>
                 <include>dev/statefulstack/kafka/KafkaImage.java</include>
                 <include>dev/statefulstack/kafka/KafkaMetrics.java</include>
@@ -918,6 +919,9 @@
                 <include>dev/statefulstack/plan/BackupSource.java</include>
                 <include>dev/statefulstack/plan/BitnamiRelease.java</include>
                 <include>dev/statefulstack/plan/ClientView.java</include>
+                <include>dev/statefulstack/plan/DeclaredBackup.java</include>
+                <include>dev/statefulstack/plan/DeclaredDatabase.java</include>
+                <include>dev/statefulstack/plan/DeclaredLogin.java</include>
                 <include>dev/statefulstack/plan/DnsRecord.java</include>
                 <include>dev/statefulstack/plan/Env.java</include>
                 <include>dev/statefulstack/plan/Grant.java</include>
@@ -931,6 +935,7 @@
                 <include>dev/statefulstack/plan/Prometheus.java</include>
                 <include>dev/statefulstack/plan/SecretKeys.java</include>
                 <include>dev/statefulstack/plan/Toleration.java</include>
+                <include>dev/statefulstack/plan/UsedServer.java</include>
                 <include>dev/statefulstack/postgresql/RoleAttribute.java</include>
                 <include>dev/statefulstack/stack/LoadBalancer.java</include>
                 <include>dev/statefulstack/postgresql/PostgreSqlStack.java</include>

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.internal.findings.Report;
 import dev.statefulstack.internal.findings.Rule;
 import dev.statefulstack.internal.generate.ConfigContract;
+import dev.statefulstack.internal.generate.DeclaredValues;
 import dev.statefulstack.internal.generate.GrantTargets;
 import dev.statefulstack.internal.generate.JvmOptions;
 import dev.statefulstack.internal.generate.Sizing;
@@ -42,6 +43,7 @@ import dev.statefulstack.internal.systems.cassandra.lint.CassandraLint;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.BackupSource;
 import dev.statefulstack.plan.BitnamiRelease;
+import dev.statefulstack.plan.DeclaredDatabase;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
@@ -406,6 +408,11 @@ public final class CassandraStack extends ServerBase<CassandraStack>
     @Override
     protected ConfigContract configContract(Settings settings) {
         return CassandraContract.of(settings);
+    }
+
+    @Override
+    protected List<DeclaredDatabase> declaredDatabases(Settings settings) {
+        return DeclaredValues.databases(settings, CassandraLogins::keyspace, List.of());
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.statefulstack.internal.manifest.ManifestCheck;
 import dev.statefulstack.internal.model.PodRole;
 import dev.statefulstack.internal.model.StackModel;
 import dev.statefulstack.stack.ProcessBase;
+import dev.statefulstack.stack.StackValues;
 import java.util.List;
 
 /**
@@ -80,6 +81,11 @@ public final class CustomStack extends ProcessBase<CustomStack> {
     /** Undoes {@link #beforeStop}. */
     public CustomStack withoutBeforeStop() {
         return unset(CustomOptions.BEFORE_STOP);
+    }
+
+    @Override
+    public boolean hasData() {
+        return StackValues.options(this).find(CustomOptions.DATA) != null;
     }
 
     @Override

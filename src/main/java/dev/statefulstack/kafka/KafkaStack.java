@@ -25,6 +25,7 @@ import dev.statefulstack.internal.model.backup.Encryption;
 import dev.statefulstack.internal.systems.kafka.BitnamiChart;
 import dev.statefulstack.internal.systems.kafka.CertificateLoginValidator;
 import dev.statefulstack.internal.systems.kafka.ClusterId;
+import dev.statefulstack.internal.systems.kafka.Declarations;
 import dev.statefulstack.internal.systems.kafka.ExternalAddresses;
 import dev.statefulstack.internal.systems.kafka.ExternalSettings;
 import dev.statefulstack.internal.systems.kafka.ExternalValidator;
@@ -59,6 +60,7 @@ import dev.statefulstack.plan.Port;
 import dev.statefulstack.stack.DevelopmentShape;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.ServerBase;
+import dev.statefulstack.stack.StackValues;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -728,6 +730,11 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
     @Override
     public List<String> certificateNames() {
         return super.certificateNames();
+    }
+
+    /** Returns the declared topics with their partitions, replication factors and settings, sorted by name. */
+    public List<DeclaredTopic> topics() {
+        return Declarations.topicsOf(new Settings(StackValues.options(this)));
     }
 
     /**

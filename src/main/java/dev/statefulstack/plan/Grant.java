@@ -106,6 +106,11 @@ public final class Grant {
         return new Grant(GrantKind.PERMISSION, permission);
     }
 
+    /** Returns the name of the method that created it, such as {@code read} or {@code ownPrefix}. */
+    public String kind() {
+        return kind.method;
+    }
+
     /** Returns whether the name is a prefix. */
     public boolean isPrefix() {
         return kind.method.endsWith("Prefix");

@@ -7,6 +7,7 @@ import dev.statefulstack.internal.findings.Report;
 import dev.statefulstack.internal.findings.Rule;
 import dev.statefulstack.internal.generate.BackupGap;
 import dev.statefulstack.internal.generate.ConfigContract;
+import dev.statefulstack.internal.generate.DeclaredValues;
 import dev.statefulstack.internal.generate.GrantTargets;
 import dev.statefulstack.internal.generate.Sizing;
 import dev.statefulstack.internal.generate.WriteLoss;
@@ -58,6 +59,7 @@ import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.BackupSource;
 import dev.statefulstack.plan.BitnamiRelease;
 import dev.statefulstack.plan.ClientView;
+import dev.statefulstack.plan.DeclaredDatabase;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.plan.Port;
@@ -458,6 +460,16 @@ public final class PostgreSqlStack extends SystemStackBase<PostgreSqlStack>
     @Override
     protected ConfigContract configContract(Settings settings) {
         return PostgreSqlContract.of(settings);
+    }
+
+    @Override
+    protected List<DeclaredDatabase> declaredDatabases(Settings settings) {
+        return DeclaredValues.databases(
+                settings,
+                PostgreSqlLogins::database,
+                settings.options().values(PostgreSqlOptions.DATABASE).stream()
+                        .map(database -> new DeclaredDatabase(database.name(), database.owner()))
+                        .toList());
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.statefulstack.internal.findings.Report;
 import dev.statefulstack.internal.findings.Rule;
 import dev.statefulstack.internal.generate.BackupGap;
 import dev.statefulstack.internal.generate.ConfigContract;
+import dev.statefulstack.internal.generate.DeclaredValues;
 import dev.statefulstack.internal.generate.GrantTargets;
 import dev.statefulstack.internal.generate.Sizing;
 import dev.statefulstack.internal.generate.monitoring.Signals;
@@ -53,6 +54,7 @@ import dev.statefulstack.internal.text.values.Version;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.BackupSource;
 import dev.statefulstack.plan.BitnamiRelease;
+import dev.statefulstack.plan.DeclaredDatabase;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.plan.Peers;
@@ -273,12 +275,23 @@ public final class RabbitMqStack extends SystemStackBase<RabbitMqStack> {
     }
 
     @Override
+    protected List<DeclaredDatabase> declaredDatabases(Settings settings) {
+        return DeclaredValues.databases(
+                settings,
+                RabbitMqLogins::virtualHost,
+                definedHosts(settings).stream()
+                        .map(host -> new DeclaredDatabase(host, ""))
+                        .toList());
+    }
+
+    @Override
     protected GrantTargets grantTargets(Settings settings, Set<String> logins) {
+        return GrantTargets.of("virtual host", definedHosts(settings), ".login(\"%s\") or .definitions(...)");
+    }
+
+    private static List<String> definedHosts(Settings settings) {
         String definitions = settings.options().find(RabbitMqOptions.DEFINITIONS);
-        return GrantTargets.of(
-                "virtual host",
-                definitions == null ? List.of() : Definitions.virtualHosts(definitions),
-                ".login(\"%s\") or .definitions(...)");
+        return definitions == null ? List.of() : Definitions.virtualHosts(definitions);
     }
 
     @Override

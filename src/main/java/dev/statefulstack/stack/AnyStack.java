@@ -2,11 +2,24 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.plan.ClientView;
+import dev.statefulstack.plan.DeclaredBackup;
+import dev.statefulstack.plan.DeclaredDatabase;
+import dev.statefulstack.plan.DeclaredLogin;
 import dev.statefulstack.plan.DnsRecord;
+import dev.statefulstack.plan.Env;
+import dev.statefulstack.plan.UsedServer;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
-/** The outputs of any stack. A stack describes one deployment of a system, such as a Kafka cluster, and generates its manifests. */
+/**
+ * The outputs of any stack. A stack describes one deployment of a system, such as a Kafka cluster, and generates its manifests.
+ *
+ * <p>The getters of what was declared, such as {@link #logins()}, return immutable values and validate nothing. They include what an
+ * environment and its applications add only if the stack comes from {@link Environment#stacks()}.
+ */
 public interface AnyStack {
     /** Returns the stack's name, which is also the name of its output file. */
     String name();
@@ -71,4 +84,44 @@ public interface AnyStack {
      * @throws InvalidStackException if the stack has an error finding, or no client port
      */
     ClientView clientView();
+
+    // ---- what was declared
+
+    /** Returns whether the stack keeps data on persistent volumes. */
+    default boolean hasData() {
+        return false;
+    }
+
+    /** Returns the backup that the stack gets. It is empty for a system without backups, such as Kafka, even if its environment has a store. */
+    default Optional<DeclaredBackup> backup() {
+        return Optional.empty();
+    }
+
+    /** Returns the labels of {@code .label}, sorted by key. */
+    default Map<String, String> labels() {
+        return Collections.emptyMap();
+    }
+
+    /** Returns a server's logins with their grants, sorted by name. They take effect only if the server authenticates its clients. */
+    default List<DeclaredLogin> logins() {
+        return List.of();
+    }
+
+    /** Returns PostgreSQL's databases, Cassandra's keyspaces or RabbitMQ's virtual hosts, including those of logins, sorted by name. */
+    default List<DeclaredDatabase> databases() {
+        return List.of();
+    }
+
+    /**
+     * Returns the environment variables of {@code .uses} and {@code .env} by name. A plain value is an {@link Env.Text}, and a reference
+     * to a Secret an {@link Env.SecretKey}. A literal password is masked.
+     */
+    default Map<String, Env.Source> variables() {
+        return Collections.emptyMap();
+    }
+
+    /** Returns the servers that an application or Kafka Connect uses, with its login and grants, sorted by namespace and name. */
+    default List<UsedServer> servers() {
+        return List.of();
+    }
 }

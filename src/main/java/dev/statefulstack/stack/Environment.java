@@ -1,9 +1,12 @@
 package dev.statefulstack.stack;
 
 import com.google.errorprone.annotations.CheckReturnValue;
+import dev.statefulstack.check.Finding;
 import dev.statefulstack.internal.findings.Counts;
+import dev.statefulstack.internal.generate.CompanyRule;
 import dev.statefulstack.internal.generate.CustomObject;
 import dev.statefulstack.internal.generate.ImageList;
+import dev.statefulstack.internal.generate.StackLookup;
 import dev.statefulstack.internal.generate.WriteLoss;
 import dev.statefulstack.internal.generate.options.CallSite;
 import dev.statefulstack.internal.generate.options.CommonOptions;
@@ -25,6 +28,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +57,9 @@ public final class Environment {
     private final Options shared;
 
     private final List<CustomObject> customObjects;
+
+    /** The result of {@link #stacks()} for the lookups, which a test may call once for each of hundreds of applications. */
+    private volatile @Nullable List<AnyStack> resolved;
 
     private Environment(String name, Collection<? extends AnyStack> stacks, Options shared, List<CustomObject> own) {
         this.name = name;
@@ -309,6 +316,29 @@ public final class Environment {
         return with(shared.set(CommonOptions.STOPPED, true, CallSite.ofUser()));
     }
 
+    /**
+     * Adds a company rule: each stack that does not meet the condition gets an error, unless it calls {@code .allow(id, reason)}. It
+     * changes no manifest. Calls add up.
+     *
+     * <pre>{@code
+     * environment.require("backups", "every stack with data needs a backup",
+     *         stack -> !stack.hasData() || stack.backup().isPresent())
+     * }</pre>
+     *
+     * @param id up to 57 lower-case letters, digits and dashes; not the ID of a built-in rule
+     * @param why what the rule requires, which each finding shows
+     * @param condition gets each of {@link #stacks()}, except the custom objects. It can run several times, and in parallel
+     */
+    public Environment require(String id, String why, Predicate<? super AnyStack> condition) {
+        return require(id, why, AnyStack.class, condition);
+    }
+
+    /** Adds a company rule for the stacks of one type, such as {@code KafkaStack.class}. */
+    public <T extends AnyStack> Environment require(
+            String id, String why, Class<T> type, Predicate<? super T> condition) {
+        return with(CompanyRule.addTo(shared, id, why, type, condition, CallSite.ofUser()));
+    }
+
     private <T> Environment put(Option<T> option, @Nullable T value, @Nullable Object... arguments) {
         return with(shared.put(option, value, CallSite.ofUser(), arguments));
     }
@@ -376,6 +406,44 @@ public final class Environment {
                 withGeneratedSecrets(made), made, Objects.requireNonNullElse(shared.find(CommonOptions.CONTEXT), "")));
         all.addAll(made);
         return Collections.unmodifiableList(all);
+    }
+
+    /** Returns those of {@link #stacks()} that have this type, such as {@code KafkaStack.class}. */
+    public <T extends AnyStack> List<T> stacks(Class<T> type) {
+        List<AnyStack> all = resolved;
+        if (all == null) {
+            all = stacks();
+            resolved = all;
+        }
+        return all.stream().filter(type::isInstance).map(type::cast).toList();
+    }
+
+    /**
+     * Returns the one of {@link #stacks()} that has this type and name.
+     *
+     * @param name such as {@code events}, or {@code data/events} with its namespace
+     * @throws IllegalArgumentException if there is none, or if several namespaces have one
+     */
+    public <T extends AnyStack> T stack(Class<T> type, String name) {
+        return StackLookup.find(stacks(type), type, name, this);
+    }
+
+    /**
+     * Returns this environment's copy of a stack, with the environment's settings and what its applications add.
+     *
+     * @param declared identifies the stack by its type and name, and by its namespace if it has one
+     * @throws IllegalArgumentException if there is none, or if several namespaces have one
+     */
+    @SuppressWarnings("unchecked") // the result has the class of the argument
+    public <T extends StackBase<T>> T stack(T declared) {
+        StackBase<T> base = declared;
+        boolean hasNamespace = base.options().explicit(CommonOptions.NAMESPACE) != null;
+        return stack((Class<T>) base.getClass(), (hasNamespace ? base.namespace() + SEPARATOR : "") + base.name());
+    }
+
+    /** Returns all findings: the errors, warnings and infos of each stack, and those between the stacks. Errors do not throw. */
+    public List<Finding> findings() {
+        return Environments.findings(stacks());
     }
 
     /**

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -62,6 +63,23 @@ public final class Environments {
         }
         hasContext.values().removeIf(has -> has);
         return hasContext.keySet();
+    }
+
+    /** Returns the findings of one environment. A stack with errors has no manifests, so it takes no part in the checks between stacks. */
+    static List<Finding> findings(List<AnyStack> stacks) {
+        Set<Finding> all = new LinkedHashSet<>();
+        StackGroup group = new StackGroup();
+        for (AnyStack stack : resolve(stacks)) {
+            all.addAll(stack.findings());
+            group.add(stack, "");
+        }
+        try {
+            all.addAll(group.manifests().findings());
+        } catch (InvalidStackException e) {
+            all.addAll(e.findings());
+            all.addAll(group.references());
+        }
+        return List.copyOf(all);
     }
 
     /** Returns the display name of an environment. */

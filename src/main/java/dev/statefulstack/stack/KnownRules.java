@@ -5,6 +5,7 @@ import dev.statefulstack.internal.findings.Rule;
 import dev.statefulstack.internal.generate.Advisories;
 import dev.statefulstack.internal.generate.ChecksBase;
 import dev.statefulstack.internal.generate.ClientValidator;
+import dev.statefulstack.internal.generate.CompanyRules;
 import dev.statefulstack.internal.generate.ConfigContract;
 import dev.statefulstack.internal.generate.Connections;
 import dev.statefulstack.internal.generate.CustomObject;
@@ -41,6 +42,7 @@ public final class KnownRules {
         rules.addAll(Rule.in(
                 StackBase.class,
                 OptionValidator.class,
+                CompanyRules.class,
                 RepeatedCalls.class,
                 JvmOptions.class,
                 ClientValidator.class,

@@ -2,9 +2,11 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.internal.findings.Report;
+import dev.statefulstack.internal.findings.Rule;
 import dev.statefulstack.internal.generate.Allow;
 import dev.statefulstack.internal.generate.Autoscaled;
 import dev.statefulstack.internal.generate.CancelledCalls;
+import dev.statefulstack.internal.generate.CompanyRules;
 import dev.statefulstack.internal.generate.ExtraEnv;
 import dev.statefulstack.internal.generate.ImageList;
 import dev.statefulstack.internal.generate.IssuerValidator;
@@ -23,6 +25,7 @@ import dev.statefulstack.internal.model.StackModel;
 import dev.statefulstack.internal.model.resources.Images;
 import dev.statefulstack.internal.model.resources.ResourceFactory;
 import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.values.Lists;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +43,7 @@ record Pipeline(
     private enum Extent {
         MODEL,
         MANIFESTS,
+        COMPANY_RULES,
         ALL_FINDINGS
     }
 
@@ -48,9 +52,17 @@ record Pipeline(
         return of(stack, Extent.MODEL);
     }
 
-    /** Generates the stack, and runs only the checks that its options and edits can violate. */
+    /**
+     * Generates the stack, and runs only the checks that its options and edits can violate. It ignores company rules and their exceptions,
+     * because a stack is asked for its address before it is in an environment.
+     */
     static Pipeline of(StackBase<?> stack) {
         return of(stack, Extent.MANIFESTS);
+    }
+
+    /** Like {@link #of(StackBase)}, and enforces the rules of the stack's environment. */
+    static Pipeline withCompanyRules(StackBase<?> stack) {
+        return of(stack, Extent.COMPANY_RULES);
     }
 
     /** Generates the stack, and runs all checks. */
@@ -72,8 +84,15 @@ record Pipeline(
         BackupValidator.check(stack, settings, report);
         stack.check(settings, report);
         GrantValidator.checkNames(stack, settings, report);
+        boolean enforces = extent == Extent.COMPANY_RULES || extent == Extent.ALL_FINDINGS;
+        boolean hasRules = enforces && CompanyRules.applyTo(stack.options());
+        if (hasRules) {
+            CompanyRules.check(settings, report);
+        }
         if (Allow.isUsed(settings)) {
-            Allow.check(settings, KnownRules.allowableOn(stack), report);
+            List<Rule> known = KnownRules.allowableOn(stack);
+            known.addAll(enforces ? CompanyRules.declared(stack.options()) : CompanyRules.possible(stack.options()));
+            Allow.check(settings, known, report);
         }
         if (hasUnusable(report.findings())) {
             return withoutPlan(stack, settings, report);
@@ -138,6 +157,10 @@ record Pipeline(
             check.check(all);
         }
         List<Finding> findings = UserCalls.in(Allow.filter(settings, report.findings()), settings);
+        if (hasRules) {
+            AnyStack asked = stack.copy(CompanyRules.forCondition(stack.options()));
+            findings = Lists.concat(findings, CompanyRules.violatedBy(asked, settings, findings));
+        }
         return new Pipeline(stack, findings, model, resources, documents, names);
     }
 

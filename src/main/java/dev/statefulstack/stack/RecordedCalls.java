@@ -48,6 +48,7 @@ final class RecordedCalls {
             CommonOptions.ENVIRONMENT,
             ImageList.OPTION,
             CommonOptions.CONTEXT,
+            CommonOptions.REQUIRE,
             CommonOptions.READ_BY_OTHERS,
             CommonOptions.NOTHING_TO_REMOVE);
 

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.internal.Internal;
 import dev.statefulstack.internal.generate.BackupGap;
 import dev.statefulstack.internal.generate.ConfigContract;
+import dev.statefulstack.internal.generate.DeclaredValues;
 import dev.statefulstack.internal.generate.GrantTargets;
 import dev.statefulstack.internal.generate.options.CommonOptions;
 import dev.statefulstack.internal.generate.options.Options;
@@ -25,6 +26,9 @@ import dev.statefulstack.internal.model.backup.Encryption;
 import dev.statefulstack.internal.systems.spec.SystemLint;
 import dev.statefulstack.plan.Backup;
 import dev.statefulstack.plan.BackupSource;
+import dev.statefulstack.plan.DeclaredBackup;
+import dev.statefulstack.plan.DeclaredDatabase;
+import dev.statefulstack.plan.DeclaredLogin;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.Issuer;
@@ -184,9 +188,42 @@ public abstract class ServerBase<S extends ServerBase<S>> extends BuiltInBase<S>
         return false;
     }
 
+    /** Returns whether the members have persistent volumes. */
+    protected boolean keepsData(Settings settings) {
+        return true;
+    }
+
+    /** Returns the system's equivalent of databases; the options may be invalid. Default: it has none. */
+    protected List<DeclaredDatabase> declaredDatabases(Settings settings) {
+        return List.of();
+    }
+
     @Override
     final StackModel completeModel(Settings settings) {
         return ServerModeler.complete(this, model(settings), settings);
+    }
+
+    // ---- what was declared
+
+    @Override
+    public boolean hasData() {
+        return keepsData(new Settings(options()));
+    }
+
+    @Override
+    public Optional<DeclaredBackup> backup() {
+        Settings settings = new Settings(options());
+        return DeclaredValues.backup(settings, namespace(), backupGap(settings));
+    }
+
+    @Override
+    public List<DeclaredLogin> logins() {
+        return DeclaredValues.logins(new Settings(options()));
+    }
+
+    @Override
+    public List<DeclaredDatabase> databases() {
+        return declaredDatabases(new Settings(options()));
     }
 
     // ---- TLS

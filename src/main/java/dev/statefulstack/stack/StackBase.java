@@ -5,6 +5,7 @@ import dev.statefulstack.check.Finding;
 import dev.statefulstack.internal.findings.Report;
 import dev.statefulstack.internal.findings.Rule;
 import dev.statefulstack.internal.generate.CancelledCalls;
+import dev.statefulstack.internal.generate.DeclaredValues;
 import dev.statefulstack.internal.generate.ExternalApplication;
 import dev.statefulstack.internal.generate.ExtraEnv;
 import dev.statefulstack.internal.generate.ImageList;
@@ -37,10 +38,13 @@ import dev.statefulstack.plan.Phase;
 import dev.statefulstack.plan.Port;
 import dev.statefulstack.plan.Prometheus;
 import dev.statefulstack.plan.Toleration;
+import dev.statefulstack.plan.UsedServer;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -649,7 +653,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
      * Suppresses the findings of one rule for this stack. The reason is recorded in the annotation
      * {@code statefulstack.dev/allow.<rule-id>} of its objects.
      *
-     * @param ruleId the rule ID that the finding shows
+     * @param ruleId the rule ID that the finding shows, also one of {@link Environment#require(String, String, Predicate)}
      * @param reason why the finding is acceptable here
      */
     public S allow(String ruleId, String reason) {
@@ -665,7 +669,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
 
     @Override
     public Manifests manifests() {
-        return Pipeline.of(this).manifests();
+        return Pipeline.withCompanyRules(this).manifests();
     }
 
     @Override
@@ -680,7 +684,7 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
 
     @Override
     public List<HasMetadata> resources() {
-        return Pipeline.of(this).resources();
+        return Pipeline.withCompanyRules(this).resources();
     }
 
     @Override
@@ -701,6 +705,21 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
             clientView = view;
         }
         return view;
+    }
+
+    @Override
+    public Map<String, String> labels() {
+        return Collections.unmodifiableMap(options.sorted(CommonOptions.LABEL));
+    }
+
+    @Override
+    public Map<String, Env.Source> variables() {
+        return DeclaredValues.variables(new Settings(options));
+    }
+
+    @Override
+    public List<UsedServer> servers() {
+        return DeclaredValues.servers(options, namespace());
     }
 
     final ClientView clientView(StackModel model) {

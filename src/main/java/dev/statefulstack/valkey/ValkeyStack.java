@@ -279,8 +279,13 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack>
     }
 
     @Override
+    protected boolean keepsData(Settings settings) {
+        return settings.options().find(ValkeyOptions.WITHOUT_DISK) == null;
+    }
+
+    @Override
     protected @Nullable BackupGap backupGap(Settings settings) {
-        return settings.options().find(ValkeyOptions.WITHOUT_DISK) == null
+        return keepsData(settings)
                 ? null
                 : new BackupGap(
                         true, "a cache without a disk has no backups", "remove .withoutDisk() if its data matters");

@@ -42,6 +42,8 @@ public class OptionSummaryTest {
     private static final Map<String, String> EXCEPTIONS = Map.of(
             "Environment.context",
             "it selects the cluster, and is in no manifest",
+            "Environment.require",
+            "it only checks the stacks, and is in no manifest",
             ".*\\.takesOver",
             "the old manifests are a chart's: see SummaryTest",
             ".*\\.(withoutRestore|withoutBackup)",

@@ -215,6 +215,7 @@ public class EveryOptionTest {
                         "Environment.monitoring",
                         "Environment.with",
                         "Environment.editPods",
+                        "Environment.require",
                         "Environment.nodeSelectorIn",
                         "NodePool.nodeSelectorIn",
                         "DataCenter.racks",

@@ -69,7 +69,7 @@ final class Suggestions {
             if (meaning.methods().contains(called) && receiver.names().contains(called)) {
                 return "";
             }
-            String text = suggest(meaning.methods(), receiver, "");
+            String text = suggest(meaning.methods(), withoutBackupGetter(receiver), "");
             if (text.isEmpty() && receiver.areOfStack()) {
                 text = suggest(meaning.methods(), environment(), " on the Environment");
             }
@@ -78,6 +78,13 @@ final class Suggestions {
             }
         }
         return "";
+    }
+
+    /** Every stack has the getter, but only some have the option of that name. */
+    private static ApiMethods withoutBackupGetter(ApiMethods receiver) {
+        return new ApiMethods(receiver.methods().stream()
+                .filter(method -> !method.getName().equals("backup") || method.getParameterCount() > 0)
+                .toList());
     }
 
     private static String suggest(List<String> names, ApiMethods owner, String where) {

@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.generate.options;
 
+import dev.statefulstack.internal.generate.CompanyRule;
 import dev.statefulstack.internal.model.Client;
 import dev.statefulstack.internal.model.Login;
 import dev.statefulstack.internal.model.NodeLabel;
@@ -128,12 +129,15 @@ public final class CommonOptions {
 
     public static final Option<String> CONTEXT = Option.of("context");
 
+    /** The rules of the stack's environment. */
+    public static final Option<CompanyRule<?>> REQUIRE = Option.of("require");
+
     /** The stack as it was before {@code DevelopmentShape} shrank it. */
     public static final Option<StackBase<?>> FULL_SIZE = Option.of("development");
 
     /** Options whose environment and stack values are merged. For all others, the stack's value overrides the environment's. */
     private static final List<Option<?>> MERGED = List.of(
-            LABEL, ANNOTATION, POD_ANNOTATION, NODE_SELECTOR, TOLERATION, PULL_SECRET, SINGLE_REGISTRY, EDIT_PODS);
+            LABEL, ANNOTATION, POD_ANNOTATION, NODE_SELECTOR, TOLERATION, PULL_SECRET, SINGLE_REGISTRY, EDIT_PODS, REQUIRE);
 
     public static final Option<HelperSize> HELPER_RESOURCES = Option.of("helperResources");
 

@@ -34,7 +34,10 @@ public final class AllowRules {
                     "there is no rule '" + id + "'",
                     near.isEmpty() ? "use an id that 'statefulstack explain' lists" : "did you mean " + near + "?",
                     "use the id that the finding shows, such as .allow(\""
-                            + (near.isEmpty() ? withLongestPrefix(id, ids) : near) + "\", \"...\")"));
+                            + (near.isEmpty() ? withLongestPrefix(id, ids) : near) + "\", \"...\")"
+                            + (near.isEmpty()
+                                    ? ". The id of a company rule is known only in an environment that calls .require with it"
+                                    : "")));
         } else if (!rule.canBeSilenced()) {
             violations.add(new Violation(
                     IMPOSSIBLE,

@@ -6,11 +6,13 @@ import dev.statefulstack.internal.model.Login;
 import dev.statefulstack.internal.model.Security;
 import dev.statefulstack.internal.text.values.Quantities;
 import dev.statefulstack.internal.text.values.Version;
+import dev.statefulstack.kafka.DeclaredTopic;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -46,22 +48,13 @@ public final class Declarations {
 
     static Declarations of(Settings settings) {
         Options options = settings.options();
-        boolean isSmall = options.find(KafkaOptions.SMALL_TOPICS) != null;
         Declarations all = new Declarations();
         KafkaReplication defaults = KafkaReplication.of(settings);
         all.defaultFactor = Integer.toString(defaults.factor());
         all.minInSync = Integer.toString(defaults.minInSync());
         all.setsMinInSync = KafkaReplication.isCustom(settings);
         all.hasAuthorizer = KafkaState.hasAuthorizer(settings);
-        for (KafkaOptions.Topic topic : options.values(KafkaOptions.TOPIC)) {
-            all.topics.put(
-                    topic.name(), isSmall ? new KafkaOptions.Topic(topic.name(), topic.partitions(), null) : topic);
-        }
-        for (KafkaOptions.TopicConfig line : options.values(KafkaOptions.TOPIC_CONFIG)) {
-            if (!isSmall || !TopicKeys.dependsOnSize(line.key())) {
-                all.addConfig(line.topic(), line.key(), TopicKeys.canonical(line.key(), line.value()));
-            }
-        }
+        all.addTopics(options);
         KafkaDistribution image = all.configs.isEmpty() ? null : KafkaModeler.image(settings);
         Version version = image == null ? null : image.kafka();
         if (version != null) {
@@ -88,6 +81,33 @@ public final class Declarations {
                     .forEach(all.grants::add);
         }
         return all;
+    }
+
+    private void addTopics(Options options) {
+        boolean isSmall = options.find(KafkaOptions.SMALL_TOPICS) != null;
+        for (KafkaOptions.Topic topic : options.values(KafkaOptions.TOPIC)) {
+            topics.put(
+                    topic.name(), isSmall ? new KafkaOptions.Topic(topic.name(), topic.partitions(), null) : topic);
+        }
+        for (KafkaOptions.TopicConfig line : options.values(KafkaOptions.TOPIC_CONFIG)) {
+            if (!isSmall || !TopicKeys.dependsOnSize(line.key())) {
+                addConfig(line.topic(), line.key(), TopicKeys.canonical(line.key(), line.value()));
+            }
+        }
+    }
+
+    /** Returns the topics without the settings that the stack computes. The options may be invalid. */
+    public static List<DeclaredTopic> topicsOf(Settings settings) {
+        Declarations all = new Declarations();
+        all.addTopics(settings.options());
+        int usual = KafkaReplication.of(settings).factor();
+        return all.topics.values().stream()
+                .map(topic -> new DeclaredTopic(
+                        topic.name(),
+                        topic.partitions(),
+                        Objects.requireNonNullElse(topic.factor(), usual),
+                        all.config(topic.name())))
+                .toList();
     }
 
     /** Reads what {@code plan} compares, and skips lines that it does not understand. */

@@ -53,7 +53,11 @@ class GuessesTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"List.of(StatefulStack.kafka(\"k\")).instances(3);", "StatefulStack.kafka(\"k\").backup();"})
+            strings = {
+                "List.of(StatefulStack.kafka(\"k\")).instances(3);",
+                "StatefulStack.kafka(\"k\").backup(Backup.toS3(\"s3://b\", \"keys\"));",
+                "StatefulStack.kafka(\"k\").scheduledBackup();"
+            })
     void nothingIsSuggestedThatWouldNotHelp(String text) throws IOException {
         assertThat(script(1, text)).doesNotContain("did you mean");
     }

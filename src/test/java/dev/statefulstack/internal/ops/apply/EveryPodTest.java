@@ -47,7 +47,7 @@ class EveryPodTest {
     private static final String NOT_ABOUT_PODS =
             "without.*|prefer.*|bare|namespace|context|clusterDomain|ipv6|kubernetesVersion|replicas|stopped|firstOrdinal"
                     + "|image|storage.*|annotation|secure|clientsFrom.*|monitoring|backup|externalSecrets|development|edit|with|keepConfigMap|allow"
-                    + "|mayLoseWrites|startsEmpty";
+                    + "|mayLoseWrites|startsEmpty|require";
 
     private static final Exemption HELPERS = new Exemption(
             "helpers have their own sizes",
