@@ -67,6 +67,7 @@ users: [alice, bob, Carol_1, "true", "1e3"]
 # users, topics and schedules
 adminPassword.key: [password, .x]
 login.name: [orders, a, "no", a-login-with-48-characters-which-is-the-most-123]
+mirrorLogin.name: [connect-mirror, orders]
 certificateLogin.name: [orders, a-login-with-48-characters-which-is-the-most-123]
 generation: [1, 2]
 read.name: [orders, events]

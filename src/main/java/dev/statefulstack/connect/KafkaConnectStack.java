@@ -9,6 +9,7 @@ import dev.statefulstack.internal.generate.monitoring.Signals;
 import dev.statefulstack.internal.generate.options.Options;
 import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.internal.lint.settings.SettingRules;
+import dev.statefulstack.internal.manifest.Inventory;
 import dev.statefulstack.internal.manifest.credential.CredentialSource;
 import dev.statefulstack.internal.model.DesiredState;
 import dev.statefulstack.internal.model.Releases;
@@ -25,14 +26,21 @@ import dev.statefulstack.internal.systems.connect.ConnectorValidator;
 import dev.statefulstack.internal.systems.connect.DeliveryValidator;
 import dev.statefulstack.internal.systems.connect.KafkaConnect;
 import dev.statefulstack.internal.systems.connect.Mirror;
+import dev.statefulstack.internal.systems.connect.RemoteMirror;
+import dev.statefulstack.internal.systems.connect.RemoteMirrorValidator;
+import dev.statefulstack.internal.systems.connect.RemoteSource;
 import dev.statefulstack.internal.systems.connect.ValueValidator;
 import dev.statefulstack.internal.systems.kafka.Kafka;
 import dev.statefulstack.kafka.KafkaStack;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.postgresql.PostgreSqlStack;
 import dev.statefulstack.stack.DevelopmentShape;
+import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.KnownRules;
+import dev.statefulstack.stack.Requirement;
 import dev.statefulstack.stack.ServerBase;
+import dev.statefulstack.stack.StackBase;
+import dev.statefulstack.stack.StackValues;
 import dev.statefulstack.stack.WorkerBase;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -56,13 +64,31 @@ public final class KafkaConnectStack extends WorkerBase<KafkaConnectStack> {
      * Connects the workers to a server of their environment, with a login and these grants. They need exactly one Kafka stack. For other servers, connectors can refer to the variables that an application would get.
      */
     public KafkaConnectStack uses(ServerBase<?> server, Grant... grants) {
-        return use(
-                "uses", server, listOf(grants), new ConnectOptions.Plain(server instanceof KafkaStack), listOf(grants));
+        return use("uses", server, listOf(grants), purposeOf(server), listOf(grants));
+    }
+
+    /** Connects the workers to a custom system, as an application is connected. A grant is an error. */
+    public KafkaConnectStack uses(StackBase<?> system, Grant... grants) {
+        return use("uses", system, listOf(grants), purposeOf(system), listOf(grants));
+    }
+
+    /** Connects the workers to a server or a custom system, and names its variables and files as if the server had this name. */
+    public KafkaConnectStack uses(String name, StackBase<?> server, Grant... grants) {
+        return useAs(name, server, listOf(grants), purposeOf(server));
+    }
+
+    private static ConnectOptions.Plain purposeOf(StackBase<?> server) {
+        return new ConnectOptions.Plain(server instanceof KafkaStack);
     }
 
     /** Removes the connection and the grants that {@link #uses} added for this server. */
     public KafkaConnectStack withoutUses(ServerBase<?> server) {
         return withoutUse("withoutUses", server, ConnectOptions.Plain.class::isInstance, List.of());
+    }
+
+    /** Removes the connection that {@link #uses} added for this custom system. */
+    public KafkaConnectStack withoutUses(StackBase<?> system) {
+        return withoutUse("withoutUses", system, ConnectOptions.Plain.class::isInstance, List.of());
     }
 
     /**
@@ -96,7 +122,21 @@ public final class KafkaConnectStack extends WorkerBase<KafkaConnectStack> {
         return use("mirrors", source, List.of(), new Mirror(), List.of());
     }
 
-    /** Mirrors a Kafka cluster outside the environment. The settings are those of a client, with at least {@code bootstrap.servers}. */
+    /**
+     * Mirrors a Kafka stack of another environment through its external listener, with the connector {@code mirror-<environment>-<source>}.
+     * A secure source needs a {@code mirrorLogin}, and {@code requirements} lists the Secrets to copy.
+     *
+     * @param environment a named environment, with all its options
+     * @param source identifies the stack of the same namespace and name in that environment
+     */
+    public KafkaConnectStack mirrors(Environment environment, KafkaStack source) {
+        return add(
+                RemoteMirror.OPTION,
+                environment == null || source == null ? null : new RemoteMirror(environment, source),
+                RemoteMirror.arguments(environment, source));
+    }
+
+    /** Mirrors a Kafka cluster that is no stack. The settings are those of a client, with at least {@code bootstrap.servers}. */
     public KafkaConnectStack mirrors(String name, Map<String, String> settings) {
         return put(ConnectOptions.OUTSIDE_MIRROR, Connector.of(name, settings), name, Connector.quoted(settings));
     }
@@ -104,6 +144,15 @@ public final class KafkaConnectStack extends WorkerBase<KafkaConnectStack> {
     /** Removes the mirror of this stack. */
     public KafkaConnectStack withoutMirrors(KafkaStack source) {
         return withoutUse("withoutMirrors", source, Mirror.class::isInstance, List.of());
+    }
+
+    /** Removes the mirror of this stack of another environment. */
+    public KafkaConnectStack withoutMirrors(Environment environment, KafkaStack source) {
+        return unsetMatching(
+                RemoteMirror.OPTION,
+                each -> each instanceof RemoteMirror mirror && mirror.isOf(environment, source),
+                "withoutMirrors",
+                RemoteMirror.arguments(environment, source));
     }
 
     /** Removes the mirror of this outside cluster. */
@@ -220,6 +269,7 @@ public final class KafkaConnectStack extends WorkerBase<KafkaConnectStack> {
                 ConnectorValidator.class,
                 ValueValidator.class,
                 DeliveryValidator.class,
+                RemoteMirrorValidator.class,
                 SettingRules.class,
                 JvmOptions.class));
         rules.addAll(KnownRules.ofConnections());
@@ -229,6 +279,11 @@ public final class KafkaConnectStack extends WorkerBase<KafkaConnectStack> {
     @Override
     protected void check(Settings settings, Report report) {
         new ConnectValidator(settings, report).run();
+    }
+
+    @Override
+    protected List<Requirement> nodeRequirements(Inventory own) {
+        return RemoteSource.requirements(new Settings(StackValues.options(this)));
     }
 
     @Override

@@ -19,6 +19,7 @@ import dev.statefulstack.internal.model.ClientNeeds;
 import dev.statefulstack.internal.model.Connection;
 import dev.statefulstack.internal.model.DesiredState;
 import dev.statefulstack.internal.model.GrantKind;
+import dev.statefulstack.internal.model.Login;
 import dev.statefulstack.internal.model.PermissionBase;
 import dev.statefulstack.internal.model.StackModel;
 import dev.statefulstack.internal.model.backup.Encryption;
@@ -45,6 +46,7 @@ import dev.statefulstack.internal.systems.kafka.KafkaState;
 import dev.statefulstack.internal.systems.kafka.KafkaValidator;
 import dev.statefulstack.internal.systems.kafka.Listener;
 import dev.statefulstack.internal.systems.kafka.MetricsValidator;
+import dev.statefulstack.internal.systems.kafka.MirrorAccess;
 import dev.statefulstack.internal.systems.kafka.QuotaValidator;
 import dev.statefulstack.internal.systems.kafka.ReplicationValidator;
 import dev.statefulstack.internal.systems.kafka.RetentionValidator;
@@ -557,6 +559,20 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
     /** Undoes {@link #certificateLogin}. If another call declares the login, it gets a password. */
     public KafkaStack withoutCertificateLogin(String name) {
         return removeCertificateLogin(name);
+    }
+
+    /**
+     * Declares the login of a mirror in another environment. It can read all topics and their settings, and the offsets of all groups.
+     *
+     * @param name that of the Kafka Connect stack with {@code -mirror}, such as {@code connect-mirror}
+     */
+    public KafkaStack mirrorLogin(String name) {
+        return add(MirrorAccess.LOGIN, name == null ? null : new Login(name, List.of()), name);
+    }
+
+    /** Removes a {@link #mirrorLogin}. If another call declares the login, it keeps only that call's grants. */
+    public KafkaStack withoutMirrorLogin(String name) {
+        return unsetCallsOf(MirrorAccess.LOGIN, name, "withoutMirrorLogin");
     }
 
     /** Makes the listener {@code EXTERNAL} accept the logins of {@link #certificateLogin}, instead of those with a password. */

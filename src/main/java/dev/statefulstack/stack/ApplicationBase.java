@@ -12,6 +12,7 @@ import dev.statefulstack.plan.Grant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,14 +37,50 @@ public abstract class ApplicationBase<S extends ApplicationBase<S>> extends Proc
      *     yet, that of the application applies. Options that only this copy has take no effect, and get a warning
      */
     public S uses(ServerBase<?> server, Grant... grants) {
-        List<@Nullable Object> arguments =
-                Use.arguments(server, grants == null ? Collections.singletonList(null) : Arrays.asList(grants));
-        Use use = arguments.contains(null) ? null : Use.of(server, List.of(grants), null);
+        return use(server, grants, Use.arguments(server, listOf(grants)), UnaryOperator.identity());
+    }
+
+    /**
+     * Connects the application to a custom system: the application gets the address of its first client port, and the system admits the
+     * application's pods. A custom system has no logins, so a grant is an error.
+     */
+    public S uses(StackBase<?> system, Grant... grants) {
+        return use(system, grants, Use.arguments(system, listOf(grants)), UnaryOperator.identity());
+    }
+
+    /**
+     * Connects the application to a server or a custom system, and names its variables and files as if the server had this name. They then
+     * stay when you replace the server.
+     *
+     * @param name such as {@code events} for {@code EVENTS_ADDRESS}. It also applies to the other calls for this server
+     */
+    public S uses(String name, StackBase<?> server, Grant... grants) {
+        List<@Nullable Object> arguments = Use.arguments(server, listOf(grants));
+        arguments.addFirst(name);
+        return use(server, grants, arguments, use -> use.named(name));
+    }
+
+    private S use(StackBase<?> server, Grant[] grants, List<@Nullable Object> arguments, UnaryOperator<Use> naming) {
+        Use use = arguments.contains(null) ? null : naming.apply(Use.of(server, List.of(grants), null));
         return unset(ApplicationOptions.WIRING).add(ApplicationOptions.USES, use, arguments.toArray());
     }
 
-    /** Removes the connection and the grants that {@link #uses} added for this server. */
+    /** A missing array becomes a null argument, which a finding reports. */
+    private static List<?> listOf(Grant[] grants) {
+        return grants == null ? Collections.singletonList(null) : Arrays.asList(grants);
+    }
+
+    /** Removes the connection and the grants that {@link #uses} added for this server, under any name. */
     public S withoutUses(ServerBase<?> server) {
+        return withoutUse(server);
+    }
+
+    /** Removes the connection that {@link #uses} added for this custom system. */
+    public S withoutUses(StackBase<?> system) {
+        return withoutUse(system);
+    }
+
+    private S withoutUse(StackBase<?> server) {
         return unset(ApplicationOptions.WIRING)
                 .unsetMatching(
                         ApplicationOptions.USES,

@@ -118,6 +118,7 @@ final class Checklist {
             case SERVICE_ACCOUNT -> "the ServiceAccount " + name;
             case CONFIG_MAP -> "the ConfigMap " + name;
             case SECRET -> "the Secret " + name;
+            case SECRET_COPY -> "the Secret " + name + ", which you must copy after you have applied its source";
         };
     }
 
@@ -167,6 +168,7 @@ final class Checklist {
             case SERVICE_ACCOUNT -> inNamespace + " create serviceaccount " + name;
             case CONFIG_MAP -> inNamespace + " create configmap " + name + data(requirement);
             case SECRET -> inNamespace + " create secret " + secret(requirement);
+            case SECRET_COPY -> value;
         };
     }
 

@@ -2,12 +2,14 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.internal.Internal;
+import dev.statefulstack.internal.generate.RemoteServer;
 import dev.statefulstack.internal.generate.options.CommonOptions;
 import dev.statefulstack.internal.generate.options.Options;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -87,6 +89,10 @@ public final class Environments {
         found.addAll(MissingNamespaces.check(environments));
         found.addAll(BackupCoverage.check(stacks));
         found.addAll(ConfigReaders.check(stacks.values()));
+        Map<String, List<AnyStack>> project = new LinkedHashMap<>();
+        stacks.forEach((name, links) ->
+                project.put(name, links.stream().map(Links::stack).toList()));
+        found.addAll(RemoteServer.check(project));
         if (areAll) {
             List<UnmatchedNames.Subject> all = new ArrayList<>();
             stacks.values().forEach(environment -> environment.forEach(links -> all.add(links.subject())));

@@ -17,6 +17,7 @@ import dev.statefulstack.internal.generate.LoadBalancerRules;
 import dev.statefulstack.internal.generate.ProbeValidator;
 import dev.statefulstack.internal.generate.RepeatedCalls;
 import dev.statefulstack.internal.generate.Stop;
+import dev.statefulstack.internal.generate.UseValidator;
 import dev.statefulstack.internal.lint.checks.AllowRules;
 import dev.statefulstack.internal.lint.checks.AmountRules;
 import dev.statefulstack.internal.lint.checks.EnvRules;
@@ -112,6 +113,6 @@ public final class KnownRules {
 
     /** Returns the additional rules of a stack that uses servers. */
     public static List<Rule> ofConnections() {
-        return Rule.in(Connections.class, Wiring.class, ServerCopies.class);
+        return Rule.in(Connections.class, Wiring.class, ServerCopies.class, UseValidator.class);
     }
 }

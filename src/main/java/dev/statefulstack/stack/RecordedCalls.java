@@ -176,7 +176,10 @@ final class RecordedCalls {
             arguments.set(0, maskedInCommand(call));
             return List.of(CallText.of(method, arguments.toArray()));
         } else if (call.get() instanceof Login login && !login.hasCertificate()) {
-            return withGrants("login", List.of(login.name()), login.grants());
+            return withGrants(
+                    call.option() == CommonOptions.LOGIN_OF_APPLICATION ? "login" : method,
+                    List.of(login.name()),
+                    login.grants());
         } else if (call.get() instanceof Use use) {
             return linesOf(method, use, call.arguments());
         }
@@ -193,9 +196,12 @@ final class RecordedCalls {
     private List<String> linesOf(String method, Use use, List<@Nullable Object> typed) {
         boolean isNear = use.namespace() == null || use.namespace().equals(stack.namespace());
         List<@Nullable Object> arguments = new ArrayList<>();
+        if (use.alias() != null) {
+            arguments.add(use.alias());
+        }
         arguments.add(new CallText.Source((isNear ? "" : use.namespace() + "/") + use.name()));
         List<Grant> grants = new ArrayList<>();
-        for (Object argument : typed.subList(1, typed.size())) {
+        for (Object argument : typed.subList(arguments.size(), typed.size())) {
             if (argument instanceof Grant grant) {
                 grants.add(grant);
             } else {

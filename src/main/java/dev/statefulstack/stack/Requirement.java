@@ -66,7 +66,9 @@ public record Requirement(
         /** A ConfigMap. */
         CONFIG_MAP,
         /** A Secret. The value is its type, or empty for {@code Opaque}. */
-        SECRET
+        SECRET,
+        /** A Secret with keys of one in another environment, which nothing generates. The value is the command that copies them. */
+        SECRET_COPY
     }
 
     public Requirement {

@@ -321,7 +321,7 @@ final class Requirements {
         KubernetesVersion newest = null;
         for (StackBase<?> stack : stacks) {
             List<Document> objects = own.getOrDefault(id(stack.namespace(), stack.name()), List.of());
-            stack.nodeRequirements(new Inventory(objects, null)).forEach(this::add);
+            stack.nodeRequirements(new Inventory(objects, null)).forEach(this::addOfStack);
             TargetCluster site = new Settings(stack.options()).target();
             Set<String> name = Collections.singleton(stack.name());
             if (site.assignsUserIds()) {
@@ -342,6 +342,17 @@ final class Requirements {
             add(new Requirement(
                     Kind.KUBERNETES, "", "", newest.toString(), Collections.emptyMap(), Collections.emptySet()));
         }
+    }
+
+    /** A copy replaces the Secret that the pods show, unless the manifests provide that. */
+    private void addOfStack(Requirement requirement) {
+        if (requirement.kind() == Kind.SECRET_COPY) {
+            if (present.contains("Secret " + id(requirement.namespace(), requirement.name()))) {
+                return;
+            }
+            found.remove(List.<Object>of(Kind.SECRET, requirement.namespace(), requirement.name(), ""));
+        }
+        add(requirement);
     }
 
     /** Adds an object that pods refer to, unless it is among the manifests. */

@@ -41,6 +41,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -847,6 +848,13 @@ public abstract class StackBase<S extends StackBase<S>> implements AnyStack {
     /** Removes the value with this first argument. If there is none, a finding quotes the call. */
     protected final <T> S unset(Option<T> option, @Nullable String firstArgument, String call) {
         return removed(option, options.without(option, firstArgument), call, firstArgument);
+    }
+
+    /** The same for the calls of one {@linkplain Option#called alias}. */
+    protected final <T> S unsetCallsOf(Option<T> alias, @Nullable String firstArgument, String call) {
+        Options without = options.withoutCalls(
+                alias, setting -> setting.isCallOf(alias) && Objects.equals(setting.argument(0), firstArgument));
+        return removed(alias, without, call, firstArgument);
     }
 
     /** Removes the values that match. If there is none, a finding quotes the call with these arguments. */

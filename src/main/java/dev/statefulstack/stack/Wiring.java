@@ -5,6 +5,7 @@ import dev.statefulstack.internal.findings.Rule;
 import dev.statefulstack.internal.generate.Connections;
 import dev.statefulstack.internal.generate.ServerUse;
 import dev.statefulstack.internal.generate.Use;
+import dev.statefulstack.internal.generate.UseValidator;
 import dev.statefulstack.internal.generate.options.ApplicationOptions;
 import dev.statefulstack.internal.generate.options.CommonOptions;
 import dev.statefulstack.internal.generate.options.KeyValue;
@@ -40,15 +41,15 @@ final class Wiring {
             "pods read Secrets only in their own namespace, and a generator would give a copy another value",
             "external-secrets/external-secrets docs/api/generator/password.md");
 
-    /** A server with what its applications add. */
+    /** A built-in server or a custom system, with what its applications add. */
     private static final class Server {
-        final ServerBase<?> declared;
+        final StackBase<?> declared;
         final ServerCopies copies;
         final List<Setting<Login>> logins = new ArrayList<>();
         final Set<Client> clients = new LinkedHashSet<>();
         final Map<String, StackBase<?>> applications = new HashMap<>();
         final Map<String, Settings> users = new TreeMap<>();
-        ServerBase<?> wired;
+        StackBase<?> wired;
 
         /** The declared options, with what workers demand. */
         Options options;
@@ -60,7 +61,7 @@ final class Wiring {
         /** The sync wave of its last StatefulSet, and of the Job that creates the logins. */
         int wave;
 
-        Server(ServerBase<?> declared) {
+        Server(StackBase<?> declared) {
             this.declared = declared;
             this.copies = new ServerCopies(declared.options());
             this.wired = declared;
@@ -69,11 +70,11 @@ final class Wiring {
     }
 
     private final Map<String, Server> servers = new HashMap<>();
-    private final Map<String, List<ServerBase<?>>> byName = new HashMap<>();
+    private final Map<String, List<StackBase<?>>> byName = new HashMap<>();
 
     private Wiring(List<AnyStack> stacks) {
         for (AnyStack stack : stacks) {
-            if (stack instanceof ServerBase<?> server) {
+            if (stack instanceof StackBase<?> server && Use.isServer(server.getClass())) {
                 servers.putIfAbsent(id(server), new Server(server));
                 byName.computeIfAbsent(server.name(), first -> new ArrayList<>())
                         .add(server);
@@ -147,6 +148,7 @@ final class Wiring {
     private List<Finding> declare(StackBase<?> application) {
         List<Finding> findings = new ArrayList<>();
         String login = loginOf(application);
+        UseValidator validator = new UseValidator(application.name());
         for (Setting<Use> call : application.options().given(ApplicationOptions.USES)) {
             Server server = find(application, call.get());
             if (server == null) {
@@ -154,6 +156,11 @@ final class Wiring {
                 continue;
             }
             server.copies.check(application.name(), call).ifPresent(findings::add);
+            findings.addAll(validator.check(call, server.declared));
+            if (!(server.declared instanceof ServerBase<?> builtIn)) {
+                server.clients.add(StackBase.client(application));
+                continue;
+            }
             StackBase<?> first = server.applications.putIfAbsent(login, application);
             if (first != null && !id(first).equals(id(application)) && !namesLogin(first) && !namesLogin(application)) {
                 findings.add(call.finding(
@@ -168,7 +175,7 @@ final class Wiring {
             Settings settings = new Settings(server.declared.options());
             if (!server.declared.namespace().equals(application.namespace())
                     && application.options().find(CommonOptions.EXTERNAL_SECRETS) != null
-                    && (server.declared.authenticates(settings)
+                    && (builtIn.authenticates(settings)
                             || settings.security().tlsSecret() != null)) {
                 findings.add(
                         call.finding(
@@ -197,19 +204,23 @@ final class Wiring {
 
     private Finding missing(StackBase<?> application, Setting<Use> call) {
         Use use = call.get();
+        if (!Use.isServer(use.system())) {
+            return UseValidator.noServer(application.name(), call);
+        }
+        ServerUse purpose = use.purpose();
         String fix = "add the server to the same Environment, or to the same call of emit";
-        for (ServerBase<?> other : byName.getOrDefault(use.name(), List.of())) {
+        for (StackBase<?> other : byName.getOrDefault(use.name(), List.of())) {
             fix = "pass the stack that the environment has: " + other + " in the namespace " + other.namespace();
         }
         return call.finding(
                 Connections.MISSING,
                 application.name(),
                 "the environment has no " + use.system().getSimpleName() + " " + id(application, use),
-                fix);
+                purpose == null ? fix : fix + purpose.fixIfElsewhere());
     }
 
     private static void complete(Server server) {
-        if (server.logins.isEmpty()) {
+        if (server.clients.isEmpty()) {
             return;
         }
         Options options = server.options;
@@ -237,23 +248,27 @@ final class Wiring {
 
     /** Sorted by server, so that the order of the calls does not restart the pods. */
     private Map<String, Connection> connections(StackBase<?> application) {
-        Map<String, List<Grant>> grants = new TreeMap<>();
+        Map<String, List<Use>> calls = new TreeMap<>();
         for (Use use : application.options().values(ApplicationOptions.USES)) {
             if (find(application, use) != null) {
-                grants.computeIfAbsent(id(application, use), first -> new ArrayList<>())
-                        .addAll(use.grants());
+                calls.computeIfAbsent(id(application, use), first -> new ArrayList<>())
+                        .add(use);
             }
         }
         Map<String, Connection> connections = new TreeMap<>();
-        grants.forEach((id, all) -> {
+        calls.forEach((id, all) -> {
             Server server = servers.get(id);
             if (server != null && server.view != null) {
-                Connection common =
-                        Connection.of(server.wired.name(), new Login(loginOf(application), all), server.view);
+                List<Grant> grants = new ArrayList<>();
+                all.forEach(use -> grants.addAll(use.grants()));
+                Connection common = Connection.of(
+                        UseValidator.nameOf(server.wired, all), new Login(loginOf(application), grants), server.view);
                 connections.put(
                         id,
-                        server.wired.connection(
-                                new Settings(server.wired.seenByClients().options()), common));
+                        server.wired instanceof ServerBase<?> builtIn
+                                ? builtIn.connection(
+                                        new Settings(builtIn.seenByClients().options()), common)
+                                : common.withHostAndPort());
             }
         });
         return connections;

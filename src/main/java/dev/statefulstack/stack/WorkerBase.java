@@ -53,7 +53,7 @@ public abstract class WorkerBase<S extends WorkerBase<S>> extends BuiltInBase<S>
      * @param arguments those of the user's call after the server
      */
     protected final S use(
-            String method, ServerBase<?> server, List<Grant> grants, ServerUse purpose, List<?> arguments) {
+            String method, StackBase<?> server, List<Grant> grants, ServerUse purpose, List<?> arguments) {
         List<@Nullable Object> all = Use.arguments(server, arguments);
         return unset(ApplicationOptions.WIRING)
                 .add(
@@ -62,9 +62,20 @@ public abstract class WorkerBase<S extends WorkerBase<S>> extends BuiltInBase<S>
                         all.toArray());
     }
 
-    /** Undoes {@link #use}. */
+    /** Records the use of a server under another name, which is the call's first argument. */
+    protected final S useAs(String name, StackBase<?> server, List<Grant> grants, ServerUse purpose) {
+        List<@Nullable Object> all = Use.arguments(server, grants);
+        all.addFirst(name);
+        return unset(ApplicationOptions.WIRING)
+                .add(
+                        ApplicationOptions.USES,
+                        all.contains(null) ? null : Use.of(server, grants, purpose).named(name),
+                        all.toArray());
+    }
+
+    /** Undoes {@link #use} and {@link #useAs}. */
     protected final S withoutUse(
-            String method, ServerBase<?> server, Predicate<@Nullable ServerUse> matches, List<?> arguments) {
+            String method, StackBase<?> server, Predicate<@Nullable ServerUse> matches, List<?> arguments) {
         return unset(ApplicationOptions.WIRING)
                 .unsetMatching(
                         ApplicationOptions.USES,

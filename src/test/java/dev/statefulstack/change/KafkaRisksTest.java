@@ -89,7 +89,7 @@ class KafkaRisksTest {
                 .singleElement()
                 .extracting(Step::title)
                 .asString()
-                .contains(keep, ".mirrors(", "Cut over");
+                .contains(keep, ".mirrors(", "Cut over", "\", newKafka) keeps the names");
     }
 
     @Test

@@ -252,13 +252,14 @@ public class EveryOptionTest {
                                 .toList()));
     }
 
-    /** Prefers the overload whose first parameter is that of the option. */
+    /** Prefers the overload whose parameters are those of the option, or else its first ones. */
     private static Method method(StackBase<?> stack, String name, Method option) {
         return Stream.of(stack.getClass().getMethods())
                 .filter(each -> each.getName().equalsIgnoreCase(name)
-                        && each.getParameterCount() == 1
-                        && Arrays.equals(each.getParameterTypes(), option.getParameterTypes()))
-                .findFirst()
+                        && Arrays.equals(
+                                each.getParameterTypes(),
+                                Arrays.copyOf(option.getParameterTypes(), each.getParameterCount())))
+                .max(Comparator.comparingInt(Method::getParameterCount))
                 .orElseGet(() -> method(stack, name));
     }
 
@@ -315,7 +316,8 @@ public class EveryOptionTest {
                     case "Grant" -> Grant.read(word);
                     case "NodePool" -> NodePool.any().nodeSelectorExists(word);
                     case "Issuer" -> Issuer.named(word);
-                    case "AnyStack", "ServerBase" -> StatefulStack.etcd(word).namespace(word);
+                    case "AnyStack", "ServerBase", "StackBase" -> StatefulStack.etcd(word).namespace(word);
+                    case "Environment" -> Environment.of(word, StatefulStack.kafka(word));
                     case "KafkaStack" -> StatefulStack.kafka(word);
                     case "PostgreSqlStack" -> StatefulStack.postgresql(word);
                     case "ClientView" -> StatefulStack.etcd(word).clientView();

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The variables and files that an application gets from the servers that it uses. */
@@ -48,6 +49,10 @@ public final class Connections {
 
     private final Settings settings;
     private final List<Connection> connections;
+
+    /** With those to servers of other environments. */
+    private final List<Connection> all;
+
     private final @Nullable Framework framework;
 
     public Connections(Settings settings) {
@@ -55,6 +60,16 @@ public final class Connections {
         Connections.Resolved result = settings.options().find(ApplicationOptions.WIRING);
         connections = result == null ? List.of() : result.connections();
         framework = settings.options().find(ApplicationOptions.FRAMEWORK);
+        // Sorted, so that the order of the calls does not restart the pods.
+        Map<String, Connection> remote = new TreeMap<>();
+        for (RemoteServer server : settings.options().values(RemoteServer.OPTION)) {
+            Connection connection = server.connection(settings);
+            if (connection != null) {
+                remote.put(connection.server() + " " + connection.reference(Connection.ADDRESS), connection);
+            }
+        }
+        all = new ArrayList<>(connections);
+        all.addAll(remote.values());
     }
 
     /** Returns what a worker uses its servers for, even before the environment resolves them. */
@@ -80,7 +95,7 @@ public final class Connections {
 
     public List<Env> env() {
         List<Env> env = new ArrayList<>();
-        connections.forEach(connection -> env.addAll(env(connection)));
+        all.forEach(connection -> env.addAll(env(connection)));
         return env;
     }
 
@@ -110,7 +125,7 @@ public final class Connections {
 
     public List<Storage.Files> files() {
         List<Storage.Files> files = new ArrayList<>();
-        connections.forEach(connection -> files.addAll(connection.files()));
+        all.forEach(connection -> files.addAll(connection.files()));
         return files;
     }
 
@@ -129,8 +144,8 @@ public final class Connections {
         }
         result.findings().forEach(report::add);
         Map<String, Connection> owners = new HashMap<>();
+        all.forEach(connection -> reportSharedVariable(connection, owners, report));
         for (Connection connection : connections) {
-            reportSharedVariable(connection, owners, report);
             reportCustomAccess(connection, report);
             for (Connection.Gap gap : connection.gaps()) {
                 if (gap.framework() == null) {
@@ -170,7 +185,7 @@ public final class Connections {
                         MISREAD,
                         call,
                         "the framework would misread " + variable + " of the server " + connection.server(),
-                        "rename the server")));
+                        "rename the server, or use it under another name: .uses(\"other-name\", server)")));
         if (!connection.properties().containsKey(used)) {
             report.add(settings.finding(
                     GAP,
@@ -199,7 +214,7 @@ public final class Connections {
                                 : settings.options().setting(ApplicationOptions.FRAMEWORK),
                         "both " + first.view() + " and " + connection.view() + " would set " + variable.name(),
                         isPlain
-                                ? "rename one of the servers"
+                                ? "rename one of the servers, or use it under another name: .uses(\"other-name\", server)"
                                 : "remove this call, and configure the application with the plain variables "
                                         + first.variable("*") + " and " + connection.variable("*")));
                 return;

@@ -22,4 +22,9 @@ public interface ServerUse {
 
     /** Returns what the server needs besides the worker's login. The worker's options may be invalid. */
     List<Demand<?>> demands(Settings worker);
+
+    /** Returns a sentence for the error that the environment lacks the server, with a leading period; empty for none. */
+    default String fixIfElsewhere() {
+        return "";
+    }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * What an application gets from a server that it uses. Shared code derives the address, protocol, credentials and CA from the
  * {@link ClientView}, and the system adds the rest. Immutable: each method returns a modified copy.
  *
- * @param server the server's name, from which the plain variables get their prefix
+ * @param server the server's name, or the one under which the application uses it, from which the plain variables get their prefix
  * @param login the application's login, which also names the data that it owns
  * @param variables the plain variables by their names after the prefix, in order
  * @param properties the configuration properties of each framework that supports the system

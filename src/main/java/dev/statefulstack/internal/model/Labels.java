@@ -88,6 +88,9 @@ public record Labels(
     /** The annotation of an external application's ConfigMap, which says what else its pods get. */
     public static final String EXTERNAL_PODS = PREFIX + "external-pods";
 
+    /** The annotation that lists the Secrets which a stack needs from other environments. */
+    public static final String SECRET_COPIES = PREFIX + "secret-copies";
+
     /** The annotation of a LoadBalancer Service with its DNS name, which the servers' certificate needs. */
     public static final String EXTERNAL_HOST = PREFIX + "external-host";
 

@@ -171,6 +171,13 @@ public final class SecretNeeds {
         if (secret.uses(key).stream().anyMatch(use -> use.credential().equals(BackupCredentials.OF_SOURCE))) {
             return SecretNeed.Key.manual(BackupCredentials.OF_SOURCE.name(), "");
         }
+        for (Workload reader : secret.readers) {
+            SecretCopy copy = SecretCopy.in(reader.document(), secret.name);
+            if (copy != null) {
+                return SecretNeed.Key.manual(
+                        copy.source() + "; statefulstack requirements prints the command that copies it", "");
+            }
+        }
         Format format = format(secret, key);
         List<Use> uses = format == Format.CERTIFICATE
                 ? secret.uses(SecretNeed.CERTIFICATE, format)

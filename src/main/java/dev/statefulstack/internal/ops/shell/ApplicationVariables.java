@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The variables that a deployed application has for one server, and their values on a machine that forwards a port to it. */
 final class ApplicationVariables {
@@ -33,6 +34,9 @@ final class ApplicationVariables {
 
     /** The variables from the login's Secret. No other Secret is read. */
     private final Map<String, String> credentials = new LinkedHashMap<>();
+
+    /** The start of the names of the server's plain variables. */
+    private final String prefix;
 
     private ApplicationVariables(LiveStack server, Account account, Workload application) {
         this.server = server;
@@ -51,6 +55,24 @@ final class ApplicationVariables {
                         key.equals(SecurePaths.USERNAME) ? account.user() : account.proof());
             }
         }
+        prefix = findPrefix();
+    }
+
+    /** The application may use the server under another name. The login's password shows which, or else the address. */
+    private String findPrefix() {
+        String usual = Connection.variable(server.name(), "");
+        return prefixes()
+                .filter(each -> hosts().matcher(texts.getOrDefault(each + Connection.ADDRESS, ""))
+                        .matches())
+                .min(Comparator.comparing((String each) -> !credentials.containsKey(each + Connection.PASSWORD))
+                        .thenComparing(each -> !each.equals(usual)))
+                .orElse(usual);
+    }
+
+    private Stream<String> prefixes() {
+        return texts.keySet().stream()
+                .filter(each -> each.endsWith("_" + Connection.ADDRESS))
+                .map(each -> each.substring(0, each.length() - Connection.ADDRESS.length()));
     }
 
     /**
@@ -115,17 +137,15 @@ final class ApplicationVariables {
     }
 
     private String plain(String suffix) {
-        return texts.getOrDefault(Connection.variable(server.name(), suffix), "");
+        return texts.getOrDefault(prefix + suffix, "");
     }
 
     /** The prefix of the server {@code db} is also the start of that of {@code db-archive}, so the longest one decides. */
     private boolean isOfServer(String name) {
-        return texts.keySet().stream()
-                .filter(each -> each.endsWith("_" + Connection.ADDRESS))
-                .map(each -> each.substring(0, each.length() - Connection.ADDRESS.length()))
+        return prefixes()
                 .filter(name::startsWith)
                 .max(Comparator.comparingInt(String::length))
-                .map(Connection.variable(server.name(), "")::equals)
+                .map(prefix::equals)
                 .orElseGet(() -> name.matches(Destination.system(server).frameworkVariables()));
     }
 

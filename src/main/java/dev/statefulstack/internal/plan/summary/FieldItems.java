@@ -62,6 +62,7 @@ final class FieldItems {
             Labels.SECURE,
             Labels.CONTENT,
             Labels.EXTERNAL_PODS,
+            Labels.SECRET_COPIES,
             Labels.FLUX_SUBSTITUTE);
 
     private static final Pattern FLAG = Pattern.compile("(-Xm[xsn]|(?:-[^=\\s]+|[\\w.]+)(?==))=?(.*)");

@@ -3,12 +3,14 @@ package dev.statefulstack.internal.systems.connect;
 import dev.statefulstack.internal.generate.Connections;
 import dev.statefulstack.internal.generate.monitoring.JmxAgent;
 import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.manifest.credential.SecretCopy;
 import dev.statefulstack.internal.model.Certificate;
 import dev.statefulstack.internal.model.ConfigData;
 import dev.statefulstack.internal.model.Connection;
 import dev.statefulstack.internal.model.Container;
 import dev.statefulstack.internal.model.Group;
 import dev.statefulstack.internal.model.Identity;
+import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.internal.model.Lifecycle;
 import dev.statefulstack.internal.model.SecurePaths;
 import dev.statefulstack.internal.model.StackModel;
@@ -60,7 +62,22 @@ public record ConnectModeler(Settings settings) {
                         Group.stateful(identity(), ports, container(agent), storage, lifecycle(mode)))
                 .withRollingConfig(config, config.checksum())
                 .withCertificates(mode.acceptsHttps() ? List.of(certificate()) : List.of());
-        return agent == null ? model : model.withConfig(agent.config());
+        return withCopies(agent == null ? model : model.withConfig(agent.config()));
+    }
+
+    /** Tells the commands which Secrets come from other environments. */
+    private StackModel withCopies(StackModel model) {
+        List<SecretCopy> copies = new ArrayList<>();
+        RemoteMirror.sources(settings)
+                .forEach(source -> copies.addAll(source.copies().keySet()));
+        return copies.isEmpty()
+                ? model
+                : new StackModel(
+                        model.target(),
+                        model.labels().withAnnotation(Labels.SECRET_COPIES, SecretCopy.text(copies)),
+                        model.placement(),
+                        model.protection(),
+                        model.parts());
     }
 
     private Version version() {

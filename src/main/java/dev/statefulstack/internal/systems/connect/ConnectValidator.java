@@ -28,7 +28,7 @@ public final class ConnectValidator extends ChecksBase {
             "statefulstack");
     private static final Rule WORKER = Rule.fatal(
             "connect-worker-illegal", "the workers would not start, or the Job could not reach them", "statefulstack");
-    private static final Rule LOOP = Rule.fatal(
+    static final Rule LOOP = Rule.fatal(
             "connect-mirror-loop",
             "mirrored topics keep their names, so each record would be copied forever",
             "statefulstack");
@@ -62,7 +62,8 @@ public final class ConnectValidator extends ChecksBase {
                 add(WORKER, line, "the stack computes this setting", "remove the call");
             }
         }
-        if (checkKafka()) {
+        boolean hasSources = RemoteMirrorValidator.run(settings, report);
+        if (checkKafka() && hasSources) {
             settings.options().given(ConnectOptions.CONFIG).forEach(this::checkContract);
             new ConnectorValidator(settings, report).run();
         }
@@ -162,7 +163,8 @@ public final class ConnectValidator extends ChecksBase {
                             source.call(),
                             access.login() + " mirrors " + own.name() + " into "
                                     + source.server().name(),
-                            "mirror in one direction only: pass the target to .uses, and the source to .mirrors");
+                            "mirror in one direction only: pass the target to .uses, and the source to .mirrors"
+                                    + Mirror.OTHER_ENVIRONMENT);
                 }
             }
         }

@@ -5,8 +5,6 @@ import dev.statefulstack.internal.findings.Nearest;
 import dev.statefulstack.internal.findings.Report;
 import dev.statefulstack.internal.findings.Rule;
 import dev.statefulstack.internal.generate.ChecksBase;
-import dev.statefulstack.internal.generate.Connections;
-import dev.statefulstack.internal.generate.ServerUse;
 import dev.statefulstack.internal.generate.options.Option;
 import dev.statefulstack.internal.generate.options.Setting;
 import dev.statefulstack.internal.generate.options.Settings;
@@ -72,10 +70,8 @@ public final class DeliveryValidator extends ChecksBase {
     }
 
     void run(List<Connector> connectors) {
-        Map<String, ServerUse.Wired<Mirror>> sources = new HashMap<>();
-        new Connections(settings)
-                .wired(Mirror.class)
-                .forEach(each -> sources.put(Mirror.KIND + "-" + each.server().name(), each));
+        Map<String, Mirror.Source> sources = new HashMap<>();
+        Mirror.sources(settings).forEach(each -> sources.put(Mirror.KIND + "-" + each.alias(), each));
         for (Connector connector : connectors) {
             switch (connector.setting(Connector.KIND)) {
                 case Capture.KIND -> checkCapture(connector);
@@ -144,8 +140,8 @@ public final class DeliveryValidator extends ChecksBase {
         }
     }
 
-    /** @param source null for a cluster outside the environment */
-    private void checkMirror(Connector mirror, ServerUse.@Nullable Wired<Mirror> source) {
+    /** @param source null for a cluster that is no stack */
+    private void checkMirror(Connector mirror, Mirror.@Nullable Source source) {
         reportSkipping(
                 mirror,
                 "errors.tolerance",
@@ -155,7 +151,7 @@ public final class DeliveryValidator extends ChecksBase {
         List<String> owners = source == null
                 ? List.of()
                 : source.server().security().logins().stream()
-                        .filter(login -> !login.name().equals(settings.name()))
+                        .filter(login -> !login.name().equals(source.connection().login().name()))
                         .map(login -> login.name() + ".")
                         .toList();
         for (String key : List.of("topics", "topics.exclude", "groups", "groups.exclude", Mirror.PARTIAL)) {
@@ -184,7 +180,7 @@ public final class DeliveryValidator extends ChecksBase {
         }
     }
 
-    private void compareTopics(Connector mirror, Setting<?> call, DeclaredTopics source) {
+    private void compareTopics(Connector mirror, @Nullable Setting<?> call, DeclaredTopics source) {
         Predicate<String> isCompared = topic -> MirrorAccess.matches(mirror.setting("topics"), topic)
                 && !MirrorAccess.matches(mirror.setting("topics.exclude"), topic)
                 && !MirrorAccess.matches(mirror.setting(Mirror.PARTIAL), topic);

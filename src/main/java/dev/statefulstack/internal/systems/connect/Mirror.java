@@ -2,13 +2,16 @@ package dev.statefulstack.internal.systems.connect;
 
 import dev.statefulstack.internal.generate.Connections;
 import dev.statefulstack.internal.generate.ServerUse;
+import dev.statefulstack.internal.generate.options.Setting;
 import dev.statefulstack.internal.generate.options.Settings;
+import dev.statefulstack.internal.model.Connection;
 import dev.statefulstack.internal.systems.kafka.MirrorAccess;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The two MirrorMaker connectors of {@code mirrors}: one for records, and one for consumer offsets. They share their settings. */
 public record Mirror() implements ServerUse {
@@ -32,6 +35,27 @@ public record Mirror() implements ServerUse {
             ".*throttled[.]replicas,message[.]timestamp[.](type|difference.*),unclean.*,"
                     + "min[.]insync[.]replicas,remote[.].*";
 
+    static final String OTHER_ENVIRONMENT =
+            ". If the source runs in another Kubernetes cluster, pass its environment: .mirrors(environment, source)";
+
+    /**
+     * A Kafka stack that the workers mirror.
+     *
+     * @param alias its name in the connectors
+     * @param environment null for that of the workers
+     */
+    record Source(
+            String alias,
+            @Nullable String environment,
+            @Nullable Setting<?> call,
+            Connection connection,
+            Settings server) {}
+
+    @Override
+    public String fixIfElsewhere() {
+        return OTHER_ENVIRONMENT;
+    }
+
     @Override
     public List<Demand<?>> demands(Settings worker) {
         return List.of(new Demand<>(MirrorAccess.OPTION, new MirrorAccess(worker.name(), false)));
@@ -39,15 +63,30 @@ public record Mirror() implements ServerUse {
 
     public static boolean isIn(Settings settings) {
         return settings.options().setting(ConnectOptions.OUTSIDE_MIRROR) != null
+                || settings.options().setting(RemoteMirror.OPTION) != null
                 || !new Connections(settings).purposes(Mirror.class).isEmpty();
+    }
+
+    /** Returns the sources that are stacks, except those that are missing or have errors. */
+    static List<Source> sources(Settings settings) {
+        List<Source> all = new ArrayList<>();
+        for (Wired<Mirror> each : new Connections(settings).wired(Mirror.class)) {
+            all.add(new Source(each.server().name(), null, each.call(), each.connection(), each.server()));
+        }
+        for (RemoteSource each : RemoteMirror.sources(settings)) {
+            Connection connection = each.connection();
+            if (connection != null) {
+                all.add(new Source(
+                        each.mirror.alias(), each.mirror.environment(), each.call, connection, each.server()));
+            }
+        }
+        return all;
     }
 
     static List<Connector> connectors(Settings settings) {
         Set<Connector> sources = new LinkedHashSet<>(settings.options().values(ConnectOptions.OUTSIDE_MIRROR));
-        new Connections(settings)
-                .wired(Mirror.class)
-                .forEach(each ->
-                        sources.add(new Connector(each.server().name(), WorkerConfig.client(each.connection()))));
+        sources(settings)
+                .forEach(each -> sources.add(new Connector(each.alias(), WorkerConfig.client(each.connection()))));
         List<Connector> all = new ArrayList<>();
         for (Connector source : sources) {
             Connector records =

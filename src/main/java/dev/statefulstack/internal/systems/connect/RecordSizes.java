@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.systems.connect;
 
-import dev.statefulstack.internal.generate.Connections;
 import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.internal.systems.kafka.DeclaredTopics;
 import dev.statefulstack.internal.text.values.Quantities;
@@ -53,10 +52,9 @@ final class RecordSizes {
     }
 
     Map<String, String> ofMirror() {
-        Map<String, String> all = ofProducer(new Connections(settings)
-                .wired(Mirror.class).stream()
-                        .mapToLong(source -> new DeclaredTopics(source.server()).largestRecord())
-                        .reduce(Math.max(record, MIRRORED_RECORD), Math::max));
+        Map<String, String> all = ofProducer(Mirror.sources(settings).stream()
+                .mapToLong(source -> new DeclaredTopics(source.server()).largestRecord())
+                .reduce(Math.max(record, MIRRORED_RECORD), Math::max));
         // MirrorMaker decompresses, so the target would need several times the source's space. The wait fills the
         // batches.
         override(all, "compression.type", "zstd");

@@ -81,7 +81,7 @@ public final class Declarations {
             for (Login login : settings.security().logins()) {
                 Acl.of(login).forEach(acl -> all.grants.add(acl.line(login.name())));
             }
-            options.values(MirrorAccess.OPTION).stream()
+            MirrorAccess.in(settings).stream()
                     .flatMap(each -> each.lines().stream())
                     .distinct()
                     .sorted()

@@ -84,10 +84,14 @@ public final class KafkaConnection {
     }
 
     private static Connection withSasl(Connection connection) {
-        if (!connection.has(Connection.PASSWORD)) {
-            return connection;
-        }
-        String mechanism = connection.view().mechanism(connection.login().name());
+        return connection.has(Connection.PASSWORD)
+                ? withSasl(
+                        connection,
+                        connection.view().mechanism(connection.login().name()))
+                : connection;
+    }
+
+    static Connection withSasl(Connection connection, String mechanism) {
         String module = mechanism.equals("PLAIN") ? "plain.PlainLoginModule" : "scram.ScramLoginModule";
         return connection
                 .with(SPRING_BOOT, RETRY, "10s")

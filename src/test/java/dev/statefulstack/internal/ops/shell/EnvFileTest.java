@@ -119,6 +119,24 @@ class EnvFileTest {
     }
 
     @Test
+    void aServerUnderAnotherNameHasTheVariablesOfThatName() {
+        String yaml = Environment.only(EXTERNAL.uses("main", DB).uses("db", CACHE), DB, CACHE)
+                .secure()
+                .stacks()
+                .getFirst()
+                .yaml();
+        Kube kube = (timeout, input, words) -> new Kube.Result(0, yaml, "");
+
+        assertThat(local(kube, DB))
+                .containsEntry("MAIN_ADDRESS", "localhost:4000")
+                .containsEntry("MAIN_CA_FILE", "/my ca.crt")
+                .doesNotContainKey("DB_ADDRESS");
+        assertThat(local(kube, CACHE))
+                .containsEntry("DB_ADDRESS", "localhost:4000")
+                .doesNotContainKey("MAIN_ADDRESS");
+    }
+
+    @Test
     void theValuesLeadToTheForwardedPort() {
         Kube kube = applied(
                 EXTERNAL.springBoot().env("COPY", "$(DB_PORT)").env("PROFILE", "production"), List.of(DB, CACHE));
