@@ -157,7 +157,7 @@ final class Wiring {
             }
             server.copies.check(application.name(), call).ifPresent(findings::add);
             findings.addAll(validator.check(call, server.declared));
-            if (!(server.declared instanceof ServerBase<?> builtIn)) {
+            if (!(server.declared instanceof ServerBase)) {
                 server.clients.add(StackBase.client(application));
                 continue;
             }
@@ -175,7 +175,7 @@ final class Wiring {
             Settings settings = new Settings(server.declared.options());
             if (!server.declared.namespace().equals(application.namespace())
                     && application.options().find(CommonOptions.EXTERNAL_SECRETS) != null
-                    && (builtIn.authenticates(settings)
+                    && (((ServerBase<?>) server.declared).authenticates(settings)
                             || settings.security().tlsSecret() != null)) {
                 findings.add(
                         call.finding(
