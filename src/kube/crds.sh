@@ -21,5 +21,5 @@ if [ "${1-}" = gateway ]; then
 fi
 secrets=$(folder github.com/external-secrets/external-secrets@v1.3.2 h1:u2J8RjlHIeF0oZCqtl92adI/uZWUwOesJIDkfql6LqQ=)
 certificates=$(folder github.com/cert-manager/cert-manager@v1.22.0 h1:njxhmdsMEFv2dUChCbyZfQyFaSUXQ5g3XE/fjayFkn4=)
-printf '%s\n' "$secrets"/config/crds/bases/{external-secrets.io_externalsecrets,generators.external-secrets.io_passwords}.yaml \
+printf '%s\n' "$secrets"/config/crds/bases/{external-secrets.io_externalsecrets,external-secrets.io_secretstores,generators.external-secrets.io_passwords}.yaml \
   "$certificates"/deploy/crds/cert-manager.io_{certificates,issuers}.yaml

@@ -290,7 +290,8 @@ public final class Environment {
     /**
      * Adds the objects by which the External Secrets Operator generates the servers' passwords, and cert-manager their
      * certificates from a private CA per stack. A password that exists is never replaced. Secrets that {@link #with(String)} or
-     * {@code .certificateFrom} provide, and those of a Helm release that a stack takes over, are left alone.
+     * {@code .certificateFrom} provide, and those of a Helm release that a stack takes over, are left alone. The operator also copies
+     * what {@code .uses} needs into an application's namespace.
      */
     public Environment externalSecrets() {
         return with(shared.set(CommonOptions.EXTERNAL_SECRETS, true, CallSite.ofUser()));

@@ -3,6 +3,7 @@ package dev.statefulstack.stack;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.internal.findings.Rule;
 import dev.statefulstack.internal.generate.CustomObject;
+import dev.statefulstack.internal.generate.SecretCopies;
 import dev.statefulstack.internal.generate.options.CallSite;
 import dev.statefulstack.internal.manifest.Description;
 import dev.statefulstack.internal.manifest.Document;
@@ -25,6 +26,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +53,9 @@ final class GeneratedSecrets {
     /** By namespace and stack; without the stacks that take over a Helm release, whose Secrets exist. */
     private final Map<String, Labels> labels = new HashMap<>();
 
+    /** The same of all servers, since clients need copies of existing Secrets too. */
+    private final Map<String, Labels> labelsOfAll = new HashMap<>();
+
     private GeneratedSecrets(CallSite line) {
         this.line = line;
     }
@@ -60,13 +65,21 @@ final class GeneratedSecrets {
         GeneratedSecrets secrets = new GeneratedSecrets(line);
         List<Document> documents = new ArrayList<>();
         Map<String, CredentialSource> systems = new TreeMap<>();
+        Map<String, CredentialSource> allSystems = new TreeMap<>();
+        SecretCopies copies = new SecretCopies();
         for (AnyStack any : stacks) {
             if (any instanceof StackBase<?> stack) {
                 Pipeline pipeline = Pipeline.of(stack);
                 documents.addAll(pipeline.documents());
                 StackModel model = pipeline.computedModel();
                 CredentialSource system = stack.credentials();
-                if (model != null && system != null && model.labels().release() == null) {
+                copies.addClient(stack.namespace(), stack.options());
+                if (model == null || system == null) {
+                    continue;
+                }
+                allSystems.putIfAbsent(model.labels().system(), system);
+                pipeline.documents().forEach(each -> secrets.labelsOfAll.put(each.stackId(), model.labels()));
+                if (model.labels().release() == null) {
                     systems.putIfAbsent(model.labels().system(), system);
                     secrets.labels.put(stack.namespace() + "/" + stack.name(), model.labels());
                 }
@@ -82,8 +95,23 @@ final class GeneratedSecrets {
                         new Document(root, "", inherits ? stacks.getFirst().namespace() : namespace));
             }
         }
-        SecretNeeds.in(documents, List.copyOf(systems.values())).forEach(secrets::add);
+        List<SecretNeed> needs = SecretNeeds.in(documents, List.copyOf(systems.values()));
+        needs.forEach(secrets::add);
+        copies.copy(
+                allSystems.size() == systems.size()
+                        ? needs
+                        : SecretNeeds.in(documents, List.copyOf(allSystems.values())),
+                line);
+        secrets.addCopies(copies);
         return secrets.objects;
+    }
+
+    private void addCopies(SecretCopies copies) {
+        for (SecretCopies.Part part : copies.parts()) {
+            Labels owner = Objects.requireNonNull(labelsOfAll.get(part.server()));
+            addObject(part.apiVersion(), part.kind(), metadata(part.namespace(), part.name(), owner), part.fields());
+        }
+        copies.findings().forEach(finding -> objects.add(new CustomObject(null, List.of(finding), line)));
     }
 
     private void add(SecretNeed need) {
@@ -221,28 +249,36 @@ final class GeneratedSecrets {
     }
 
     private static ObjectMeta metadata(SecretNeed need, String name, Labels owner) {
+        return metadata(need.namespace(), name, owner);
+    }
+
+    private static ObjectMeta metadata(String namespace, String name, Labels owner) {
         Map<String, String> all = new TreeMap<>(owner.extra());
         all.put(Labels.INSTANCE, owner.stack());
         all.put(Labels.MANAGED_BY, Labels.MANAGER);
         ObjectMeta metadata = new ObjectMeta();
         metadata.setName(name);
-        metadata.setNamespace(need.namespace());
+        metadata.setNamespace(namespace);
         metadata.setLabels(all);
         metadata.setAnnotations(new LinkedHashMap<>(owner.annotations()));
         // Several systems may share the object, so it names none.
         metadata.getAnnotations()
                 .put(
                         Labels.DESCRIPTION,
-                        Description.of(owner.stack(), "", need.namespace()).text());
+                        Description.of(owner.stack(), "", namespace).text());
         return metadata;
     }
 
     private void add(String apiVersion, String kind, ObjectMeta metadata, Object spec) {
+        addObject(apiVersion, kind, metadata, Json.object("spec", spec));
+    }
+
+    private void addObject(String apiVersion, String kind, ObjectMeta metadata, Map<String, @Nullable Object> fields) {
         GenericKubernetesResource resource = new GenericKubernetesResource();
         resource.setApiVersion(apiVersion);
         resource.setKind(kind);
         resource.setMetadata(metadata);
-        resource.setAdditionalProperty("spec", spec);
+        fields.forEach(resource::setAdditionalProperty);
         objects.add(CustomObject.of(resource, line));
     }
 }

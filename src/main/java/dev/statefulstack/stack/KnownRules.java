@@ -16,6 +16,7 @@ import dev.statefulstack.internal.generate.JvmOptions;
 import dev.statefulstack.internal.generate.LoadBalancerRules;
 import dev.statefulstack.internal.generate.ProbeValidator;
 import dev.statefulstack.internal.generate.RepeatedCalls;
+import dev.statefulstack.internal.generate.SecretCopies;
 import dev.statefulstack.internal.generate.Stop;
 import dev.statefulstack.internal.lint.checks.AllowRules;
 import dev.statefulstack.internal.lint.checks.AmountRules;
@@ -105,7 +106,8 @@ public final class KnownRules {
                 CustomObjects.class,
                 CustomObjectValidator.class,
                 KeyRules.class,
-                GeneratedSecrets.class);
+                GeneratedSecrets.class,
+                SecretCopies.class);
         rules.addAll(FieldTypes.rules());
         return rules;
     }

@@ -35,10 +35,6 @@ import org.jspecify.annotations.Nullable;
 final class Wiring {
     private static final Rule SHARED_LOGIN =
             Rule.fatal("login-of-two-applications", "both applications would own the same data", "statefulstack");
-    private static final Rule NOT_COPIED = Rule.fatal(
-            "server-in-other-namespace",
-            "pods read Secrets only in their own namespace, and a generator would give a copy another value",
-            "external-secrets/external-secrets docs/api/generator/password.md");
 
     /** A server with what its applications add. */
     private static final class Server {
@@ -164,19 +160,6 @@ final class Wiring {
                                 ? "rename one of them"
                                 : "call .login(name) on one of them: with another name to keep their data apart, or with \""
                                         + login + "\" to share it"));
-            }
-            Settings settings = new Settings(server.declared.options());
-            if (!server.declared.namespace().equals(application.namespace())
-                    && application.options().find(CommonOptions.EXTERNAL_SECRETS) != null
-                    && (server.declared.authenticates(settings)
-                            || settings.security().tlsSecret() != null)) {
-                findings.add(
-                        call.finding(
-                                NOT_COPIED,
-                                application.name(),
-                                ".externalSecrets() cannot copy the credentials from the namespace "
-                                        + server.declared.namespace(),
-                                "move the application to that namespace, or remove .externalSecrets() and run statefulstack secrets"));
             }
             server.logins.add(new Setting<>(
                     CommonOptions.LOGIN_OF_APPLICATION,

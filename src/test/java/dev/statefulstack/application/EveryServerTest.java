@@ -3,7 +3,6 @@ package dev.statefulstack.application;
 import static dev.statefulstack.application.Servers.application;
 import static dev.statefulstack.application.Servers.variables;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.statefulstack.Changes;
 import dev.statefulstack.Golden;
@@ -13,7 +12,6 @@ import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.Step;
-import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.internal.importer.Adoption;
 import dev.statefulstack.internal.ops.doctor.Doctor;
@@ -23,7 +21,6 @@ import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.lint.LintResult;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.stack.Environment;
-import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.ServerBase;
 import java.util.HashMap;
 import java.util.List;
@@ -134,9 +131,14 @@ class EveryServerTest {
                 .extracting(status -> status.secret().name() + " " + status.keys())
                 .containsExactlyInAnyOrder(server.name() + "-login-orders " + keys, server.name() + "-tls [ca.crt]");
 
-        assertThatExceptionOfType(InvalidStackException.class)
-                .isThrownBy(() -> shop.externalSecrets().yaml())
-                .satisfies(e -> assertThat(e.findings()).extracting(Finding::id).contains("server-in-other-namespace"));
+        Environment copied = shop.externalSecrets();
+        LintResult linted = lint(copied);
+        assertThat(Stream.concat(copied.manifests().findings().stream(), linted.findings().stream()))
+                .allMatch(finding -> finding.severity() == Severity.INFO);
+        assertThat(SecretPlan.offline(linted.documents(), Systems.changes()).statuses())
+                .filteredOn(status -> status.secret().namespace().equals("web"))
+                .extracting(status -> status.secret().name() + " " + status.state())
+                .containsExactlyInAnyOrder(server.name() + "-login-orders PROVIDED", server.name() + "-tls PROVIDED");
     }
 
     /** One system only, because generating keys is slow. */

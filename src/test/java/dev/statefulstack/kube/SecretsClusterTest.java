@@ -202,7 +202,7 @@ class SecretsClusterTest {
     void thePublishedCrdsAcceptTheGeneratedObjects() throws Exception {
         String files = Processes.run(new ProcessBuilder("src/kube/crds.sh"), Duration.ofMinutes(25))
                 .out();
-        assertThat(files.lines()).hasSize(4);
+        assertThat(files.lines()).hasSize(5);
         // Other tests expect a cluster without these kinds, or have stand-ins for them.
         StringBuilder crds = new StringBuilder();
         for (String file : files.lines().toList()) {
@@ -225,6 +225,17 @@ class SecretsClusterTest {
         String check = "kubectl create --dry-run=server --validate=strict -f ";
         assertThat(run(check + "objects.yaml").success().lines()).hasSize(6);
         assertThat(run(check + "wrong.yaml").err()).contains("Unsupported value: \"Once\"");
+
+        // A dry run needs namespaces that exist.
+        var db = StatefulStack.postgresql("db").namespace("default").tls("db-tls");
+        var orders = StatefulStack.externalApplication("orders").namespace("kube-public");
+        String copies = Environment.only(db, orders.uses(db)).externalSecrets().stacks().stream()
+                .filter(stack -> stack.name().equals("objects"))
+                .map(stack -> stack.yaml().replaceAll("(?m)^(apiVersion: \\S+(secrets|manager)\\.io)/", "$1.test/"))
+                .collect(Collectors.joining("---\n"));
+        Files.writeString(folder.resolve("copies.yaml"), copies);
+        assertThat(run(check + "copies.yaml").success())
+                .contains("secretstore.external-secrets.io.test/db.from.default", "/db-tls.for.kube-public");
         run("kubectl delete -f crds.yaml").success();
     }
 }

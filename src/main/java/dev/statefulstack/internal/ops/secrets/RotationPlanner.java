@@ -243,7 +243,11 @@ final class RotationPlanner {
         for (SecretNeed copy : secrets) {
             List<String> copied = keys.stream().filter(copy.keys()::containsKey).toList();
             if (!copy.namespace().equals(namespace) && !copied.isEmpty()) {
-                edits.add("copy " + String.join(", ", copied) + " to " + copy);
+                String what = String.join(", ", copied) + " to " + copy;
+                edits.add(
+                        copy.provider().equals("ExternalSecret")
+                                ? "wait until the External Secrets Operator has copied " + what
+                                : "copy " + what);
             }
         }
         return edits;

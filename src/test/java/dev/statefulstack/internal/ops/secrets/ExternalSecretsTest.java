@@ -1,19 +1,29 @@
 package dev.statefulstack.internal.ops.secrets;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.statefulstack.Golden;
 import dev.statefulstack.StatefulStack;
+import dev.statefulstack.application.ApplicationStack;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.kafka.KafkaStack;
+import dev.statefulstack.kube.Field;
+import dev.statefulstack.kube.Manifests;
 import dev.statefulstack.plan.KubernetesVersion;
+import dev.statefulstack.postgresql.PostgreSqlStack;
+import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.Requirement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ExternalSecretsTest {
     private static final KafkaStack KAFKA = StatefulStack.kafka("kafka").namespace("shop");
+    private static final PostgreSqlStack DB = StatefulStack.postgresql("db").namespace("data");
 
     private static String plan(Environment old, Environment now) {
         KubernetesVersion version = KubernetesVersion.parse(KubernetesVersion.DEFAULT);
@@ -83,5 +93,97 @@ class ExternalSecretsTest {
                 .doesNotContain("at risk");
         assertThat(plan(Environment.only(KAFKA), passwords.externalSecrets()))
                 .doesNotContain("secret-becomes-immutable");
+    }
+
+    private static ApplicationStack application(String name, String namespace) {
+        return StatefulStack.deployment(name)
+                .image("registry.example.com/app:1.0.0")
+                .namespace(namespace);
+    }
+
+    private static Environment teams(AnyStack... applications) {
+        return Environment.only(
+                        Stream.concat(Stream.of(DB), Stream.of(applications)).toList())
+                .secure()
+                .externalSecrets();
+    }
+
+    /** Follows the RoleBindings of a namespace's accounts to the keys of the originals that they reach. */
+    private static List<String> readableFrom(String namespace, Manifests manifests) {
+        List<String> keys = new ArrayList<>();
+        for (Field binding : manifests.all("RoleBinding")) {
+            if (binding.get("subjects").items().stream()
+                    .noneMatch(subject -> subject.get("namespace").text("").equals(namespace))) {
+                continue;
+            }
+            for (Field rule : manifests
+                    .one("Role", binding.get("roleRef", "name").text())
+                    .get("rules")
+                    .items()) {
+                assertThat(rule.get("verbs").texts()).containsExactly("get");
+                assertThat(rule.get("resourceNames").texts()).isNotEmpty();
+                for (String secret : rule.get("resourceNames").texts()) {
+                    Field spec = manifests.one("ExternalSecret", secret).get("spec");
+                    assertThat(spec.get("dataFrom").present()).isFalse();
+                    spec.get("data").items().stream()
+                            .map(item -> item.get("remoteRef"))
+                            .forEach(from -> keys.add(from.get("key").text() + ":"
+                                    + from.get("property").text()));
+                }
+            }
+        }
+        return keys;
+    }
+
+    @Test
+    void aNamespaceCanReadOnlyItsLoginAndTheCaCertificate() {
+        ApplicationStack orders = application("orders", "web").uses(DB);
+        var mailer = StatefulStack.externalApplication("mailer").namespace("mail").uses(DB);
+        Environment teams = teams(orders, mailer);
+        Manifests manifests = Manifests.read(teams.yaml());
+
+        assertThat(readableFrom("web", manifests))
+                .containsExactly("db-login-orders:password", "db-login-orders:username", "db-tls:ca.crt");
+        assertThat(readableFrom("mail", manifests))
+                .containsExactly("db-login-mailer:password", "db-login-mailer:username", "db-tls:ca.crt");
+        assertThat(manifests.all("ExternalSecret"))
+                .filteredOn(each -> each.get("spec", "data").present())
+                .hasSize(8)
+                .allSatisfy(copy -> {
+                    assertThat(copy.get("spec", "refreshPolicy").text()).isEqualTo("Periodic");
+                    assertThat(copy.get("spec", "target", "immutable").present())
+                            .isFalse();
+                    Field store = manifests.all("SecretStore").stream()
+                            .filter(each -> Manifests.namespace(each).equals(Manifests.namespace(copy))
+                                    && Manifests.name(each)
+                                            .equals(copy.get("spec", "secretStoreRef", "name")
+                                                    .text()))
+                            .findFirst()
+                            .orElseThrow();
+                    assertThat(store.get("spec", "provider", "kubernetes", "remoteNamespace")
+                                    .text())
+                            .isEqualTo("data");
+                });
+        assertThat(teams.requirements()).extracting(Requirement::kind).doesNotContain(Requirement.Kind.SECRET);
+        assertThat(plan(teams(orders), teams)).doesNotContain("at risk", "create secret");
+    }
+
+    @Test
+    void aSecretThatAPodNamesByHandIsNotCopied() {
+        Environment teams = teams(
+                application("orders", "web").uses(DB).envFromSecret("OTHER", "db-login-mailer", "password"),
+                application("mailer", "data").uses(DB));
+        assertThat(readableFrom("web", Manifests.read(teams.yaml())))
+                .isNotEmpty()
+                .noneMatch(key -> key.contains("mailer"));
+        assertThat(teams.requirements().toString()).contains("db-login-mailer");
+    }
+
+    @Test
+    void aCopyNeverGetsTheServersKey() {
+        Environment teams = teams(application("orders", "web").uses(DB).envFromSecret("KEY", "db-tls", "tls.key"));
+        assertThatThrownBy(teams::yaml)
+                .hasMessageContaining("server-in-other-namespace")
+                .hasMessageContaining("web/db-tls cannot be copied from data/db, because pods also read tls.key");
     }
 }

@@ -147,6 +147,7 @@ public class KafkaConnectTest {
                 shop.development().openShift(),
                 shop.externalSecrets(),
                 shop(CAPTURE.namespace("streams")),
+                shop(CAPTURE.namespace("streams")).externalSecrets(),
                 shop(CAPTURE.stopped()),
                 Environment.only(KAFKA, DB.pooler(), CAPTURE.clientsFrom("shop")),
                 Environment.only(KAFKA.certificateLogin("connect"), CONNECT).secure());
