@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the commands of the migration guide with Helm and a real control plane. */
+/** Runs the commands of the pages on migration and on charts with Helm and a real control plane. */
 class TakeOverClusterTest {
     private static final String NAMESPACE = "moving";
 
@@ -28,6 +29,28 @@ class TakeOverClusterTest {
     @Tag("extended")
     void aReleaseMovesAndGoesBackAndMoves(String system, @TempDir Path folder) throws Exception {
         migrate(system, folder);
+    }
+
+    @Test
+    void aGeneratedChartIsInstalledAndUpgraded(@TempDir Path folder) throws Exception {
+        Session session = new Session(cluster, folder);
+        String deliver = commands(Files.readString(Path.of("src/doc/repository/helm.md")), "chart")
+                .strip()
+                .replace("shop", "charted");
+        String script = "emit(StatefulStack.valkey(\"cache\").namespace(\"charted\").replicas(1).config(\"hz\", \"%d\"));";
+        String configMaps = "kubectl -n charted get configmaps -o name -l app.kubernetes.io/instance=cache";
+        Files.writeString(folder.resolve("charted.jsh"), script.formatted(20));
+        session.run(deliver);
+        List<String> first = session.run(configMaps).lines().toList();
+
+        Files.writeString(folder.resolve("charted.jsh"), script.formatted(30));
+        session.run(deliver + " --take-ownership --force-conflicts");
+        List<String> both = session.run(configMaps).lines().toList();
+        assertThat(both).containsAll(first).hasSizeGreaterThan(first.size());
+
+        session.run("helm uninstall charted --namespace charted");
+        assertThat(session.run(configMaps).lines()).containsExactlyElementsOf(both);
+        session.run("kubectl delete namespace charted --wait=false");
     }
 
     private void migrate(String system, Path folder) throws Exception {

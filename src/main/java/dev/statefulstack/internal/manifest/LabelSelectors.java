@@ -48,6 +48,10 @@ public final class LabelSelectors {
     public static String ofGenerated(List<Document> objects) {
         Set<String> managers = new TreeSet<>(List.of(Labels.MANAGER));
         objects.stream().filter(Document::isGenerated).forEach(each -> managers.add(each.label(Labels.MANAGED_BY)));
+        // The objects are those of a chart, and Helm overwrites the label when it installs them.
+        if (objects.stream().anyMatch(each -> each.isGenerated() && Pruning.isExemptInHelm(each))) {
+            managers.add("Helm");
+        }
         return Labels.MANAGED_BY
                 + (managers.size() == 1 ? "=" + Labels.MANAGER : " in (" + String.join(",", managers) + ")");
     }

@@ -5,10 +5,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The annotations that tell Argo CD and Flux what to do with an object that has left the manifests. Source: Argo CD
- * documentation, sync options and compare options; fluxcd/pkg ssa/manager_delete.go, which reads them from the live object.
+ * The annotations that tell Argo CD, Flux and Helm what to do with an object that has left the manifests. Source: Argo CD
+ * documentation, sync options and compare options; fluxcd/pkg ssa/manager_delete.go, which reads them from the live object,
+ * as does helm/helm pkg/kube/client.go.
  */
 public final class Pruning {
+    public static final String HELM_POLICY = "helm.sh/resource-policy";
+    public static final String HELM_KEEP = "keep";
+
     private static final String SYNC_OPTIONS = "argocd.argoproj.io/sync-options";
     private static final String NO_PRUNE = "Prune=false";
 
@@ -52,6 +56,23 @@ public final class Pruning {
     public static boolean isExemptInArgoCd(Document document) {
         return Nodes.text(document.root(), "metadata", "annotations", SYNC_OPTIONS)
                 .contains(NO_PRUNE);
+    }
+
+    /**
+     * Whether a chart must add {@link #HELM_POLICY}. Unlike the other tools, Helm always prunes, so it must also keep the kinds
+     * whose deletion deletes data. The user's own policy stays.
+     */
+    public static boolean needsExemptionInHelm(Document document) {
+        boolean holdsData = Nodes.text(document.root(), "apiVersion").equals("v1")
+                && document.kind().matches("Namespace|PersistentVolume|PersistentVolumeClaim");
+        return (holdsData || isExemptInArgoCd(document) || isExemptInFlux(document))
+                && Nodes.find(document.root(), "metadata", "annotations", HELM_POLICY) == null;
+    }
+
+    /** Whether Helm keeps the object when it leaves the chart. */
+    public static boolean isExemptInHelm(Document document) {
+        return Nodes.text(document.root(), "metadata", "annotations", HELM_POLICY)
+                .equals(HELM_KEEP);
     }
 
     public static boolean isExemptInFlux(Document document) {

@@ -20,7 +20,7 @@ public abstract class FolderMojoBase extends StacksMojoBase {
     /**
      * How manifests are split into files: "stack" writes one file per stack (kafka.yaml), and "resource" one per object
      * (kafka/kafka.statefulset.yaml). "split" is like "stack", with the library's programs in kafka.programs.yaml.
-     * Each environment has a subdirectory.
+     * "helm" writes a Helm chart, with files/kafka.yaml. Each environment has a subdirectory.
      */
     @Parameter(property = "statefulstack.layout", defaultValue = "stack")
     private String layout;

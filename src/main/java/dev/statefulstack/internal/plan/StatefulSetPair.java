@@ -98,7 +98,10 @@ public record StatefulSetPair(Pair pair, Workload before, Workload after) {
 
     /** Whether Helm created the StatefulSet, and no longer manages it in the new version. */
     public boolean leavesHelm() {
-        return isOfHelm(before.document()) && !isOfHelm(after.document());
+        // In a generated chart, Helm overwrites the StatefulSet's label, but not that of its pods.
+        return isOfHelm(before.document())
+                && !Labels.MANAGER.equals(before.podLabels().get(Labels.MANAGED_BY))
+                && !isOfHelm(after.document());
     }
 
     public static boolean isOfHelm(Document document) {

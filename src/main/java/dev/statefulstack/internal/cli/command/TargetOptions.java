@@ -26,8 +26,8 @@ final class TargetOptions {
     @Option(
             names = "--layout",
             paramLabel = "LAYOUT",
-            description = "One file per stack, one per resource, or the programs apart: ${COMPLETION-CANDIDATES}."
-                    + " Default: ${DEFAULT-VALUE}")
+            description = "One file per stack, one per resource, the programs apart, or a Helm chart:"
+                    + " ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}")
     private Layout layout = Layout.STACK;
 
     @Option(names = "--kustomization", description = "Adds a kustomization.yaml to each environment.")

@@ -19,8 +19,10 @@ import java.util.stream.IntStream;
  *
  * @param files empty if there are errors
  * @param remarks warnings and infos of the stacks without errors
+ * @param limits none unless the files are a chart
  */
-record EnvironmentFiles(List<Finding> errors, List<Links> links, List<Remark> remarks, List<Output.File> files) {
+record EnvironmentFiles(
+        List<Finding> errors, List<Links> links, List<Remark> remarks, List<Output.File> files, HelmLimits limits) {
     /** The warnings and infos of one stack, and whether the folder has no manifests of it yet. */
     record Remark(List<Finding> findings, boolean isNew) {}
 
@@ -44,7 +46,7 @@ record EnvironmentFiles(List<Finding> errors, List<Links> links, List<Remark> re
         for (Planned stack : stacks) {
             if (valid.size() < members.size()
                     && members.get(valid.size()).stack().equals(stack.stack())) {
-                boolean isNew = !Files.exists(layout.path(folder.path(), prefix + names.get(stack)));
+                boolean isNew = !Files.exists(layout.path(folder.path(), prefix, Objects.requireNonNull(names.get(stack))));
                 remarks.add(new Remark(members.get(valid.size()).remarks(), isNew));
                 valid.add(stack);
             }
@@ -61,7 +63,14 @@ record EnvironmentFiles(List<Finding> errors, List<Links> links, List<Remark> re
                         folder))
                 .flatMap(List::stream)
                 .toList();
-        return new EnvironmentFiles(built.errors(), built.links(), remarks, files);
+        if (layout != Layout.HELM || files.isEmpty()) {
+            return new EnvironmentFiles(built.errors(), built.links(), remarks, files, HelmLimits.NONE);
+        }
+        String name = prefix.replaceFirst("/$", "");
+        List<Output.File> chart = new ArrayList<>(files);
+        chart.addAll(compare(HelmChart.files(name), "", prefix, folder));
+        HelmLimits limits = HelmLimits.of(name, members, chart.stream().anyMatch(file -> file.text() != null));
+        return new EnvironmentFiles(built.errors(), built.links(), remarks, chart, limits);
     }
 
     private static List<Output.File> compare(

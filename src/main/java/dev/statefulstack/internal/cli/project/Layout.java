@@ -8,12 +8,14 @@ import dev.statefulstack.internal.text.tree.ListNode;
 import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.tree.Node;
 import dev.statefulstack.internal.text.tree.ScalarNode;
+import dev.statefulstack.internal.text.yaml.ChartFiles;
 import dev.statefulstack.internal.text.yaml.SplitFiles;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.stack.Manifests;
 import dev.statefulstack.stack.StackValues;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,7 +32,9 @@ public enum Layout {
     /** {@code kafka/kafka.statefulset.yaml}: one folder per stack, with one file per object. */
     RESOURCE,
     /** Like {@link #STACK}, but the library's programs are in {@code kafka.programs.yaml}, which sorts first. */
-    SPLIT;
+    SPLIT,
+    /** {@code files/kafka.yaml}: like {@link #STACK}, in a {@link HelmChart}. */
+    HELM;
 
     private static final String YAML = ".yaml";
 
@@ -53,6 +57,7 @@ public enum Layout {
         List<Document> all = StackValues.documents(manifests);
         switch (this) {
             case STACK -> contents.put(name + YAML, all);
+            case HELM -> contents.put(ChartFiles.MANIFESTS + "/" + name + YAML, all);
             case RESOURCE ->
                 StackValues.documentsByFile(manifests)
                         .forEach((file, document) -> contents.put(name + "/" + file, List.of(document)));
@@ -70,8 +75,9 @@ public enum Layout {
         contents.forEach((file, documents) -> files.put(
                 file,
                 () -> heading(source)
-                        + YamlWriter.write(
-                                documents.stream().map(Document::root).toList())));
+                        + YamlWriter.write(documents.stream()
+                                .map(each -> this == HELM ? HelmChart.translated(each) : each.root())
+                                .toList())));
         return files;
     }
 
@@ -90,8 +96,24 @@ public enum Layout {
     }
 
     /** The file or the folder that holds the manifests of a stack. */
-    Path path(Path folder, String name) {
-        return folder.resolve(this == RESOURCE ? name : name + YAML);
+    Path path(Path folder, String prefix, String name) {
+        return folder.resolve(prefix
+                + switch (this) {
+                    case STACK, SPLIT -> name + YAML;
+                    case RESOURCE -> name;
+                    case HELM -> ChartFiles.MANIFESTS + "/" + name + YAML;
+                });
+    }
+
+    /**
+     * Validates the names of all environments, and the choice of a Kustomization.
+     *
+     * @throws UserError if the layout cannot have them
+     */
+    void validateFolders(Collection<String> environments, boolean kustomization) throws UserError {
+        if (this == HELM) {
+            HelmChart.validate(environments, kustomization);
+        }
     }
 
     /**

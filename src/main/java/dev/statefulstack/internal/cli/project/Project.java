@@ -351,6 +351,7 @@ public final class Project {
                     + "\n  fix: compile the project, and make its providers public; if you removed the stacks on"
                     + " purpose, delete the folder");
         }
+        target.layout().validateFolders(environments.keySet(), target.kustomization());
         ProjectFindings errors = new ProjectFindings(environments.size() > 1);
         Remarks remarks = new Remarks(environments.size() > 1, infos);
         Iterator<EnvironmentFiles> results =
@@ -364,6 +365,7 @@ public final class Project {
             allNames.add(Layout.names(planned.stacks()));
             EnvironmentFiles result = results.next();
             errors.add(name, result.errors());
+            result.limits().report(err);
             result.remarks().forEach(remark -> remarks.add(name, remark.findings(), remark.isNew()));
             List<String> files = new ArrayList<>();
             for (Output.File file : result.files()) {

@@ -1,21 +1,31 @@
 package dev.statefulstack.internal.cli.project;
 
 import dev.statefulstack.internal.stored.IndexText;
+import dev.statefulstack.internal.text.yaml.ChartFiles;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Groups the generated manifests of a folder by environment. */
 public final class WrittenFiles {
     /** The file in the folder that lists them. */
     public static final String LIST = Index.FILE;
 
+    /** A chart's folder with its slash, and a file in it. */
+    private static final Pattern IN_CHART = Pattern.compile("(|.*/)(" + Pattern.quote(ChartFiles.CHART) + "|"
+            + Pattern.quote(ChartFiles.TEMPLATE) + "|" + ChartFiles.MANIFESTS + "/[^/]+(?<!/"
+            + Pattern.quote(ChartFiles.CHART) + "))");
+
     private WrittenFiles() {}
 
     /**
-     * Returns the manifests by environment, without Kustomizations.
+     * Returns the manifests by environment, without Kustomizations and the other files of charts.
      *
      * @param list the text of {@link #LIST}
      * @param environments the project's; a file belongs to the one with the deepest folder. The files of a removed
@@ -26,9 +36,16 @@ public final class WrittenFiles {
         for (String environment : environments) {
             files.put(environment, new ArrayList<>());
         }
-        for (String name : IndexText.names(list)) {
-            if (!name.equals(Layout.kustomizationFile()) && !name.endsWith("/" + Layout.kustomizationFile())) {
-                files.computeIfAbsent(environment(name, environments), gone -> new ArrayList<>())
+        Set<String> names = new LinkedHashSet<>(IndexText.names(list));
+        for (String name : names) {
+            Matcher inChart = IN_CHART.matcher(name);
+            boolean isInChart = inChart.matches() && names.contains(inChart.group(1) + ChartFiles.CHART);
+            boolean isManifest = isInChart
+                    ? inChart.group(2).startsWith(ChartFiles.MANIFESTS + "/")
+                    : !name.equals(Layout.kustomizationFile()) && !name.endsWith("/" + Layout.kustomizationFile());
+            if (isManifest) {
+                String place = isInChart ? inChart.group(1) + ChartFiles.CHART : name;
+                files.computeIfAbsent(environment(place, environments), gone -> new ArrayList<>())
                         .add(name);
             }
         }

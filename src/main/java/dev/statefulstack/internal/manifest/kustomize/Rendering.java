@@ -2,6 +2,7 @@ package dev.statefulstack.internal.manifest.kustomize;
 
 import dev.statefulstack.internal.manifest.Kustomized;
 import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.yaml.ChartFiles;
 import dev.statefulstack.internal.text.yaml.ParsedFile;
 import dev.statefulstack.internal.text.yaml.Source;
 import dev.statefulstack.internal.text.yaml.YamlDocument;
@@ -60,7 +61,9 @@ public final class Rendering {
 
     /** Like the other constructor, with a parser that may reuse earlier results. */
     public Rendering(
-            List<Source> sources, FileTree tree, Kustomize kustomize, Function<List<Source>, List<ParsedFile>> parser) {
+            List<Source> found, FileTree tree, Kustomize kustomize, Function<List<Source>, List<ParsedFile>> parser) {
+        List<Source> sources =
+                found.stream().filter(source -> !ChartFiles.isWrapper(source)).toList();
         hasKustomization = sources.stream().anyMatch(source -> isKustomization(source.name()));
         files = new InputFiles(hasKustomization ? sources : List.of(), tree, parser);
         if (!hasKustomization) {

@@ -17,14 +17,14 @@ public final class SplitFiles {
 
     /** Returns the name that a generated file's other half has, if it exists; null for any other file. */
     public static @Nullable String otherHalf(Source file) {
-        return isGenerated(file.bytes()) ? otherHalf(file.name()) : null;
+        return startsWith(file.bytes(), HEADING) ? otherHalf(file.name()) : null;
     }
 
-    private static boolean isGenerated(byte[] bytes) {
+    static boolean startsWith(byte[] bytes, String heading) {
         // A file without a byte order mark need not be decoded to its end.
-        boolean isPlain = bytes.length > HEADING.length() && bytes[0] >= 0;
-        return SourceText.lenient(isPlain ? Arrays.copyOf(bytes, HEADING.length()) : bytes)
-                .startsWith(HEADING);
+        boolean isPlain = bytes.length > heading.length() && bytes[0] >= 0;
+        return SourceText.lenient(isPlain ? Arrays.copyOf(bytes, heading.length()) : bytes)
+                .startsWith(heading);
     }
 
     /** Returns {@code db.programs.yaml} for {@code db.yaml}, and the reverse; null for another extension. */

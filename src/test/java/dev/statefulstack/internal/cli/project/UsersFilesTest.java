@@ -64,7 +64,7 @@ public class UsersFilesTest {
     }
 
     private Project.Target target(String... kept) {
-        return new Project.Target(out, layout, true, owner, List.of(kept));
+        return new Project.Target(out, layout, layout != Layout.HELM, owner, List.of(kept));
     }
 
     private String generate(Environment environment, String... kept) throws UserError, IOException {
