@@ -8,6 +8,7 @@ import dev.statefulstack.internal.plan.action.Actions;
 import dev.statefulstack.internal.plan.action.Wait;
 import dev.statefulstack.internal.plan.action.Write;
 import dev.statefulstack.internal.plan.steps.Fix;
+import dev.statefulstack.internal.plan.steps.MergeSteps;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -97,18 +98,18 @@ public record Applier(Tool tool, boolean prunes) {
             for (Step step : steps) {
                 all.add(
                         applies(step)
-                                ? new Step("merge", "Merge the change: " + tool + " applies the manifests.", List.of())
+                                ? new Step(MergeSteps.MERGE, "Merge the change: " + tool + " applies the manifests.", List.of())
                                 : step);
             }
             return all;
         }
         all.add(new Step(
-                "suspend-gitops",
+                MergeSteps.PAUSE,
                 "Pause " + tool + ": it would apply everything at once, or undo some of these steps."
                         + " statefulstack apply does this for you, and runs the steps."
-                        + (tool == Tool.ARGOCD ? " The command is for automated sync in Argo CD 3.1 or later." : ""),
+                        + MergeSteps.noteOnPause(tool),
                 List.of(Actions.manual(tool.pause))));
-        all.add(new Step("merge", "Merge the change, and check out the merged branch.", List.of()));
+        all.add(new Step(MergeSteps.MERGE, "Merge the change, and check out the merged branch.", List.of()));
         all.addAll(steps);
         all.add(new Step("resume-gitops", "Resume " + tool + ".", List.of(Actions.manual(tool.resume))));
         return all;

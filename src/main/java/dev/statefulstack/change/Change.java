@@ -11,12 +11,14 @@ import dev.statefulstack.internal.plan.action.ShellLine;
 import dev.statefulstack.internal.plan.action.Write;
 import dev.statefulstack.internal.plan.checks.Invalid;
 import dev.statefulstack.internal.plan.input.SkippedFile;
+import dev.statefulstack.internal.plan.report.EnvironmentsText;
 import dev.statefulstack.internal.plan.report.JsonReport;
 import dev.statefulstack.internal.plan.report.MarkdownReport;
-import dev.statefulstack.internal.plan.report.PlanText;
 import dev.statefulstack.internal.plan.report.TextReport;
+import dev.statefulstack.internal.plan.steps.AddedApplications;
 import dev.statefulstack.internal.plan.steps.Fix;
 import dev.statefulstack.internal.plan.steps.ProcedureKind;
+import dev.statefulstack.internal.plan.steps.RequiredSecrets;
 import dev.statefulstack.internal.plan.steps.StepGroup;
 import dev.statefulstack.internal.plan.steps.StepGroupOrder;
 import dev.statefulstack.internal.plan.steps.StepOrder;
@@ -27,6 +29,7 @@ import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.internal.text.yaml.Json;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -196,11 +199,12 @@ public final class Change {
         return steps.stream().map(step -> step.printedBy(shell)).toList();
     }
 
-    /** A GitOps tool applies all stacks together. That is safe if no step has to come before the manifests. */
+    /** A GitOps tool applies all stacks together. That is safe if only Secrets have to come before the manifests. */
     private List<Step> inOrder() {
         if (applier.tool() != Applier.Tool.KUBECTL) {
-            List<Step> together = inOneGroup().steps();
+            List<Step> together = new AddedApplications(verdicts).inOneSync(inOneGroup().steps());
             if (together.stream()
+                            .dropWhile(RequiredSecrets::isCheck)
                             .limit(1)
                             .flatMap(step -> step.actions().stream())
                             .anyMatch(action -> action.kind() instanceof ActionKind.ApplyManifests)
@@ -211,6 +215,24 @@ public final class Change {
         return stepGroups().stream()
                 .flatMap(stepGroup -> stepGroup.steps().stream())
                 .toList();
+    }
+
+    /** Returns the tool that the plan is for. */
+    @Internal
+    public Applier applier() {
+        return applier;
+    }
+
+    /** Returns the kubectl context of the commands; empty for the current one. */
+    @Internal
+    public String context() {
+        return shell.context();
+    }
+
+    /** Returns the objects of the new version. */
+    @Internal
+    public List<Document> manifests() {
+        return manifests;
     }
 
     /** Returns the steps by step group; none for a change that must not be applied. */
@@ -302,12 +324,13 @@ public final class Change {
     }
 
     /**
-     * The text reports for several Kubernetes clusters. Identical reports are printed once.
+     * The text reports for several Kubernetes clusters. Identical reports are printed once. If they are
+     * {@linkplain #appliedBy applied by} Argo CD or Flux, one procedure has the merge for all of them.
      *
      * @param changes by the folders of the clusters, in their order
      */
     public static String text(Map<String, Change> changes) {
-        return PlanText.ofClusters(Reports.ofEach(changes), TextReport::of);
+        return EnvironmentsText.of(Reports.ofEach(changes), TextReport::of, false);
     }
 
     /**
@@ -334,11 +357,12 @@ public final class Change {
 
     /**
      * The reports for several environments as a pull request comment, in GitHub's and GitLab's Markdown. The first line is a
-     * marker with which CI can find and replace the comment.
+     * marker with which CI can find and replace the comment. An identical change is printed once. The comment fits GitHub's
+     * limit, and says what it leaves out for that.
      *
      * @param changes by the names of the environments, in their order
      */
     public static String markdown(Map<String, Change> changes) {
-        return MarkdownReport.of(Reports.ofEach(changes));
+        return MarkdownReport.of(Reports.ofEach(changes), Collections.emptyMap());
     }
 }

@@ -186,6 +186,11 @@ public abstract class LibraryMojoBase extends AbstractMojo {
         return Flags.asProperties(Goals.nameOf(getClass()), message);
     }
 
+    /** Returns a command's output as the goal writes it to a file. */
+    String inFile(String output) {
+        return withProperties(output);
+    }
+
     /** Logs each message separately, at the level info or warning. */
     private void log(String remarks) throws MojoExecutionException {
         for (String remark : REMARK.split(withProperties(remarks), -1)) {
@@ -213,7 +218,7 @@ public abstract class LibraryMojoBase extends AbstractMojo {
         if (output == null) {
             logOutput(outcome);
         } else {
-            GoalOutput.write(withProperties(outcome.out()), output, mavenVersion);
+            GoalOutput.write(inFile(outcome.out()), output, mavenVersion);
         }
         checkOutcome(outcome, output);
     }

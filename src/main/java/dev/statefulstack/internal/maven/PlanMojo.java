@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.maven;
 
+import dev.statefulstack.internal.plan.report.MarkdownReport;
 import dev.statefulstack.plan.KubernetesVersion;
 import java.io.File;
 import java.util.List;
@@ -82,6 +83,13 @@ public final class PlanMojo extends StacksMojoBase {
     /** Lets Kustomize download the bases and files that are URLs. */
     @Parameter(property = "statefulstack.remoteBases", defaultValue = "false")
     private boolean remoteBases;
+
+    /** Properties are longer than flags, and a comment must fit. */
+    @Override
+    String inFile(String plan) {
+        String rewritten = withProperties(plan);
+        return format.equals("markdown") && rewritten.length() > MarkdownReport.MAX_REWRITTEN_LENGTH ? plan : rewritten;
+    }
 
     @Override
     void run(Library library) throws MojoExecutionException, MojoFailureException {

@@ -5,6 +5,7 @@ import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.change.Verdict;
+import dev.statefulstack.internal.cli.project.GeneratedDirectory;
 import dev.statefulstack.internal.cli.script.UserCode;
 import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.internal.findings.Printable;
@@ -16,8 +17,11 @@ import dev.statefulstack.internal.ops.drift.PlanDrift;
 import dev.statefulstack.internal.ops.live.PrimaryLosses;
 import dev.statefulstack.internal.ops.status.UnfinishedOperations;
 import dev.statefulstack.internal.plan.report.ChangeReport;
+import dev.statefulstack.internal.plan.report.EnvironmentReports;
+import dev.statefulstack.internal.plan.report.EnvironmentsText;
 import dev.statefulstack.internal.plan.report.MarkdownReport;
 import dev.statefulstack.internal.plan.report.PlanText;
+import dev.statefulstack.internal.plan.report.SharedMerge;
 import dev.statefulstack.internal.plan.summary.Reports;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.plan.KubernetesVersion;
@@ -98,7 +102,7 @@ final class PlanCommand extends CommandBase {
             names = "--applied-by",
             paramLabel = "TOOL",
             description = "The tool that applies the manifests: ${COMPLETION-CANDIDATES}. Argo CD and Flux would revert"
-                    + " some manual steps. Default: ${DEFAULT-VALUE}")
+                    + " some manual steps. Environments that change together get one procedure, with one merge. Default: ${DEFAULT-VALUE}")
     private By appliedBy = By.kubectl;
 
     @Option(
@@ -231,12 +235,17 @@ final class PlanCommand extends CommandBase {
         PrintStream out = main.out;
         Map<String, ChangeReport> reports = new LinkedHashMap<>();
         List<Verdict> verdicts = new ArrayList<>();
+        // Whether the environments share a merge is known only after the last one.
+        boolean isHeldBack = outcomes.size() > 1 && appliedBy != By.kubectl;
+        StringBuilder heldBack = new StringBuilder();
         boolean areClusters = false;
         int exitCode = 0;
         for (Supplier<Outcome> each : outcomes) {
             Outcome outcome = each.get();
             areClusters = outcomes.size() > 1 && !outcome.hasHeading();
-            if (!areClusters) {
+            if (isHeldBack) {
+                heldBack.append(outcome.text());
+            } else if (!areClusters) {
                 out.print(outcome.text());
             }
             outcome.notes().forEach(main.err::println);
@@ -248,19 +257,25 @@ final class PlanCommand extends CommandBase {
                 && reports.values().stream().anyMatch(report -> !report.steps().isEmpty())) {
             main.err.println("note: the files still have the old version; run generate before you apply them");
         }
+        EnvironmentReports all = EnvironmentReports.of(
+                reports, isHeldBack ? GeneratedDirectory.of(versions.input(), reports) : SharedMerge.Directory.UNKNOWN);
         out.print(
                 switch (format) {
-                    case text ->
-                        areClusters
-                                ? PlanText.ofClusters(reports, report -> new PlanText(report, details).forPlan(""))
-                                : "";
+                    case text -> areClusters || all.merge() != null ? text(all, drift) : heldBack.toString();
                     case json ->
                         versions.areNamed()
-                                ? Reports.jsonOfAll(reports, verdicts)
-                                : versions.isLive() ? drift.json(reports) : Reports.jsonOfEach(reports);
-                    case markdown -> MarkdownReport.of(reports) + drift.markdown();
+                                ? Reports.jsonOfAll(all, verdicts)
+                                : versions.isLive() ? drift.json(all) : Reports.jsonOfEach(all);
+                    case markdown -> MarkdownReport.of(all, drift.texts());
                 });
         return exitCode;
+    }
+
+    private String text(EnvironmentReports all, PlanDrift drift) {
+        StringBuilder text = new StringBuilder(EnvironmentsText.of(
+                all, report -> new PlanText(report, details).forPlan(""), all.merge() != null && !details));
+        drift.texts().forEach((heading, lines) -> text.append("\n" + heading + "\n" + lines));
+        return text.toString();
     }
 
     private List<Effect> failing() {

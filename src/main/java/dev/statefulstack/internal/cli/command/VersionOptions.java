@@ -271,7 +271,7 @@ final class VersionOptions {
     }
 
     /** The argument that names the new version, if one does. */
-    private String input() {
+    String input() {
         return now == null ? old : now;
     }
 

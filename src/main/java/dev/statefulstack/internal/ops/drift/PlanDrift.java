@@ -4,21 +4,20 @@ import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.plan.action.KubectlText;
-import dev.statefulstack.internal.plan.report.ChangeReport;
+import dev.statefulstack.internal.plan.report.EnvironmentReports;
 import dev.statefulstack.internal.plan.report.JsonReport;
 import dev.statefulstack.internal.text.yaml.Json;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the drift of the environments of {@code plan --live}, and adds it to each output format. */
 public final class PlanDrift {
-    /** The plan may take 60,000 of the 65,536 characters of a pull request comment. */
-    private static final int COMMENT_LENGTH = 5000;
-
     private final List<Object> differences = new ArrayList<>();
-    private final StringBuilder markdown = new StringBuilder();
+    private final Map<String, String> texts = new LinkedHashMap<>();
     private boolean fails;
 
     /** Compares one environment, and returns the text that follows its plan. */
@@ -35,11 +34,9 @@ public final class PlanDrift {
         if (text.isEmpty()) {
             return "";
         }
-        String heading =
-                "\nDrift in " + (environment.isEmpty() ? "the cluster" : environment) + ", before this plan:\n";
-        // No name can end an indented code block.
-        markdown.append(heading).append('\n').append(text.indent(4));
-        return heading + text;
+        String heading = "Drift in " + (environment.isEmpty() ? "the cluster" : environment) + ", before this plan:";
+        texts.put(heading, text);
+        return "\n" + heading + "\n" + text;
     }
 
     /** Whether a server has less than is declared, and no plan changes those declarations. */
@@ -48,15 +45,14 @@ public final class PlanDrift {
     }
 
     /** Returns the whole JSON report. */
-    public String json(Map<String, ChangeReport> reports) {
-        return Json.write(Json.object("environments", JsonReport.each(reports), "drift", differences));
+    public String json(EnvironmentReports reports) {
+        Map<String, @Nullable Object> report = JsonReport.ofEach(reports);
+        report.put("drift", differences);
+        return Json.write(report);
     }
 
-    /** Returns the end of the pull request comment. */
-    public String markdown() {
-        return markdown.length() <= COMMENT_LENGTH
-                ? markdown.toString()
-                : markdown.substring(0, markdown.lastIndexOf("\n", COMMENT_LENGTH))
-                        + "\n\nFor the rest, run `plan --live`.\n";
+    /** Returns the lines about each environment that has drift, by their heading. */
+    public Map<String, String> texts() {
+        return Collections.unmodifiableMap(texts);
     }
 }

@@ -11,6 +11,7 @@ import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.internal.plan.Pair;
 import dev.statefulstack.internal.plan.Rotations;
+import dev.statefulstack.internal.plan.StackSystems;
 import dev.statefulstack.internal.plan.StatefulSetPair;
 import dev.statefulstack.internal.plan.SystemComparison;
 import dev.statefulstack.internal.plan.Verdicts;
@@ -91,9 +92,12 @@ public final class AddedAndRemoved {
                 }
             }
         }
+        Set<String> running = new HashSet<>();
+        Workload.in(versions.before().all())
+                .forEach(workload -> running.add(workload.document().stackId()));
         for (Pair pair : versions.pairs()) {
             if (pair.before() == null && pair.after() != null) {
-                created(pair, pair.after());
+                created(pair, pair.after(), running);
             }
         }
         withoutNamespace();
@@ -125,13 +129,22 @@ public final class AddedAndRemoved {
         }
     }
 
-    private void created(Pair pair, Document document) {
-        verdicts.add(
-                Effect.CREATED,
-                CommonRules.CREATED,
-                pair.spot(),
-                "new",
-                RequiredSecrets.of(pair, rotations).check());
+    /** A first installation needs all its Secrets, which is no news. An application that joins it needs some more. */
+    private boolean isAddedApplication(Document document, Set<String> running) {
+        return !running.isEmpty()
+                && !running.contains(document.stackId())
+                && document.isGenerated()
+                && (document.kind().equals("Deployment")
+                        || (document.kind().equals("StatefulSet")
+                                && StackSystems.of(new Workload(document), systems) == null));
+    }
+
+    /** Takes the stacks that have a workload in the old version, by {@link Document#stackId}. */
+    private void created(Pair pair, Document document, Set<String> running) {
+        RequiredSecrets secrets = isAddedApplication(document, running)
+                ? RequiredSecrets.ofNew(new Workload(document), rotations)
+                : RequiredSecrets.of(pair, rotations);
+        verdicts.add(Effect.CREATED, CommonRules.CREATED, pair.spot(), "new", secrets.check());
         if (document.kind().equals("StatefulSet") && document.name().length() > Names.STATEFUL_SET) {
             verdicts.add(
                     Effect.IGNORED,

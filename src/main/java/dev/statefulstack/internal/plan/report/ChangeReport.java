@@ -2,6 +2,7 @@ package dev.statefulstack.internal.plan.report;
 
 import dev.statefulstack.internal.plan.input.SkippedFile;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that the reports show about one change.
@@ -14,6 +15,7 @@ import java.util.List;
  * @param warnings the other entries that need attention
  * @param entries one for each verdict, the most severe first
  * @param summary one line: {@code 1 rejected, 1 rolls 3 pods, 4 in place}
+ * @param merge null unless one of the steps is a merge
  */
 public record ChangeReport(
         List<StackLine> stacks,
@@ -26,7 +28,29 @@ public record ChangeReport(
         List<ReportStep> steps,
         List<ReportEntry> entries,
         List<SkippedFile.Compared> skippedFiles,
-        String summary) {
+        String summary,
+        Target target,
+        @Nullable MergePart merge) {
+    /**
+     * What the commands name.
+     *
+     * @param context of kubectl; empty for the current one
+     * @param directory the deepest one that has all new manifests; empty if there is none
+     */
+    public record Target(String context, String directory) {
+        /** Returns the start that all paths share, up to and with a slash; empty for none. */
+        public static String commonFolder(List<String> paths) {
+            String common = paths.isEmpty() ? "" : paths.getFirst();
+            common = common.substring(0, common.lastIndexOf('/') + 1);
+            for (String path : paths) {
+                while (!path.startsWith(common)) {
+                    common = common.substring(0, common.lastIndexOf('/', common.length() - 2) + 1);
+                }
+            }
+            return common;
+        }
+    }
+
     public ChangeReport {
         stacks = List.copyOf(stacks);
         newImages = List.copyOf(newImages);
@@ -37,6 +61,10 @@ public record ChangeReport(
         steps = List.copyOf(steps);
         entries = List.copyOf(entries);
         skippedFiles = List.copyOf(skippedFiles);
+    }
+
+    boolean hasChanges() {
+        return !entries.isEmpty() || isIncomplete();
     }
 
     boolean isApplicable() {

@@ -10,6 +10,7 @@ import java.util.List;
  * @param isRejected whether the API server rejects an object
  * @param isIncomplete whether a file changed that was not compared
  * @param isRoutine whether it has steps, and none of them needs care
+ * @param sharesMerge whether the pause and the merge are not among its steps, because other environments share them
  * @param risks how many no annotation allows
  */
 public record Headline(
@@ -17,6 +18,7 @@ public record Headline(
         boolean isRejected,
         boolean isIncomplete,
         boolean isRoutine,
+        boolean sharesMerge,
         int risks,
         long allowedRisks) {
     /** @param steps how many there are, with those that {@code apply} adds */
@@ -25,10 +27,15 @@ public record Headline(
             return isRejected ? "This change cannot be applied as it is." : "This change is not safe to apply.";
         }
         List<String> sentences = new ArrayList<>();
-        sentences.add(
-                steps == 0
-                        ? "There is nothing to apply."
-                        : "This change can be applied in " + Counts.of(steps, "step") + ".");
+        if (sharesMerge) {
+            sentences.add("This change needs "
+                    + (steps == 0 ? "only the merge." : "the merge and " + Counts.of(steps, "step") + "."));
+        } else {
+            sentences.add(
+                    steps == 0
+                            ? "There is nothing to apply."
+                            : "This change can be applied in " + Counts.of(steps, "step") + ".");
+        }
         if (risks > 0) {
             sentences.add("Review " + Counts.of(risks, "risk") + " first.");
         }

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON report of {@code plan}. */
@@ -23,8 +24,51 @@ public final class JsonReport {
         return object;
     }
 
+    /** One report for each environment, and the procedure of all if they share a merge. */
+    public static Map<String, @Nullable Object> ofEach(EnvironmentReports all) {
+        Map<String, @Nullable Object> object = Json.object("environments", each(all.reports()));
+        SharedMerge merge = all.merge();
+        if (merge != null) {
+            object.put("steps", procedure(merge, all.reports()));
+            if (!merge.apply().isEmpty()) {
+                object.put("apply", merge.apply());
+            }
+        }
+        return object;
+    }
+
+    /** A program can run these steps in their order, so those of the environments replace the references to them. */
+    private static List<Object> procedure(SharedMerge merge, Map<String, ChangeReport> reports) {
+        List<Object> steps = new ArrayList<>();
+        for (SharedMerge.SharedStep shared : merge.steps()) {
+            if (shared.refersTo() == null) {
+                steps.add(Json.object(
+                        "title", shared.title(), "commands", shared.commands(), "environments", shared.environments()));
+                continue;
+            }
+            for (String name : shared.environments()) {
+                for (ReportStep step : Objects.requireNonNull(reports.get(name)).steps()) {
+                    if (step.stage() == shared.refersTo()) {
+                        Map<String, @Nullable Object> object = of(step);
+                        object.put("environments", List.of(name));
+                        steps.add(object);
+                    }
+                }
+            }
+        }
+        return steps;
+    }
+
+    private static Map<String, @Nullable Object> of(ReportStep step) {
+        Map<String, @Nullable Object> object = Json.object("title", step.title(), "commands", step.commands());
+        if (step.stage() != ReportStep.Stage.ANY) {
+            object.put("stage", step.stage() == ReportStep.Stage.BEFORE_MERGE ? "before-merge" : "after-merge");
+        }
+        return object;
+    }
+
     /** One report for each environment, with its name. */
-    public static List<Object> each(Map<String, ChangeReport> reports) {
+    private static List<Object> each(Map<String, ChangeReport> reports) {
         List<Object> environments = new ArrayList<>();
         reports.forEach((name, report) -> {
             Map<String, @Nullable Object> object = Json.object("environment", name);
@@ -39,9 +83,9 @@ public final class JsonReport {
      *
      * @param summary the line for all environments together
      */
-    public static Map<String, @Nullable Object> ofAll(String summary, Map<String, ChangeReport> reports) {
-        Map<String, @Nullable Object> object = merged(summary, reports.values());
-        object.put("environments", each(reports));
+    public static Map<String, @Nullable Object> ofAll(String summary, EnvironmentReports all) {
+        Map<String, @Nullable Object> object = merged(summary, all.reports().values());
+        object.putAll(ofEach(all));
         return object;
     }
 
@@ -49,7 +93,7 @@ public final class JsonReport {
         List<Object> steps = new ArrayList<>();
         List<Object> verdicts = new ArrayList<>();
         for (ChangeReport report : reports) {
-            report.steps().forEach(step -> steps.add(Json.object("title", step.title(), "commands", step.commands())));
+            report.steps().forEach(step -> steps.add(of(step)));
             report.entries().forEach(entry -> verdicts.add(of(entry)));
         }
         return Json.object(

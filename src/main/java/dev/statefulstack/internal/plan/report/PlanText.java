@@ -3,16 +3,12 @@ package dev.statefulstack.internal.plan.report;
 import dev.statefulstack.internal.findings.Counts;
 import dev.statefulstack.internal.findings.Printable;
 import dev.statefulstack.internal.findings.Rule;
-import dev.statefulstack.internal.manifest.Groups;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
-import java.util.function.Function;
 
 /**
  * What the commands {@code plan} and {@code apply} print: one line per stack, the risks, the steps and the totals. It is written for
@@ -44,10 +40,10 @@ public final class PlanText {
         if (report.entries().isEmpty()) {
             return TextReport.of(report);
         }
-        StringBuilder out = new StringBuilder(steps.isEmpty() ? "" : TextReport.heading(report.isApplicable()));
+        StringBuilder out = new StringBuilder();
         for (int i = 0; i < steps.size(); i++) {
             ReportStep step = steps.get(i);
-            out.append(title(i, step.title()));
+            out.append(TextReport.headingAbove(i, steps, report.isApplicable())).append(title(i, step.title()));
             if (step.checksSecrets() && !createSecrets.isEmpty()) {
                 out.append("   To generate them: ").append(createSecrets).append('\n');
             }
@@ -97,26 +93,13 @@ public final class PlanText {
         return Printable.text(out.toString());
     }
 
-    private static String title(int index, String title) {
+    static String title(int index, String title) {
         return Wrapping.lines((index + 1) + ". ", 3, title);
     }
 
     /** No command runs after one that fails. */
-    private static String commands(List<String> commands) {
+    static String commands(List<String> commands) {
         return commands.isEmpty() ? "" : COMMAND + String.join(" &&\n" + COMMAND, commands) + "\n";
-    }
-
-    /**
-     * The plans for several Kubernetes clusters. Identical ones are printed once.
-     *
-     * @param reports by the folders of the clusters, in their order
-     */
-    public static String ofClusters(Map<String, ChangeReport> reports, Function<ChangeReport, String> plan) {
-        Map<String, List<String>> folders = new LinkedHashMap<>();
-        reports.forEach((folder, report) -> Groups.add(folders, plan.apply(report), folder));
-        StringJoiner out = new StringJoiner("\n");
-        folders.forEach((text, same) -> out.add("== " + Printable.line(String.join(", ", same)) + "\n" + text));
-        return out.toString();
     }
 
     private String text(int count, String procedure) {

@@ -9,6 +9,7 @@ import java.util.List;
  * @param destructiveCommands the commands whose effect a person must have seen before approving them
  * @param isManual whether a person has to do a part of it
  * @param checksSecrets whether it only confirms that Secrets exist
+ * @param stage when it runs, if several environments share a merge
  */
 public record ReportStep(
         String title,
@@ -16,7 +17,22 @@ public record ReportStep(
         List<String> commands,
         List<String> destructiveCommands,
         boolean isManual,
-        boolean checksSecrets) {
+        boolean checksSecrets,
+        Stage stage) {
+    /** The side of a {@link SharedMerge} that a step is on. */
+    public enum Stage {
+        /** No merge is shared. */
+        ANY(""),
+        BEFORE_MERGE("Before the merge"),
+        AFTER_MERGE("After the merge");
+
+        final String heading;
+
+        Stage(String heading) {
+            this.heading = heading;
+        }
+    }
+
     public ReportStep {
         commands = List.copyOf(commands);
         destructiveCommands = List.copyOf(destructiveCommands);

@@ -115,12 +115,10 @@ public final class TextReport {
 
     /** The commands of a step are joined with {@code &&}, so that none runs after one that fails. */
     public static String procedure(List<ReportStep> steps, boolean isApplicable) {
-        if (steps.isEmpty()) {
-            return "";
-        }
-        StringBuilder out = new StringBuilder(heading(isApplicable));
+        StringBuilder out = new StringBuilder();
         int number = 0;
         for (ReportStep step : steps) {
+            out.append(headingAbove(number, steps, isApplicable));
             out.append(++number).append(". ").append(step.title()).append('\n');
             int left = step.commands().size();
             for (String command : step.commands()) {
@@ -128,6 +126,15 @@ public final class TextReport {
             }
         }
         return out.toString();
+    }
+
+    /** Returns the line above a step: the first one has a heading, and so has the first one after a shared merge. */
+    static String headingAbove(int index, List<ReportStep> steps, boolean isApplicable) {
+        ReportStep.Stage stage = steps.get(index).stage();
+        if (index > 0 && stage == steps.get(index - 1).stage()) {
+            return "";
+        }
+        return stage == ReportStep.Stage.ANY ? heading(isApplicable) : stage.heading + ":\n";
     }
 
     static String heading(boolean isApplicable) {

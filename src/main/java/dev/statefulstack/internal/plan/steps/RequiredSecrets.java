@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** A pod whose Secret is missing does not start, and the rollout or the Job waits for it. */
 public final class RequiredSecrets {
@@ -50,7 +51,15 @@ public final class RequiredSecrets {
         if (before == null && rotations.of(pair.document()).isEmpty()) {
             return new RequiredSecrets(List.of());
         }
-        Workload after = new Workload(pair.document());
+        return of(before, new Workload(pair.document()), rotations);
+    }
+
+    /** Finds all Secrets of a workload without a predecessor, unless the manifests provide them. */
+    public static RequiredSecrets ofNew(Workload workload, Rotations rotations) {
+        return of(null, workload, rotations);
+    }
+
+    private static RequiredSecrets of(@Nullable Workload before, Workload after, Rotations rotations) {
         Map<String, Set<String>> known = before == null ? Collections.emptyMap() : references(before, rotations);
         List<String> missing = new ArrayList<>();
         List<Step> steps = new ArrayList<>();

@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * together), then the clients of rotated passwords, then the rest. A change that must not be applied has no such steps.
  */
 public final class StepOrder {
+    static final String APPLY_CLIENTS = "apply-clients";
+
     private final List<Verdict> verdicts;
     private final WithheldSettings withheld;
 
@@ -137,7 +139,7 @@ public final class StepOrder {
         apply(applied, sequential, steps, last);
         steps.addAll(listed(awaited));
         if (!last.isEmpty()) {
-            steps.add(last.step("apply-clients", "Apply the clients, now that the servers accept their credentials."));
+            steps.add(last.step(APPLY_CLIENTS, "Apply the clients, now that the servers accept their credentials."));
         }
         // A member can be rebuilt only when the other steps have put all replicas in place.
         listed(after).stream()

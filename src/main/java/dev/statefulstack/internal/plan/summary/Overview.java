@@ -14,6 +14,8 @@ import dev.statefulstack.internal.plan.action.ActionKind;
 import dev.statefulstack.internal.plan.report.Headline;
 import dev.statefulstack.internal.plan.report.ShortList;
 import dev.statefulstack.internal.plan.report.StackLine;
+import dev.statefulstack.internal.plan.steps.AddedApplications;
+import dev.statefulstack.internal.plan.steps.MergeSteps;
 import dev.statefulstack.internal.plan.steps.ProcedureKind;
 import dev.statefulstack.internal.plan.steps.RequiredSecrets;
 import dev.statefulstack.internal.plan.steps.Reruns;
@@ -34,7 +36,11 @@ final class Overview {
     private final List<Step> steps;
     private final Reruns reruns;
 
-    Overview(Change change, List<Step> steps) {
+    /** Whether the pause and the merge are printed elsewhere, so that they have no number here. */
+    private final boolean sharesMerge;
+
+    Overview(Change change, List<Step> steps, boolean sharesMerge) {
+        this.sharesMerge = sharesMerge;
         this.change = change;
         this.steps = steps;
         reruns = new Reruns(change.verdicts());
@@ -51,6 +57,7 @@ final class Overview {
                 change.has(List.of(Effect.REJECTED)),
                 change.isIncomplete(),
                 isApplicable && !steps.isEmpty() && isRoutine(),
+                sharesMerge,
                 change.of(Effect.FAILING).size(),
                 allowed);
     }
@@ -78,6 +85,7 @@ final class Overview {
             add(lines, "Rolling restarts", rollouts.isEmpty() && disruptive.isEmpty() ? List.of("none") : rollouts);
             add(lines, "Stops, restarts or reconfigures members", disruptive);
             add(lines, "Reruns", reruns());
+            lines.addAll(effectsOfOneSync());
             add(lines, "Deletes objects", deleted());
             add(lines, "Deletes data", stepsWith(Action.Impact.DELETES_DATA));
             add(lines, "No rollback after", stepsWith(Action.Impact.ENDS_ROLLBACK));
@@ -98,11 +106,43 @@ final class Overview {
             }
             byReason.forEach((reason, names) -> lines.add("Downtime: " + ShortList.of(names) + reason));
             add(lines, "Stops, restarts or reconfigures members", disruptiveSteps());
+            lines.addAll(effectsOfOneSync());
             add(lines, "Deletes objects", deletedFromRemainingStacks());
             add(lines, "Deletes data", stepsWith(Action.Impact.DELETES_DATA));
             add(lines, "No rollback after", stepsWith(Action.Impact.ENDS_ROLLBACK));
         }
         add(lines, "Left behind", objects(Effect.LEFT_BEHIND));
+        return lines;
+    }
+
+    /** What the user accepts when a GitOps tool applies everything at once: see {@link AddedApplications}. */
+    private List<String> effectsOfOneSync() {
+        List<String> keys = steps.stream().map(Step::key).toList();
+        List<String> lines = new ArrayList<>();
+        if (!keys.contains(MergeSteps.MERGE) || keys.contains(MergeSteps.PAUSE)) {
+            return lines;
+        }
+        List<String> early = new AddedApplications(change.verdicts())
+                .withNewLogins().stream().map(Overview::name).toList();
+        if (!early.isEmpty()) {
+            lines.add("Can start before its logins exist: " + ShortList.of(early)
+                    + ". If its client does not retry, restart it once");
+        }
+        Set<String> targets = steps.stream()
+                .flatMap(step -> step.actions().stream())
+                .map(Action::target)
+                .filter(Objects::nonNull)
+                .map(Document::key)
+                .collect(Collectors.toSet());
+        add(
+                lines,
+                "Superseded Jobs, which can stay",
+                change.verdicts().stream()
+                        .filter(reruns::supersedes)
+                        .map(verdict -> verdict.spot().object().document())
+                        .filter(job -> !targets.contains(job.key()))
+                        .map(Reruns::baseName)
+                        .toList());
         return lines;
     }
 
@@ -148,9 +188,14 @@ final class Overview {
 
     private List<String> stepsWith(Predicate<Action> isWanted) {
         List<String> numbers = new ArrayList<>();
-        for (int i = 0; i < steps.size(); i++) {
-            if (steps.get(i).actions().stream().anyMatch(isWanted)) {
-                numbers.add("step " + (i + 1));
+        int number = 0;
+        for (Step step : steps) {
+            if (sharesMerge && MergeSteps.isShared(step)) {
+                continue;
+            }
+            number++;
+            if (step.actions().stream().anyMatch(isWanted)) {
+                numbers.add("step " + number);
             }
         }
         return numbers;

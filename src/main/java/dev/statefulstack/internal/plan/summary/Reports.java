@@ -6,22 +6,28 @@ import dev.statefulstack.change.Spot;
 import dev.statefulstack.change.Step;
 import dev.statefulstack.change.Verdict;
 import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Kustomized;
 import dev.statefulstack.internal.plan.action.Action;
 import dev.statefulstack.internal.plan.action.ActionKind;
 import dev.statefulstack.internal.plan.action.Write;
 import dev.statefulstack.internal.plan.checks.CommonRules;
 import dev.statefulstack.internal.plan.checks.TemplateChange;
 import dev.statefulstack.internal.plan.report.ChangeReport;
+import dev.statefulstack.internal.plan.report.EnvironmentReports;
 import dev.statefulstack.internal.plan.report.JsonReport;
+import dev.statefulstack.internal.plan.report.MergePart;
 import dev.statefulstack.internal.plan.report.ReportEntry;
 import dev.statefulstack.internal.plan.report.ReportStep;
 import dev.statefulstack.internal.plan.report.Risk;
+import dev.statefulstack.internal.plan.report.SharedMerge;
+import dev.statefulstack.internal.plan.steps.MergeSteps;
 import dev.statefulstack.internal.plan.steps.RequiredSecrets;
 import dev.statefulstack.internal.text.yaml.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Builds what the reports show about a change, and decides which verdicts and commands they put first. */
 public final class Reports {
@@ -44,7 +50,25 @@ public final class Reports {
             }
         }
         List<Step> steps = change.steps();
-        Overview overview = new Overview(change, steps);
+        Stepless parts = new Stepless(risks, warnings, entries, target(change));
+        MergePart merge = steps.stream().anyMatch(MergeSteps::isShared)
+                ? new MergePart(
+                        change.applier().tool().toString(),
+                        steps.getFirst().key().equals(MergeSteps.PAUSE)
+                                ? steps.getFirst().commands()
+                                : List.of(),
+                        MergeSteps.noteOnPause(change.applier().tool()),
+                        report(change, parts, new Overview(change, steps, true), aroundMerge(steps), null))
+                : null;
+        return report(change, parts, new Overview(change, steps, false), steps(steps), merge);
+    }
+
+    /** The parts of a report that do not depend on its steps. */
+    private record Stepless(
+            List<Risk> risks, List<Risk> warnings, List<ReportEntry> entries, ChangeReport.Target target) {}
+
+    private static ChangeReport report(
+            Change change, Stepless parts, Overview overview, List<ReportStep> steps, @Nullable MergePart merge) {
         Summary summary = change.userChange();
         return new ChangeReport(
                 summary.stacks(),
@@ -52,32 +76,58 @@ public final class Reports {
                 overview.headline(),
                 overview.impact(),
                 overview.losses(),
-                risks,
-                warnings,
-                steps(steps),
-                entries,
+                parts.risks(),
+                parts.warnings(),
+                steps,
+                parts.entries(),
                 change.skippedFiles(),
-                change.summary());
+                change.summary(),
+                parts.target(),
+                merge);
+    }
+
+    private static List<ReportStep> aroundMerge(List<Step> steps) {
+        List<ReportStep> own = new ArrayList<>();
+        ReportStep.Stage stage = ReportStep.Stage.BEFORE_MERGE;
+        for (Step step : steps) {
+            if (step.key().equals(MergeSteps.MERGE)) {
+                stage = ReportStep.Stage.AFTER_MERGE;
+            } else if (!MergeSteps.isShared(step)) {
+                own.add(step(step, stage));
+            }
+        }
+        return own;
+    }
+
+    private static ChangeReport.Target target(Change change) {
+        List<String> folders = change.manifests().stream()
+                .map(document -> {
+                    Kustomized kustomized = document.kustomized();
+                    return kustomized == null ? document.root().position().file() : kustomized.folder() + "/";
+                })
+                .toList();
+        String common = ChangeReport.Target.commonFolder(folders);
+        return new ChangeReport.Target(change.context(), common.substring(0, Math.max(0, common.length() - 1)));
     }
 
     /** Returns the report of each change, with the same keys in the same order. */
-    public static Map<String, ChangeReport> ofEach(Map<String, Change> changes) {
+    public static EnvironmentReports ofEach(Map<String, Change> changes) {
         Map<String, ChangeReport> reports = new LinkedHashMap<>();
         changes.forEach((name, change) -> reports.put(name, of(change)));
-        return reports;
+        return EnvironmentReports.of(reports, SharedMerge.Directory.UNKNOWN);
     }
 
     /** Returns what {@link Change#jsonOfAll} does, given the reports and the verdicts of all changes. */
-    public static String jsonOfAll(Map<String, ChangeReport> reports, List<Verdict> verdicts) {
+    public static String jsonOfAll(EnvironmentReports all, List<Verdict> verdicts) {
         return Json.write(
-                reports.size() == 1
-                        ? JsonReport.of(reports.values().iterator().next())
-                        : JsonReport.ofAll(EffectLabels.summary(verdicts), reports));
+                all.reports().size() == 1
+                        ? JsonReport.of(all.reports().values().iterator().next())
+                        : JsonReport.ofAll(EffectLabels.summary(verdicts), all));
     }
 
     /** Returns what {@link Change#json(Map)} does, given the reports. */
-    public static String jsonOfEach(Map<String, ChangeReport> reports) {
-        return Json.write(Json.object("environments", JsonReport.each(reports)));
+    public static String jsonOfEach(EnvironmentReports all) {
+        return Json.write(JsonReport.ofEach(all));
     }
 
     private static ReportEntry entry(Verdict verdict) {
@@ -107,10 +157,10 @@ public final class Reports {
     }
 
     public static List<ReportStep> steps(List<Step> steps) {
-        return steps.stream().map(Reports::step).toList();
+        return steps.stream().map(step -> step(step, ReportStep.Stage.ANY)).toList();
     }
 
-    private static ReportStep step(Step step) {
+    private static ReportStep step(Step step, ReportStep.Stage stage) {
         List<String> destructive = step.actions().stream()
                 .filter(action -> destroys(action) && !makesRoom(action, step))
                 .map(step::command)
@@ -122,7 +172,8 @@ public final class Reports {
                 step.commands(),
                 destructive,
                 step.actions().stream().anyMatch(Action::isManual),
-                RequiredSecrets.isCheck(step));
+                RequiredSecrets.isCheck(step),
+                stage);
     }
 
     private static boolean destroys(Action action) {

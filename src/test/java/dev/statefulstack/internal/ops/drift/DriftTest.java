@@ -14,6 +14,8 @@ import dev.statefulstack.internal.ops.cluster.ProgressLog;
 import dev.statefulstack.internal.ops.cluster.Timer;
 import dev.statefulstack.internal.ops.cluster.Waiter;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
+import dev.statefulstack.internal.plan.report.EnvironmentReports;
+import dev.statefulstack.internal.plan.report.MarkdownReport;
 import dev.statefulstack.internal.plan.summary.Reports;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
@@ -186,10 +188,11 @@ class DriftTest {
             Snapshot now = Snapshot.ofText("new", yaml);
             Change change = Systems.change(Snapshot.ofText("old", MANIFESTS), now, version, version);
             PlanDrift plan = new PlanDrift();
+            EnvironmentReports reports = Reports.ofEach(Map.of("eu", change));
             assertThat(List.of(
                             plan.add("eu", new Cluster(kube, Timer.SYSTEM, "", System.err), now, change),
-                            plan.markdown(),
-                            plan.json(Map.of("eu", Reports.of(change)))))
+                            MarkdownReport.of(reports, plan.texts()),
+                            plan.json(reports)))
                     .allMatch(text -> text.contains("too few replicas"));
             assertThat(plan.fails()).isEqualTo(yaml.equals(MANIFESTS));
         }

@@ -1,0 +1,42 @@
+package dev.statefulstack.internal.cli.project;
+
+import dev.statefulstack.change.Snapshot;
+import dev.statefulstack.internal.plan.report.ChangeReport;
+import dev.statefulstack.internal.plan.report.SharedMerge;
+import dev.statefulstack.internal.text.files.FileNames;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Finds the names by which {@code apply DIRECTORY --environment NAME} selects the environments of a plan. */
+public final class GeneratedDirectory {
+    private GeneratedDirectory() {}
+
+    /**
+     * Returns the directory that {@code generate} wrote; unknown for any other input.
+     *
+     * @param input the argument of {@code plan} that names the new version, or else the project's directory
+     */
+    public static SharedMerge.Directory of(String input, Map<String, ChangeReport> reports) {
+        String folder = Snapshot.folder(input);
+        Path root = FileNames.path(folder).toAbsolutePath().normalize();
+        if (!Files.isRegularFile(root.resolve(Index.FILE))) {
+            return SharedMerge.Directory.UNKNOWN;
+        }
+        Map<String, String> names = new LinkedHashMap<>();
+        reports.forEach((environment, report) -> {
+            String directory = report.target().directory();
+            // The files of a revision are in no directory; their names have a colon, behind more than a drive's letter.
+            if (directory.isEmpty() || directory.indexOf(':') > 1) {
+                return;
+            }
+            Path own = FileNames.path(directory).toAbsolutePath().normalize();
+            if (own.startsWith(root) && !own.equals(root)) {
+                String below = root.relativize(own).toString().replace('\\', '/');
+                names.put(environment, below.startsWith(environment + "/") ? environment : below);
+            }
+        });
+        return new SharedMerge.Directory(folder.isEmpty() ? "." : folder, names);
+    }
+}
