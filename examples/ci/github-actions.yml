@@ -43,6 +43,9 @@ jobs:
 
   plan:
     if: github.event_name == 'pull_request'
+    concurrency: # so that an earlier push cannot comment last
+      group: plan-${{ github.event.number }}
+      cancel-in-progress: true
     runs-on: ubuntu-24.04
     permissions:
       contents: read
@@ -68,14 +71,25 @@ jobs:
         env:
           GH_TOKEN: ${{ github.token }}
           NUMBER: ${{ github.event.number }}
+          COMMIT: ${{ github.event.pull_request.head.sha }}
+          IS_FORK: ${{ github.event.pull_request.head.repo.full_name != github.repository }}
         run: |
+          mkdir -p target
+          if [ ! -s target/plan.md ]; then
+            printf '%s\n' '<!-- statefulstack plan -->' '**There is no plan, because the job failed.** See its log.' > target/plan.md
+          fi
+          printf '\nFor commit %s.\n' "$COMMIT" >> target/plan.md
           cat target/plan.md >> "$GITHUB_STEP_SUMMARY"
+          if [ "$IS_FORK" = true ]; then
+            echo "::notice::The token of a fork cannot write comments. The plan is in the summary of this run."
+            exit 0
+          fi
           issues="repos/$GITHUB_REPOSITORY/issues"
-          old=$(gh api --paginate "$issues/$NUMBER/comments" \
-            --jq '.[] | select(.body | startswith("<!-- statefulstack plan -->")) | .id' | head -n 1)
-          # Pull requests from forks may not write comments.
+          ids=$(gh api --paginate "$issues/$NUMBER/comments" \
+            --jq '.[] | select(.user.type == "Bot" and (.body | startswith("<!-- statefulstack plan -->"))) | .id')
+          old=$(head -n 1 <<< "$ids")
           if [ -n "$old" ]; then
-            gh api --silent --method PATCH "$issues/comments/$old" --field body=@target/plan.md || true
+            gh api --silent --method PATCH "$issues/comments/$old" --field body=@target/plan.md
           else
-            gh api --silent "$issues/$NUMBER/comments" --field body=@target/plan.md || true
+            gh api --silent "$issues/$NUMBER/comments" --field body=@target/plan.md
           fi

@@ -56,10 +56,16 @@ comment:
       when: always
   script:
     - apk add --quiet curl jq
+    - mkdir -p target
+    - >-
+      [ -s target/plan.md ] ||
+      printf '%s\n' '<!-- statefulstack plan -->' '**There is no plan, because the job failed.** See its log.' > target/plan.md
+    - printf '\nFor commit %s.\n' "${CI_MERGE_REQUEST_SOURCE_BRANCH_SHA:-$CI_COMMIT_SHA}" >> target/plan.md
     - notes="$CI_API_V4_URL/projects/$CI_PROJECT_ID/merge_requests/$CI_MERGE_REQUEST_IID/notes"
     - >-
-      old=$(curl --fail --silent --show-error --header "PRIVATE-TOKEN: $PLAN_TOKEN" "$notes?per_page=100&sort=asc"
-      | jq 'map(select(.body | startswith("<!-- statefulstack plan -->")))[0].id // empty')
+      curl --fail --silent --show-error --header "PRIVATE-TOKEN: $PLAN_TOKEN" "$notes?per_page=100&sort=asc"
+      > target/notes.json
+    - old=$(jq 'map(select(.body | startswith("<!-- statefulstack plan -->")))[0].id // empty' target/notes.json)
     - >-
       curl --fail --silent --show-error --output /dev/null --header "PRIVATE-TOKEN: $PLAN_TOKEN"
       --request "$([ -n "$old" ] && echo PUT || echo POST)" --data-urlencode body@target/plan.md "$notes${old:+/$old}"
