@@ -1,6 +1,5 @@
 package dev.statefulstack.internal.maven;
 
-import dev.statefulstack.internal.plan.report.MarkdownReport;
 import dev.statefulstack.plan.KubernetesVersion;
 import java.io.File;
 import java.util.List;
@@ -18,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 @Mojo(name = "plan", requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME, threadSafe = true)
 @SuppressWarnings("NullAway.Init") // Maven sets the parameters
 public final class PlanMojo extends StacksMojoBase {
+    /** GitHub's limit is 65,536 characters, and CI adds a line. */
+    private static final int MAX_COMMENT_LENGTH = 65_000;
+
     /** The directory of the generated manifests, which contains the applied version. */
     @Parameter(
             property = "statefulstack.outputDirectory",
@@ -88,7 +90,7 @@ public final class PlanMojo extends StacksMojoBase {
     @Override
     String inFile(String plan) {
         String rewritten = withProperties(plan);
-        return format.equals("markdown") && rewritten.length() > MarkdownReport.MAX_REWRITTEN_LENGTH ? plan : rewritten;
+        return format.equals("markdown") && rewritten.length() > MAX_COMMENT_LENGTH ? plan : rewritten;
     }
 
     @Override

@@ -21,12 +21,9 @@ public final class MarkdownReport {
     private static final String MARK = "<!-- statefulstack plan -->\n";
 
     /**
-     * GitHub rejects comments of more than 65536 characters; this leaves room for a line from CI. Source: its GraphQL schema,
-     * AddCommentInput.
+     * GitHub rejects comments of more than 65536 characters; this leaves room for a line from CI, and for Maven's properties in
+     * place of flags. Source: its GraphQL schema, AddCommentInput.
      */
-    public static final int MAX_REWRITTEN_LENGTH = 65_000;
-
-    /** Leaves room for Maven's properties in place of flags. */
     private static final int MAX_LENGTH = 60_000;
 
     /** One value must not take the room of all risks. The details have all of it. */

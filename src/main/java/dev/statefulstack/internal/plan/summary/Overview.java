@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Decides what the reports show after the {@link Summary}: whether a change can be applied, and what it restarts or deletes. */
 final class Overview {
@@ -130,8 +131,7 @@ final class Overview {
         }
         Set<String> targets = steps.stream()
                 .flatMap(step -> step.actions().stream())
-                .map(Action::target)
-                .filter(Objects::nonNull)
+                .flatMap(action -> Stream.ofNullable(action.target()))
                 .map(Document::key)
                 .collect(Collectors.toSet());
         add(

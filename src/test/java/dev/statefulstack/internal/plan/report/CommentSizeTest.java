@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class CommentSizeTest {
     private static final String SHORTENED = "**This comment is shortened";
 
-    /** Its entry and its stack's line are the material of the other reports. */
+    /** Its risk is the model for those of the random reports. */
     private static final ChangeReport VOLUMES = Reports.of(volumes(1));
 
     private static Change volumes(int stacks) {
@@ -118,7 +119,7 @@ class CommentSizeTest {
         return pieces.get(random.nextInt(pieces.size())).repeat(random.nextInt(60) == 0 ? 8000 : pick(random, 1, 5, 40));
     }
 
-    private static ChangeReport report(Random random, String name, int size, boolean isApplicable, MergePart merge) {
+    private static ChangeReport report(Random random, String name, int size, boolean isApplicable, @Nullable MergePart merge) {
         List<Risk> risks = new ArrayList<>();
         List<ReportStep> steps = new ArrayList<>();
         List<StackLine> stacks = new ArrayList<>();
