@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 @Mojo(name = "plan", requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME, threadSafe = true)
 @SuppressWarnings("NullAway.Init") // Maven sets the parameters
 public final class PlanMojo extends StacksMojoBase {
+    /** GitHub's limit is 65,536 characters, and CI adds a line. */
+    private static final int MAX_COMMENT_LENGTH = 65_000;
+
     /** The directory of the generated manifests, which contains the applied version. */
     @Parameter(
             property = "statefulstack.outputDirectory",
@@ -82,6 +85,13 @@ public final class PlanMojo extends StacksMojoBase {
     /** Lets Kustomize download the bases and files that are URLs. */
     @Parameter(property = "statefulstack.remoteBases", defaultValue = "false")
     private boolean remoteBases;
+
+    /** Properties are longer than flags, and a comment must fit. */
+    @Override
+    String inFile(String plan) {
+        String rewritten = withProperties(plan);
+        return format.equals("markdown") && rewritten.length() > MAX_COMMENT_LENGTH ? plan : rewritten;
+    }
 
     @Override
     void run(Library library) throws MojoExecutionException, MojoFailureException {
