@@ -30,6 +30,7 @@
         <version>${statefulstack.version}</version>
         <configuration>
           <outputDirectory>${project.basedir}/manifests</outputDirectory>
+          <layout>split</layout>
           <kustomization>true</kustomization>
         </configuration>
         <executions>

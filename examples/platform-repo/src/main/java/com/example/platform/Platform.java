@@ -1,36 +1,36 @@
 package com.example.platform;
 
 import dev.statefulstack.StatefulStack;
-import dev.statefulstack.cassandra.CassandraStack;
 import dev.statefulstack.kafka.KafkaStack;
+import dev.statefulstack.plan.Backup;
+import dev.statefulstack.postgresql.PostgreSqlStack;
+import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Environment;
 import dev.statefulstack.stack.StackProvider;
 import java.util.List;
 
-/** Defines the shared settings of each stack once, and overrides them per environment. */
+/** The platform team's servers, and the settings and rules that apply to all teams. */
 public final class Platform implements StackProvider {
-    private static final KafkaStack EVENTS =
-            StatefulStack.kafka("events").image("apache/kafka:4.4.0").label("team", "platform");
+    static final KafkaStack EVENTS = StatefulStack.kafka("events")
+            .namespace("data")
+            .version("4.4.0")
+            .allow("backups", "the topics can be rebuilt from the databases");
 
-    private static final CassandraStack ORDERS =
-            StatefulStack.cassandra("orders").image("cassandra:5.0.9").label("team", "shop");
+    static final PostgreSqlStack DB = StatefulStack.postgresql("db").namespace("data").version("18");
 
     @Override
     public List<Environment> environments() {
-        return List.of(staging(), production());
+        return List.of(
+                environment("staging", EVENTS.storage("20Gi"), DB.storage("20Gi")),
+                environment("production", EVENTS.storage("200Gi").memory("8Gi"), DB.storage("100Gi").memory("8Gi")));
     }
 
-    static Environment staging() {
-        return Environment.of(
-                "staging",
-                EVENTS.namespace("staging").replicas(1).storage("20Gi"),
-                ORDERS.namespace("staging").replicas(1).memory("4Gi").storage("20Gi"));
-    }
-
-    static Environment production() {
-        return Environment.of(
-                "production",
-                EVENTS.namespace("production").replicas(3).storage("200Gi").memory("8Gi"),
-                ORDERS.namespace("production").replicas(3).storage("500Gi").cpu("4").memory("16Gi"));
+    /** Each environment has its own Kubernetes cluster, with a kubectl context of the same name. */
+    private static Environment environment(String name, AnyStack... servers) {
+        return Environment.of(name, servers)
+                .context(name)
+                .secure()
+                .backup(Backup.toS3("s3://example-backups/" + name, "s3-keys"))
+                .require("backups", "every stack with data needs a backup", s -> !s.hasData() || s.backup().isPresent());
     }
 }
