@@ -48,6 +48,7 @@ import dev.statefulstack.internal.systems.kafka.MetricsValidator;
 import dev.statefulstack.internal.systems.kafka.QuotaValidator;
 import dev.statefulstack.internal.systems.kafka.ReplicationValidator;
 import dev.statefulstack.internal.systems.kafka.RetentionValidator;
+import dev.statefulstack.internal.systems.kafka.TopicOwners;
 import dev.statefulstack.internal.systems.kafka.TopicValidator;
 import dev.statefulstack.internal.systems.kafka.lint.KafkaLint;
 import dev.statefulstack.plan.BitnamiRelease;
@@ -883,6 +884,7 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
                 KafkaConfigValidator.class,
                 KafkaSecurityValidator.class,
                 TopicValidator.class,
+                TopicOwners.class,
                 RetentionValidator.class,
                 CertificateLoginValidator.class,
                 QuotaValidator.class,

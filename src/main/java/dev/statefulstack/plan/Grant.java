@@ -2,6 +2,7 @@ package dev.statefulstack.plan;
 
 import dev.statefulstack.internal.model.GrantKind;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,11 +13,11 @@ import org.jspecify.annotations.Nullable;
  * {@code StatefulStack.kafka("kafka").secure().login("mailer", Grant.read("orders"))
  * }</pre>
  */
-public final class Grant {
+public sealed class Grant permits OwnedTopic {
     final GrantKind kind;
     final @Nullable String argument;
 
-    private Grant(GrantKind kind, @Nullable String argument) {
+    Grant(GrantKind kind, @Nullable String argument) {
         this.kind = kind;
         this.argument = argument;
     }
@@ -64,6 +65,14 @@ public final class Grant {
     /** Allows everything on the Kafka topics, groups and transactional IDs that start with this prefix, such as a Streams ID. */
     public static Grant ownPrefix(String prefix) {
         return new Grant(GrantKind.OWN_PREFIX, prefix);
+    }
+
+    /**
+     * Declares a Kafka topic that the login owns, and allows producing to it and consuming it. The server creates it like a topic of
+     * {@code KafkaStack.topic}, and never deletes it. A second owner of the name is an error.
+     */
+    public static OwnedTopic ownTopic(String name, int partitions) {
+        return new OwnedTopic(name, partitions, null, new TreeMap<>());
     }
 
     /**
@@ -136,21 +145,27 @@ public final class Grant {
     }
 
     @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof Grant grant && kind == grant.kind && Objects.equals(argument, grant.argument);
+    public final boolean equals(@Nullable Object other) {
+        return other instanceof Grant grant
+                && kind == grant.kind
+                && Objects.equals(argument, grant.argument)
+                && (kind != GrantKind.OWN_TOPIC || toString().equals(grant.toString()));
     }
 
     @Override
-    public int hashCode() {
+    public final int hashCode() {
         return Objects.hash(kind.method, argument);
     }
 
     /** Returns the Java expression that creates this value. */
     @Override
     public String toString() {
-        String literal = argument == null
+        return "Grant." + kind.method + "(" + (kind.hasName() || kind == GrantKind.PERMISSION ? literal(argument) : "") + ")";
+    }
+
+    static String literal(@Nullable String text) {
+        return text == null
                 ? "null"
-                : '"' + argument.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
-        return "Grant." + kind.method + "(" + (kind.hasName() || kind == GrantKind.PERMISSION ? literal : "") + ")";
+                : '"' + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
     }
 }

@@ -8,6 +8,7 @@ import dev.statefulstack.internal.model.backup.BackupSettings;
 import dev.statefulstack.internal.model.backup.RestoreSettings;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,23 @@ public final class OptionValues {
 
     public static @Nullable String argument(Grant grant) {
         return grant.argument;
+    }
+
+    /** Returns a recorded grant. That of an owned topic has only the topic's name. */
+    public static Grant grant(GrantKind kind, String argument) {
+        return new Grant(kind, argument);
+    }
+
+    public static int partitions(OwnedTopic topic) {
+        return topic.partitions;
+    }
+
+    public static @Nullable Integer factor(OwnedTopic topic) {
+        return topic.factor;
+    }
+
+    public static Map<String, String> config(OwnedTopic topic) {
+        return topic.config;
     }
 
     public static @Nullable NodeConstraints constraints(@Nullable NodePool pool) {

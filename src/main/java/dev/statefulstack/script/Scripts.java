@@ -3,7 +3,6 @@ package dev.statefulstack.script;
 import dev.statefulstack.internal.cli.script.Receiver;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Environment;
-import dev.statefulstack.stack.Environments;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.Manifests;
 import java.util.Arrays;
@@ -23,7 +22,7 @@ import java.util.function.Supplier;
  * );
  * }</pre>
  *
- * <p>Under {@code dev.statefulstack.Main run}, the stacks of all calls are checked together and written after the script
+ * <p>Under {@code dev.statefulstack.Main run}, the stacks of all calls are wired, checked together and written after the script
  * succeeds. In plain {@code jshell} and in a single-file program, each call checks its own stacks and writes them to
  * standard output immediately, always as UTF-8. Warnings and infos are written to standard error.
  */
@@ -36,9 +35,12 @@ public final class Scripts {
         emit(Arrays.asList(stacks));
     }
 
-    /** Emits an environment's stacks and custom objects. Its name is recorded on the objects, but selects no directory. See {@link #emit(Collection)}. */
+    /**
+     * Emits an environment's stacks and custom objects. Its name is recorded on the objects, but selects no directory. A
+     * {@linkplain Environment#partOf(String, Collection) part} goes to its environment, wherever the script is. See {@link #emit(Collection)}.
+     */
     public static void emit(Environment environment) {
-        emit(environment.stacks());
+        Objects.requireNonNull(Receiver.CURRENT.get()).take(environment, true);
     }
 
     /** Emits the stack from a supplier, which is called immediately. See {@link #emit(Collection)}. */
@@ -60,6 +62,6 @@ public final class Scripts {
                 throw new NullPointerException("emit was given null instead of a stack");
             }
         }
-        Objects.requireNonNull(Receiver.CURRENT.get()).take(Environments.resolve(stacks));
+        Objects.requireNonNull(Receiver.CURRENT.get()).take(Environment.only(stacks), false);
     }
 }

@@ -112,7 +112,7 @@ final class CustomObjects implements AnyStack {
     }
 
     /** Assigns the stacks' namespace, if they all share one and the object has none. */
-    private static MapNode withDefaultNamespace(MapNode root, Set<String> namespaces) {
+    static MapNode withDefaultNamespace(MapNode root, Set<String> namespaces) {
         if (namespaces.size() != 1 || !lacksNamespace(root) || !(root.get("metadata") instanceof MapNode metadata)) {
             return root;
         }

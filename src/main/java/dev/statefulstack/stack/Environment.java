@@ -2,8 +2,11 @@ package dev.statefulstack.stack;
 
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.internal.findings.Counts;
+import dev.statefulstack.internal.generate.Contribution;
 import dev.statefulstack.internal.generate.CustomObject;
+import dev.statefulstack.internal.generate.DeclaredEnvironment;
 import dev.statefulstack.internal.generate.ImageList;
+import dev.statefulstack.internal.generate.JoinedEnvironment;
 import dev.statefulstack.internal.generate.WriteLoss;
 import dev.statefulstack.internal.generate.options.CallSite;
 import dev.statefulstack.internal.generate.options.CommonOptions;
@@ -97,6 +100,60 @@ public final class Environment {
      */
     public static Environment only(Collection<? extends AnyStack> stacks) {
         return checked("", stacks);
+    }
+
+    /** Creates a part of an environment. See {@link #partOf(String, Collection)}. */
+    public static Environment partOf(String name, AnyStack... stacks) {
+        return partOf(name, Arrays.asList(stacks));
+    }
+
+    /**
+     * Adds a team's stacks to the environment that another provider or script defines. They get all its settings, and can use its
+     * servers. A part accepts {@linkplain #with(String) custom objects}, but no settings. It is an error if no environment, or more than one,
+     * has the name.
+     *
+     * @param name that of {@link #of(String, Collection)}; empty for the unnamed environment
+     */
+    public static Environment partOf(String name, Collection<? extends AnyStack> stacks) {
+        Environment whole = name.isEmpty() ? only(stacks) : of(name, stacks);
+        return whole.with(Options.shared().set(DeclaredEnvironment.PART, true, CallSite.ofUser()));
+    }
+
+    /**
+     * Returns the environment of this name with all that these providers add to it, as {@code generate} sees it. Use it in tests.
+     *
+     * @throws IllegalArgumentException if no provider defines it, or it has parts and several define it
+     */
+    public static Environment join(String name, StackProvider... providers) {
+        List<Contribution> all = new ArrayList<>();
+        for (StackProvider provider : providers) {
+            provider.environments()
+                    .forEach(each ->
+                            all.add(Contribution.of(each, provider.getClass().getName())));
+        }
+        return JoinedEnvironment.named(name, all);
+    }
+
+    /** Like {@link #join(String, StackProvider...)}, for environments and parts. Those with other names are skipped. */
+    public static Environment join(String name, Collection<Environment> environments) {
+        return JoinedEnvironment.named(
+                name,
+                environments.stream().map(each -> Contribution.of(each, "")).toList());
+    }
+
+    static Environment from(DeclaredEnvironment declared) {
+        return new Environment(declared.name(), declared.stacks(), declared.shared(), declared.objects());
+    }
+
+    DeclaredEnvironment declared() {
+        return new DeclaredEnvironment(name, stacks, shared, customObjects);
+    }
+
+    private void refuseIfPart(String what, String fix) {
+        if (declared().isPart()) {
+            throw new IllegalStateException(
+                    "Environment.partOf(\"" + name + "\", ...) " + what + ", because it gets those of its environment: " + fix);
+        }
     }
 
     private static Environment checked(String name, Collection<? extends AnyStack> stacks) {
@@ -313,7 +370,7 @@ public final class Environment {
         return with(shared.put(option, value, CallSite.ofUser(), arguments));
     }
 
-    private List<CustomObject> withGeneratedSecrets(List<AnyStack> made) {
+    List<CustomObject> withGeneratedSecrets(List<AnyStack> made) {
         Setting<Boolean> generates = shared.setting(CommonOptions.EXTERNAL_SECRETS);
         List<CustomObject> all = new ArrayList<>(customObjects);
         if (generates != null) {
@@ -323,6 +380,7 @@ public final class Environment {
     }
 
     private Environment with(Options changed) {
+        refuseIfPart("takes no settings", "call the option on the environment, or on the part's stacks");
         return new Environment(name, stacks, changed, customObjects);
     }
 
@@ -363,6 +421,7 @@ public final class Environment {
 
     /** Returns the custom objects, followed by the stacks with the environment's settings applied. */
     public List<AnyStack> stacks() {
+        refuseIfPart("lacks its settings", "use Environment.join(name, providers...), or the command generate");
         if (shared.isEmpty() && customObjects.isEmpty()) {
             return Collections.unmodifiableList(Environments.resolve(stacks));
         }

@@ -2,8 +2,11 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.internal.Internal;
+import dev.statefulstack.internal.generate.CustomObject;
+import dev.statefulstack.internal.generate.DeclaredEnvironment;
 import dev.statefulstack.internal.generate.options.CommonOptions;
 import dev.statefulstack.internal.generate.options.Options;
+import dev.statefulstack.internal.text.tree.MapNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -12,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Runs the checks that need all stacks of an environment, or all environments of a project. */
 @Internal
@@ -32,6 +36,41 @@ public final class Environments {
     /** Returns the stack as part of the environment of this name, whichever it was in; unchanged for an empty name. */
     public static AnyStack in(String name, AnyStack stack) {
         return !name.isEmpty() && stack instanceof StackBase<?> ours ? ours.inEnvironment(name) : stack;
+    }
+
+    /** Returns what the environment declares. */
+    public static DeclaredEnvironment declared(Environment environment) {
+        return environment.declared();
+    }
+
+    /** Returns the environment that declares this. */
+    public static Environment of(DeclaredEnvironment declared) {
+        return Environment.from(declared);
+    }
+
+    /** Returns the stack with an environment's options. */
+    public static AnyStack within(AnyStack stack, Options shared) {
+        return stack instanceof StackBase<?> ours ? ours.within(shared) : stack;
+    }
+
+    /** Returns the objects of an environment whose stacks are wired, with those of {@link Environment#externalSecrets()}. */
+    public static List<CustomObject> withGeneratedSecrets(DeclaredEnvironment wired) {
+        return of(wired).withGeneratedSecrets(wired.stacks());
+    }
+
+    /** Gives the stacks' namespace, if they share one, to the objects that lack one. */
+    public static List<CustomObject> inDefaultNamespace(List<CustomObject> objects, List<AnyStack> stacks) {
+        Set<String> namespaces = stacks.stream().map(AnyStack::namespace).collect(Collectors.toSet());
+        List<CustomObject> placed = new ArrayList<>();
+        for (CustomObject object : objects) {
+            MapNode root = object.root();
+            placed.add(
+                    root == null
+                            ? object
+                            : new CustomObject(
+                                    CustomObjects.withDefaultNamespace(root, namespaces), object.findings(), object.line()));
+        }
+        return placed;
     }
 
     /** Returns the name of the stack's environment; empty for none. */

@@ -14,6 +14,7 @@ import dev.statefulstack.internal.model.Login;
 import dev.statefulstack.internal.model.PermissionBase;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.OptionValues;
+import dev.statefulstack.plan.OwnedTopic;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -94,7 +95,7 @@ final class GrantValidator extends ChecksBase {
                 SecurityValidator.LOGIN,
                 login,
                 grant + " has a meaning only in " + OptionValues.kind(grant).systems(),
-                grant.isOfGroup() || grant.isOfTransactions()
+                grant.isOfGroup() || grant.isOfTransactions() || grant instanceof OwnedTopic
                         ? "remove the grant"
                         : "call Grant." + (grant.writes() ? "write" : "read")
                                 + "(name) for each login whose data it needs, which covers all of that data"

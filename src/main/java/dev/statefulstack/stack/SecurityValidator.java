@@ -19,6 +19,7 @@ import dev.statefulstack.internal.model.ServiceModel;
 import dev.statefulstack.internal.model.StackModel;
 import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.plan.Grant;
+import dev.statefulstack.plan.OwnedTopic;
 import dev.statefulstack.plan.Port;
 import java.util.List;
 
@@ -215,7 +216,8 @@ final class SecurityValidator extends ChecksBase {
         String fix = "call .secure() on the stack " + settings.name()
                 + " or its environment, or .insecure() on the stack if all its clients may do everything";
         Object grant = setting.arguments().stream()
-                .filter(Grant.class::isInstance)
+                // An owned topic is created also where nothing limits its clients.
+                .filter(argument -> argument instanceof Grant && !(argument instanceof OwnedTopic))
                 .findFirst()
                 .orElse(null);
         if (grant != null && !server.enforcesGrants(settings)) {

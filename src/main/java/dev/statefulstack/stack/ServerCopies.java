@@ -7,6 +7,7 @@ import dev.statefulstack.internal.generate.options.CommonOptions;
 import dev.statefulstack.internal.generate.options.Option;
 import dev.statefulstack.internal.generate.options.Options;
 import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.model.GrantKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,8 +41,12 @@ final class ServerCopies {
     /** Most clients pass the same copy. */
     private final Map<Options, List<String>> lost = new HashMap<>();
 
-    /** @param server the options of the environment's stack */
-    ServerCopies(Options server) {
+    private final boolean declaresTopics;
+
+    /** @param stack the environment's */
+    ServerCopies(ServerBase<?> stack) {
+        Options server = stack.options();
+        declaresTopics = stack.hasGrant(GrantKind.OWN_TOPIC);
         calls = new ArrayList<>(server.history());
         calls.addAll(server.everything());
         StackBase<?> fullSize = server.find(CommonOptions.FULL_SIZE);
@@ -64,7 +69,10 @@ final class ServerCopies {
                         + (more > 0
                                 ? String.join(", ", own.subList(0, MOST_QUOTED)) + " and " + more + " more"
                                 : String.join(", ", own)),
-                "move them to the stack " + use.get().name() + " that you pass to the environment"));
+                "move them to the stack " + use.get().name() + " that you pass to the environment"
+                        + (declaresTopics
+                                ? ". An application declares its own topic with Grant.ownTopic(name, partitions)"
+                                : "")));
     }
 
     private List<String> lostCalls(Options copy) {

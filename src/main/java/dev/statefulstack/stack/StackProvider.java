@@ -20,6 +20,6 @@ import java.util.List;
  * }</pre>
  */
 public interface StackProvider {
-    /** Returns the environments with their stacks. Several providers can add stacks to the same environment. Called once per run. */
+    /** Returns the environments with their stacks. {@link Environment#partOf} adds stacks to that of another provider. Called once per run. */
     List<Environment> environments();
 }

@@ -62,7 +62,7 @@ final class Wiring {
 
         Server(ServerBase<?> declared) {
             this.declared = declared;
-            this.copies = new ServerCopies(declared.options());
+            this.copies = new ServerCopies(declared);
             this.wired = declared;
             this.options = declared.options();
         }
@@ -197,7 +197,7 @@ final class Wiring {
 
     private Finding missing(StackBase<?> application, Setting<Use> call) {
         Use use = call.get();
-        String fix = "add the server to the same Environment, or to the same call of emit";
+        String fix = "add the server to the same Environment, or to another provider or script of that environment";
         for (ServerBase<?> other : byName.getOrDefault(use.name(), List.of())) {
             fix = "pass the stack that the environment has: " + other + " in the namespace " + other.namespace();
         }

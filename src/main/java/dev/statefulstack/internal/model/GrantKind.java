@@ -13,6 +13,7 @@ public enum GrantKind {
     TRANSACTIONAL_ID("transactionalId", "Kafka"),
     TRANSACTIONAL_ID_PREFIX("transactionalIdPrefix", "Kafka"),
     OWN_PREFIX("ownPrefix", "Kafka"),
+    OWN_TOPIC("ownTopic", "Kafka"),
     RETRY_TOPICS("retryTopics", "Kafka"),
     OBSERVER("observer", "Kafka"),
     ALL_KEYS("allKeys", "Valkey and Redis"),

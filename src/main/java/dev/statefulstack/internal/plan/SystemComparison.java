@@ -5,9 +5,14 @@ import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.manifest.ManifestCheck;
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.manifest.credential.CredentialSource;
+import dev.statefulstack.internal.model.GrantKind;
+import dev.statefulstack.internal.plan.DataOwners.DataOwner;
 import dev.statefulstack.internal.text.values.Version;
+import dev.statefulstack.plan.Grant;
+import dev.statefulstack.plan.OptionValues;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A system's rules for {@code plan}: what a change between two versions means for its members. */
@@ -74,6 +79,16 @@ public interface SystemComparison extends CredentialSource {
     /** The bootstrap address for clients outside the cluster; empty unless this generated Service of the system serves it. */
     default String externalAddress(Document service, Supplier<List<Document>> manifests) {
         return "";
+    }
+
+    /** The owners of the data that a grant reaches; null for a permission in the server's own form that the system does not resolve. */
+    default @Nullable Stream<DataOwner> owners(Grant grant, DataOwners declared) {
+        return OptionValues.kind(grant) == GrantKind.PERMISSION ? null : ownersOfName(grant, declared);
+    }
+
+    /** The same for any other grant. By default, a login owns exactly the data of its name. */
+    default Stream<DataOwner> ownersOfName(Grant grant, DataOwners declared) {
+        return declared.byName(grant);
     }
 
     /** Reports changes that put data or the quorum at risk. */

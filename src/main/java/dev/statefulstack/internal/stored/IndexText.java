@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.stored;
 
+import dev.statefulstack.internal.text.yaml.ConflictMarkers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +28,11 @@ public final class IndexText {
                 .toList();
     }
 
-    /** Returns the file names in the text of an index, in their order. */
+    /** Returns the file names in the text of an index, in their order. A merge conflict has those of both branches. */
     public static List<String> names(String list) {
         List<String> names = new ArrayList<>();
         for (String line : list.lines().toList()) {
-            if (!line.startsWith(COMMENT) && !line.isBlank()) {
+            if (!line.startsWith(COMMENT) && !line.isBlank() && !ConflictMarkers.isMarker(line)) {
                 names.add(line);
             }
         }

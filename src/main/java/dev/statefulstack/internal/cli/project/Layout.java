@@ -8,6 +8,7 @@ import dev.statefulstack.internal.text.tree.ListNode;
 import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.tree.Node;
 import dev.statefulstack.internal.text.tree.ScalarNode;
+import dev.statefulstack.internal.text.yaml.ConflictMarkers;
 import dev.statefulstack.internal.text.yaml.SplitFiles;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import dev.statefulstack.stack.Manifests;
@@ -86,7 +87,7 @@ public enum Layout {
 
     /** Whether the text begins with the heading of generated files. */
     static boolean hasHeading(String text) {
-        return text.startsWith(SplitFiles.HEADING);
+        return ConflictMarkers.withoutOpening(text).startsWith(SplitFiles.HEADING);
     }
 
     /** The file or the folder that holds the manifests of a stack. */

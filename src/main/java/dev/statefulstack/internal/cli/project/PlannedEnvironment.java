@@ -1,7 +1,6 @@
 package dev.statefulstack.internal.cli.project;
 
 import dev.statefulstack.check.Finding;
-import dev.statefulstack.internal.cli.script.ScriptRunner;
 import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.stack.Environments;
 import dev.statefulstack.stack.StackGroup;
@@ -26,13 +25,18 @@ final class PlannedEnvironment {
     }
 
     /** Adds the stacks that a script emitted, which are already checked. */
-    void addAll(ScriptRunner.Emitted emitted, String source) {
-        for (StackGroup.Member member : emitted.group().members()) {
+    void addAll(StackGroup emitted, String source) {
+        for (StackGroup.Member member : emitted.members()) {
             stacks.add(Planned.of(member, source));
         }
-        errors.addAll(emitted.group().ownErrors());
-        emitted.environments().forEach(name -> scriptsByName.putIfAbsent(name, source));
-        scriptsByName.remove("");
+        errors.addAll(emitted.ownErrors());
+    }
+
+    /** Notes the name that a script gave its environment, before its directory's name replaced it. */
+    void addName(String name, String script) {
+        if (!name.isEmpty()) {
+            scriptsByName.putIfAbsent(name, script);
+        }
     }
 
     List<Planned> stacks() {

@@ -3,6 +3,7 @@ package dev.statefulstack.internal.cli.project;
 import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.internal.text.redact.Redactor;
 import dev.statefulstack.stack.Environment;
+import dev.statefulstack.stack.Environments;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.StackProvider;
 import java.io.IOException;
@@ -122,13 +123,13 @@ record Providers(ClassLoader loader, PrintStream err, boolean stackTraces) {
         }
         Set<String> names = new HashSet<>();
         for (Environment environment : environments) {
-            if (!names.add(environment.name())) {
+            if (!Environments.declared(environment).isPart() && !names.add(environment.name())) {
                 throw UserError.wrong(type.getName() + ": environments() returns "
                         + (environment.name().isEmpty()
                                 ? "two unnamed environments"
                                 : "the environment '" + environment.name() + "' twice")
                         + "\n  why: the files of both would be in one folder, and another environment may be missing"
-                        + "\n  fix: rename one, or put all stacks into one environment");
+                        + "\n  fix: rename one, or put all stacks into one environment, for example with Environment.partOf");
             }
         }
         return environments;

@@ -5,8 +5,10 @@ import dev.statefulstack.internal.cli.script.ClassPath;
 import dev.statefulstack.internal.cli.script.ScriptCache;
 import dev.statefulstack.internal.cli.script.ScriptRunner;
 import dev.statefulstack.internal.cli.script.UserError;
-import dev.statefulstack.stack.AnyStack;
+import dev.statefulstack.internal.generate.Contribution;
+import dev.statefulstack.internal.generate.JoinedEnvironment;
 import dev.statefulstack.stack.Environment;
+import dev.statefulstack.stack.StackGroup;
 import dev.statefulstack.stack.StackProvider;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -54,37 +56,59 @@ public record StackSources(
     Map<String, PlannedEnvironment> read(PrintStream err) throws UserError, IOException {
         Map<String, PlannedEnvironment> groups = new LinkedHashMap<>();
         List<UserError> problems = new ArrayList<>();
+        List<Contribution> contributions = new ArrayList<>();
         Providers finder = new Providers(ClassPath.loader(classes), err, stackTraces);
         for (Class<? extends StackProvider> provider : providers(finder, problems)) {
             try {
-                List<Environment> environments = finder.environments(provider);
-                List<List<AnyStack>> stacks =
-                        environments.parallelStream().map(Environment::stacks).toList();
-                for (int i = 0; i < environments.size(); i++) {
-                    PlannedEnvironment group = group(groups, environments.get(i).name());
-                    for (AnyStack stack : stacks.get(i)) {
-                        group.add(new Planned(stack, provider.getName(), provider.getName(), null));
-                    }
-                }
+                finder.environments(provider)
+                        .forEach(environment -> contributions.add(Contribution.of(environment, provider.getName())));
             } catch (UserError e) {
                 problems.add(e);
             }
         }
+        Map<ScriptRunner.Place, Set<String>> names = new LinkedHashMap<>();
         for (Path script : scriptFiles()) {
             try {
-                ScriptRunner.Emitted emitted =
-                        new ScriptRunner(err, err, cache).stacks(script.toString(), environment(script));
-                group(groups, environment(script))
-                        .addAll(
-                                emitted,
-                                script.equals(scripts) ? String.valueOf(script.getFileName()) : relativePath(script));
+                ScriptRunner.Place place = new ScriptRunner.Place(
+                        environment(script),
+                        script.equals(scripts) ? String.valueOf(script.getFileName()) : relativePath(script));
+                ScriptRunner.Emitted emitted = new ScriptRunner(err, err, cache).stacks(script.toString(), place);
+                contributions.addAll(emitted.contributions());
+                names.put(place, emitted.environments());
             } catch (UserError e) {
                 problems.add(e);
             }
         }
+        plan(contributions, groups, problems);
+        names.forEach((place, emitted) ->
+                emitted.forEach(name -> group(groups, place.directory()).addName(name, place.source())));
         refuseSameFolder(groups.keySet(), problems);
         refuse(problems, groups);
         return groups;
+    }
+
+    private static void plan(
+            List<Contribution> contributions, Map<String, PlannedEnvironment> groups, List<UserError> problems) {
+        // A provider or script that has failed may be the one that defines a part's environment.
+        boolean areAll = problems.isEmpty();
+        List<JoinedEnvironment> joined = JoinedEnvironment.of(contributions, problem -> {
+            if (areAll) {
+                problems.add(UserError.wrong(problem));
+            }
+        });
+        List<List<JoinedEnvironment.Placed>> stacks = joined.parallelStream()
+                .map(each -> each.built() == null ? each.stacks() : List.<JoinedEnvironment.Placed>of())
+                .toList();
+        for (int i = 0; i < joined.size(); i++) {
+            PlannedEnvironment group = group(groups, joined.get(i).directory());
+            StackGroup built = joined.get(i).built();
+            if (built != null) {
+                group.addAll(built, joined.get(i).definition().source());
+            }
+            for (JoinedEnvironment.Placed each : stacks.get(i)) {
+                group.add(new Planned(each.stack(), each.from().line(), each.from().source(), null));
+            }
+        }
     }
 
     private List<Class<? extends StackProvider>> providers(Providers finder, List<UserError> problems)

@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.cli.project;
 
 import dev.statefulstack.internal.text.files.OutputFolder;
+import dev.statefulstack.internal.text.yaml.ConflictMarkers;
 import dev.statefulstack.internal.text.yaml.SplitFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +15,8 @@ import java.util.function.Supplier;
 final class Staleness {
     /** The number of files shown with a diff. The others are only listed. */
     private static final int MAX_DIFFS = 10;
+
+    private static final String CONFLICT = "  (has Git's conflict markers; regenerate it instead of editing it, then git add it)\n";
 
     private final OutputFolder folder;
     private final Output output;
@@ -48,7 +51,9 @@ final class Staleness {
             } else {
                 changed++;
                 files.append("\nchanged  ").append(file.getKey());
-                if (changed <= MAX_DIFFS) {
+                if (ConflictMarkers.firstIn(text(there.get())) >= 0) {
+                    files.append(CONFLICT);
+                } else if (changed <= MAX_DIFFS) {
                     files.append("  (- in the folder, + from the stacks)\n")
                             .append(FileDifference.between(
                                     text(there.get()), file.getValue().get()));
@@ -73,7 +78,9 @@ final class Staleness {
         if (!foreign.isEmpty()) {
             files.append("  fix: ").append(output.fixForForeign(foreign)).append('\n');
         }
-        if (files.isEmpty()) {
+        if (ConflictMarkers.firstIn(Index.text(folder.path())) >= 0) {
+            files.append("\nchanged  ").append(Index.FILE).append(CONFLICT);
+        } else if (files.isEmpty()) {
             files.append("\nchanged  ").append(Index.FILE).append("  (the list of generated files)\n");
         }
         StringJoiner counts = new StringJoiner(", ");

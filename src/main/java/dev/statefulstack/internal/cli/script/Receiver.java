@@ -1,7 +1,6 @@
 package dev.statefulstack.internal.cli.script;
 
-import dev.statefulstack.stack.AnyStack;
-import java.util.List;
+import dev.statefulstack.stack.Environment;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Receives emitted stacks. */
@@ -9,5 +8,10 @@ public interface Receiver {
     /** Gets the stacks of {@code emit}. */
     AtomicReference<Receiver> CURRENT = new AtomicReference<>(new StandardOutput());
 
-    void take(List<AnyStack> stacks);
+    /**
+     * Takes one call of {@code emit}.
+     *
+     * @param hasSettings false if the script passed only stacks
+     */
+    void take(Environment environment, boolean hasSettings);
 }

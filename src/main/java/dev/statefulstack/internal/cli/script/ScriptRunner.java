@@ -3,6 +3,8 @@ package dev.statefulstack.internal.cli.script;
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.check.Severity;
 import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.generate.Contribution;
+import dev.statefulstack.internal.generate.JoinedEnvironment;
 import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.StackGroup;
 import java.io.PrintStream;
@@ -79,7 +81,22 @@ public final class ScriptRunner {
      * @throws UserError if there is no such script, a statement fails, or it emits nothing
      */
     public StackGroup stacks(String file) throws UserError {
-        return stacks(file, "").group();
+        List<String> problems = new ArrayList<>();
+        List<JoinedEnvironment> environments =
+                JoinedEnvironment.of(stacks(file, new Place("", file)).contributions(), problems::add);
+        if (!problems.isEmpty()) {
+            throw UserError.wrong(String.join("\n\n", problems));
+        }
+        StackGroup group = new StackGroup();
+        for (JoinedEnvironment environment : environments) {
+            StackGroup built = environment.built();
+            if (built == null) {
+                environment.stacks().forEach(each -> group.add(each.stack(), each.from().line()));
+            } else {
+                group.addAll(built);
+            }
+        }
+        return group;
     }
 
     /**
@@ -87,10 +104,18 @@ public final class ScriptRunner {
      *
      * @param environments the names that the script gave its environments; empty for an unnamed one
      */
-    public record Emitted(StackGroup group, Set<String> environments) {}
+    public record Emitted(List<Contribution> contributions, Set<String> environments) {}
 
-    /** Like {@link #stacks(String)}, for a script in the directory of a named environment. */
-    public Emitted stacks(String file, String environment) throws UserError {
+    /**
+     * Where a script is in its project.
+     *
+     * @param directory the name of its environment; empty outside any
+     * @param source its name in the generated files
+     */
+    public record Place(String directory, String source) {}
+
+    /** Like {@link #stacks(String)}, for a script of a project, whose stacks may need those of other scripts. */
+    public Emitted stacks(String file, Place place) throws UserError {
         Script script = Script.read(file);
         if (file.endsWith(".yaml") || file.endsWith(".yml")) {
             throw UserError.unreadable(file + ": this is a YAML file, but run takes a jshell script" + "\n  fix: lint "
@@ -101,23 +126,23 @@ public final class ScriptRunner {
         return UserCode.run(err, ended, new UserCode.Action<Emitted, UserError>() {
             @Override
             public Emitted run() throws UserError {
-                return evaluate(script, environment);
+                return evaluate(script, place);
             }
         });
     }
 
-    private Emitted evaluate(Script script, String environment) throws UserError {
+    private Emitted evaluate(Script script, Place place) throws UserError {
         ScriptCache.Entry entry = cache.entry(script);
         Recording known = entry == null ? null : entry.find();
-        return known == null ? compile(script, entry, environment) : replay(script, known, entry, environment);
+        return known == null ? compile(script, entry, place) : replay(script, known, entry, place);
     }
 
-    private Emitted compile(Script script, ScriptCache.@Nullable Entry entry, String environment) throws UserError {
+    private Emitted compile(Script script, ScriptCache.@Nullable Entry entry, Place place) throws UserError {
         Recording recording = new Recording();
         Emissions emissions;
         try (ScriptSession session =
                 new ScriptSession(script, err::println, new LiveExecution(script, recording), recording)) {
-            emissions = run(session, environment);
+            emissions = run(session, place);
         }
         if (entry != null) {
             entry.keep(recording);
@@ -125,10 +150,10 @@ public final class ScriptRunner {
         return stacks(script, emissions);
     }
 
-    private Emitted replay(Script script, Recording known, ScriptCache.@Nullable Entry entry, String environment)
+    private Emitted replay(Script script, Recording known, ScriptCache.@Nullable Entry entry, Place place)
             throws UserError {
         try {
-            return stacks(script, run(new Replay(script, known, err), environment));
+            return stacks(script, run(new Replay(script, known, err), place));
         } catch (UserError e) {
             // Usually the script is at fault, but a bad recording must not make it fail forever.
             if (entry != null) {
@@ -146,8 +171,8 @@ public final class ScriptRunner {
         }
     }
 
-    private static Emissions run(Evaluation evaluation, String environment) throws UserError {
-        Emissions emissions = new Emissions(evaluation, environment);
+    private static Emissions run(Evaluation evaluation, Place place) throws UserError {
+        Emissions emissions = new Emissions(evaluation, place);
         Receiver before = Objects.requireNonNull(Receiver.CURRENT.getAndSet(emissions));
         try {
             evaluation.run();
@@ -158,13 +183,13 @@ public final class ScriptRunner {
     }
 
     private static Emitted stacks(Script script, Emissions emissions) throws UserError {
-        if (emissions.group().isEmpty()) {
+        if (!emissions.hasStacks()) {
             throw UserError.wrong(script.file() + ": the script emits no stack, so there is nothing to write"
                     + (ScriptNames.in(script.text()).used().contains("main")
                             ? "\n  why: void main() is called only if it is outside a class, and the script has no top-level statements"
                                     + "\n  fix: call emit(...) in such a main method, or call your method at the end of the script"
                             : "\n  fix: emit(StatefulStack.kafka(\"kafka\").namespace(\"production\"));"));
         }
-        return new Emitted(emissions.group(), emissions.names());
+        return emissions.emitted();
     }
 }

@@ -6,6 +6,7 @@ import dev.statefulstack.internal.text.redact.Span;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.OptionValues;
+import dev.statefulstack.plan.OwnedTopic;
 import dev.statefulstack.stack.AnyStack;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -93,6 +94,14 @@ public final class CallText {
     private static String source(@Nullable Object argument) {
         return switch (argument) {
             case Source source -> source.text();
+            case OwnedTopic topic -> {
+                StringBuilder chain = new StringBuilder(of("Grant.ownTopic", topic.name(), OptionValues.partitions(topic)));
+                if (OptionValues.factor(topic) != null) {
+                    chain.append(of(".replicationFactor", OptionValues.factor(topic)));
+                }
+                OptionValues.config(topic).forEach((key, value) -> chain.append(ofSetting(".config", key, value)));
+                yield chain.toString();
+            }
             case Grant grant -> {
                 String method = "Grant." + OptionValues.kind(grant).method;
                 yield grant.toString().endsWith("()") ? of(method) : of(method, OptionValues.argument(grant));

@@ -62,7 +62,7 @@ public record StackLine(Verb verb, String namespace, String name, List<SummaryIt
         Map<String, Integer> counts = new HashMap<>();
         List<SummaryItem> shown = new ArrayList<>();
         for (SummaryItem item : items) {
-            int most = item.kind().compareTo(Kind.GRANT) <= 0 ? MOST_DECLARED : MOST_OF_A_KIND;
+            int most = item.kind().compareTo(Kind.OWNER) <= 0 ? MOST_DECLARED : MOST_OF_A_KIND;
             String group =
                     item.kind() + (item.kind() == Kind.CALL ? item.subject().split("\\(", 2)[0] : "");
             if (!item.isDerived() && counts.merge(group, 1, Integer::sum) <= most) {

@@ -30,6 +30,8 @@ public record SummaryItem(
         CALL,
         /** A call that declares a login or a permission. */
         GRANT,
+        /** The owners whose data a new grant reaches. */
+        OWNER,
         SETTING,
         ACCESS,
         FIELD,

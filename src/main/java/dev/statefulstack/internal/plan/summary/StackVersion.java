@@ -83,6 +83,15 @@ final class StackVersion {
         return isBuiltIn;
     }
 
+    /** Returns the system whose stack has generated it; null for none. */
+    @Nullable
+    SystemComparison system() {
+        return systems.stream()
+                .filter(system -> isBuiltIn && members.stream().anyMatch(system::owns))
+                .findFirst()
+                .orElse(null);
+    }
+
     boolean isEmpty() {
         return documents.isEmpty();
     }

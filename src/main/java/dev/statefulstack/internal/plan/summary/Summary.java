@@ -81,8 +81,9 @@ public record Summary(List<StackLine> stacks, List<String> newImages) {
             }
         }
         List<StackLine> lines = new ArrayList<>();
-        stacks.forEach(
-                (id, objects) -> lines.add(line(id, objects, changes.getOrDefault(id, List.of()), systems, redactor)));
+        OwnerItems owners = new OwnerItems(pairs);
+        stacks.forEach((id, objects) ->
+                lines.add(line(id, objects, changes.getOrDefault(id, List.of()), systems, owners, redactor)));
         Set<String> images = images(pairs, Pair::after);
         images.removeAll(images(pairs, Pair::before));
         return new Summary(lines, images.stream().map(redactor::message).toList());
@@ -117,7 +118,12 @@ public record Summary(List<StackLine> stacks, List<String> newImages) {
     }
 
     private static StackLine line(
-            String id, List<Pair> pairs, List<Verdict> verdicts, List<SystemComparison> systems, Redactor redactor) {
+            String id,
+            List<Pair> pairs,
+            List<Verdict> verdicts,
+            List<SystemComparison> systems,
+            OwnerItems owners,
+            Redactor redactor) {
         StackVersion old = new StackVersion(documents(pairs, Pair::before), systems);
         StackVersion now = new StackVersion(documents(pairs, Pair::after), systems);
         Verb verb = Verb.CHANGE;
@@ -143,6 +149,8 @@ public record Summary(List<StackLine> stacks, List<String> newImages) {
             items.addAll(allCalls(now));
         } else {
             items.addAll(differences(pairs, old, now, verdicts, redactor));
+            items.addAll(owners.of(id, old, now));
+            items.sort(Comparator.comparing(SummaryItem::kind));
             if (old.pods() > 0 && now.pods() == 0) {
                 verb = Verb.STOP;
                 outcome = now.keepsVolumes(Workload::losesVolumesWhenScaled) ? "the volumes stay" : "";

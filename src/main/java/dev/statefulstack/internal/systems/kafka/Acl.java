@@ -4,7 +4,9 @@ import dev.statefulstack.internal.model.GrantKind;
 import dev.statefulstack.internal.model.Login;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.OptionValues;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** One ACL that allows an operation. The operation and the type have the names of Kafka's enums. */
@@ -35,6 +37,39 @@ public record Acl(boolean isPrefix, String operation, String type, String name) 
         return of(login).stream().anyMatch(acl -> acl.operation.matches("READ|ALL") && acl.coversTopic(topic));
     }
 
+    /** Returns the ACLs of a grant that allow more than describing. */
+    public static List<Acl> onData(Grant grant) {
+        Stream<Acl> acls = OptionValues.kind(grant) == GrantKind.PERMISSION
+                ? new KafkaPermission(Objects.requireNonNullElse(OptionValues.argument(grant), "")).acls().stream()
+                : ofGrant(grant, List.of());
+        return acls.filter(acl -> !acl.operation.startsWith("DESCRIBE")).toList();
+    }
+
+    /** Returns the names that a login owns: its own, and those of its grants. */
+    public static List<Acl> ownedBy(String login, List<Grant> grants) {
+        List<Acl> owned = new ArrayList<>();
+        for (String type : List.of(TOPIC, GROUP, TRANSACTIONAL_ID)) {
+            owned.add(new Acl(false, "ALL", type, login));
+            owned.add(new Acl(true, "ALL", type, login + "."));
+        }
+        for (Grant grant : grants) {
+            if (OptionValues.kind(grant) == GrantKind.OWN_TOPIC || OptionValues.kind(grant) == GrantKind.OWN_PREFIX) {
+                owned.addAll(onData(grant));
+            }
+        }
+        return owned;
+    }
+
+    /** Returns an ACL that stands for one topic. */
+    public static Acl onTopic(String topic) {
+        return new Acl(false, "ALL", TOPIC, topic);
+    }
+
+    /** Returns whether both cover some name. */
+    public boolean overlaps(Acl other) {
+        return type.equals(other.type) && (covers(other.name) || other.covers(name));
+    }
+
     /** @param groups the consumer groups of the login */
     static Stream<Acl> ofGrant(Grant grant, List<String> groups) {
         String name = grant.name();
@@ -42,6 +77,7 @@ public record Acl(boolean isPrefix, String operation, String type, String name) 
         return switch (OptionValues.kind(grant)) {
             case READ, READ_PREFIX -> on(isPrefix, TOPIC, name, "READ", "DESCRIBE_CONFIGS");
             case WRITE, WRITE_PREFIX -> on(isPrefix, TOPIC, name, "WRITE", "DESCRIBE_CONFIGS");
+            case OWN_TOPIC -> on(false, TOPIC, name, "READ", "WRITE", "DESCRIBE_CONFIGS");
             case GROUP, GROUP_PREFIX -> on(isPrefix, GROUP, name, "READ");
             case TRANSACTIONAL_ID, TRANSACTIONAL_ID_PREFIX -> on(isPrefix, TRANSACTIONAL_ID, name, "WRITE");
             case OWN_PREFIX -> Stream.of(TOPIC, GROUP, TRANSACTIONAL_ID).flatMap(type -> on(true, type, name, "ALL"));
@@ -86,7 +122,11 @@ public record Acl(boolean isPrefix, String operation, String type, String name) 
     }
 
     boolean coversTopic(String topic) {
-        return type.equals(TOPIC) && (isPrefix ? topic.startsWith(name) : name.equals("*") || name.equals(topic));
+        return type.equals(TOPIC) && covers(topic);
+    }
+
+    private boolean covers(String other) {
+        return isPrefix ? other.startsWith(name) : name.equals("*") || name.equals(other);
     }
 
     /** Returns its line in the {@link Declarations}. */

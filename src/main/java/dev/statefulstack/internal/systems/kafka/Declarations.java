@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.systems.kafka;
 
 import dev.statefulstack.internal.generate.options.Options;
+import dev.statefulstack.internal.generate.options.Setting;
 import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.internal.model.Login;
 import dev.statefulstack.internal.model.Security;
@@ -53,11 +54,13 @@ public final class Declarations {
         all.minInSync = Integer.toString(defaults.minInSync());
         all.setsMinInSync = KafkaReplication.isCustom(settings);
         all.hasAuthorizer = KafkaState.hasAuthorizer(settings);
-        for (KafkaOptions.Topic topic : options.values(KafkaOptions.TOPIC)) {
+        for (Setting<KafkaOptions.Topic> call : TopicOwners.topics(options)) {
+            KafkaOptions.Topic topic = call.get();
             all.topics.put(
                     topic.name(), isSmall ? new KafkaOptions.Topic(topic.name(), topic.partitions(), null) : topic);
         }
-        for (KafkaOptions.TopicConfig line : options.values(KafkaOptions.TOPIC_CONFIG)) {
+        for (Setting<KafkaOptions.TopicConfig> call : TopicOwners.configs(options)) {
+            KafkaOptions.TopicConfig line = call.get();
             if (!isSmall || !TopicKeys.dependsOnSize(line.key())) {
                 all.addConfig(line.topic(), line.key(), TopicKeys.canonical(line.key(), line.value()));
             }

@@ -39,7 +39,7 @@ public final class KafkaState {
         if (!hasAdministrator
                 && !hasLogins
                 && !KafkaReplication.isCustom(settings)
-                && settings.options().setting(KafkaOptions.TOPIC) == null
+                && TopicOwners.topics(settings.options()).isEmpty()
                 && settings.options().setting(KafkaOptions.QUOTA) == null) {
             return null;
         }

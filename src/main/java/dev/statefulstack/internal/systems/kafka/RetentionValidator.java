@@ -39,7 +39,7 @@ public final class RetentionValidator extends ChecksBase {
         Setting<?> largest = null;
         double most = 0;
         double sum = 0;
-        for (Setting<KafkaOptions.Topic> call : settings.options().given(KafkaOptions.TOPIC)) {
+        for (Setting<KafkaOptions.Topic> call : TopicOwners.topics(settings.options())) {
             KafkaOptions.Topic topic = call.get();
             double replicas =
                     (double) topic.partitions() * Objects.requireNonNullElse(topic.factor(), defaults.factor());

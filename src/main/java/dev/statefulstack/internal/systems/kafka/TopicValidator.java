@@ -13,6 +13,7 @@ import dev.statefulstack.internal.model.Login;
 import dev.statefulstack.internal.text.values.Names;
 import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.OptionValues;
+import dev.statefulstack.plan.OwnedTopic;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -43,10 +44,6 @@ public final class TopicValidator extends ChecksBase {
     private static final Rule GRANT = Rule.warning(
             "kafka-grant-topic-unknown",
             "Kafka accepts an ACL for any name, so a misspelt one shows only when the application is denied access",
-            "Apache Kafka documentation: authorization and ACLs");
-    private static final Rule SHARED_PREFIX = Rule.warning(
-            "kafka-prefix-has-two-owners",
-            "an owner can delete the topics and consumer groups with its prefix",
             "Apache Kafka documentation: authorization and ACLs");
 
     /** Kafka also allows a leading dash, which its tools take for an option, and a leading dot. */
@@ -79,26 +76,29 @@ public final class TopicValidator extends ChecksBase {
             image(jdk, jdk.get());
         }
         Map<String, String> byMetricName = new HashMap<>();
-        for (Setting<KafkaOptions.Topic> setting : settings.options().given(KafkaOptions.TOPIC)) {
+        for (Setting<KafkaOptions.Topic> setting : TopicOwners.topics(settings.options())) {
             String name = setting.get().name();
             name(setting, name, byMetricName.putIfAbsent(name.replace('.', '_'), name));
             size(setting, Objects.requireNonNull(declared.topics().get(name)));
         }
-        for (Setting<KafkaOptions.TopicConfig> setting : settings.options().given(KafkaOptions.TOPIC_CONFIG)) {
+        for (Setting<KafkaOptions.TopicConfig> setting : TopicOwners.configs(settings.options())) {
             config(setting, setting.get());
         }
         new RetentionValidator(settings, report).run(declared);
+        TopicOwners owners = new TopicOwners(settings, report);
+        owners.checkTopics();
         Set<String> logins = new HashSet<>();
         settings.security().logins().forEach(login -> logins.add(login.name()));
         for (Setting<Login> setting : settings.loginSettings()) {
             for (Grant grant : setting.get().grants()) {
                 if (grant.isOfGroup()
                         || grant.isOfTransactions()
+                        || grant instanceof OwnedTopic
                         || !NAME.matcher(grant.name()).matches()) {
                     continue;
                 }
                 if (grant.isPrefix()) {
-                    checkPrefix(setting, grant, logins);
+                    checkPrefix(setting, grant, logins, owners);
                 } else if (grant.name().equals(KafkaState.LEDGER)) {
                     add(ILLEGAL, setting, "the topic '" + grant.name() + "' is reserved", "remove " + grant);
                 }
@@ -185,21 +185,12 @@ public final class TopicValidator extends ChecksBase {
         }
     }
 
-    private void checkPrefix(Setting<Login> setting, Grant grant, Set<String> logins) {
+    private void checkPrefix(Setting<Login> setting, Grant grant, Set<String> logins, TopicOwners owners) {
         String prefix = grant.name();
         if (INTERNAL.stream().anyMatch(topic -> topic.startsWith(prefix))) {
             add(ILLEGAL, setting, grant + " covers a reserved topic", "use a longer prefix");
         } else if (OptionValues.kind(grant) == GrantKind.OWN_PREFIX) {
-            logins.stream()
-                    .filter(login -> !login.equals(setting.get().name())
-                            && (login.startsWith(prefix) || prefix.startsWith(login + ".")))
-                    .sorted()
-                    .findFirst()
-                    .ifPresent(other -> add(
-                            SHARED_PREFIX,
-                            setting,
-                            grant + " covers names of the login " + other,
-                            "use another prefix, or share topics with Grant.readPrefix and Grant.writePrefix"));
+            owners.checkPrefix(setting, grant);
         } else if (!isMirrorTarget(settings)
                 && declared.topics().keySet().stream().noneMatch(topic -> topic.startsWith(prefix))
                 && logins.stream().noneMatch(login -> login.startsWith(prefix) || prefix.startsWith(login + "."))) {

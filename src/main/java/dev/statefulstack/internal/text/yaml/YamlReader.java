@@ -121,6 +121,18 @@ public final class YamlReader {
     }
 
     private ParsedFile result() {
+        // A conflict causes any kind of problem, also that of a template, which plan would skip.
+        int conflict = problems.stream().allMatch(YamlProblem::isRead) ? -1 : ConflictMarkers.firstIn(text);
+        if (conflict >= 0) {
+            problems.clear();
+            problems.add(new YamlProblem(
+                    YamlProblem.Kind.SYNTAX,
+                    new Chunk(file, text, 1).positionOf(conflict),
+                    "the file has Git's conflict markers",
+                    !text.contains(SplitFiles.HEADING)
+                            ? "resolve the merge conflict"
+                            : "resolve the conflicts in the sources, run generate, and git add the files"));
+        }
         // The parser's messages quote what it stopped at, which may be a password without quotes.
         Redactor redactor = Redactor.ofText(text);
         problems.replaceAll(problem -> new YamlProblem(

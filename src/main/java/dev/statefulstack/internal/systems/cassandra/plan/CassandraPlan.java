@@ -4,6 +4,8 @@ import dev.statefulstack.change.Effect;
 import dev.statefulstack.internal.findings.Rule;
 import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.plan.DataOwners;
+import dev.statefulstack.internal.plan.DataOwners.DataOwner;
 import dev.statefulstack.internal.plan.Exclusion;
 import dev.statefulstack.internal.plan.OwnedData;
 import dev.statefulstack.internal.plan.Pair;
@@ -32,6 +34,7 @@ import dev.statefulstack.internal.systems.cassandra.Seed;
 import dev.statefulstack.internal.systems.cassandra.TopologyValidator;
 import dev.statefulstack.internal.systems.spec.SystemSpec;
 import dev.statefulstack.internal.text.values.Lists;
+import dev.statefulstack.plan.Grant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -41,6 +44,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Cassandra's rules for {@code plan}: how a change of the manifests affects a running cluster. */
@@ -105,6 +109,12 @@ public record CassandraPlan(SystemSpec spec) implements SystemPlan {
         return Relocation.orReuseVolumes(
                 Relocation.restore(set, "load a snapshot with sstableloader"),
                 " with " + same + " and the same datacenters and racks");
+    }
+
+    @Override
+    public Stream<DataOwner> ownersOfName(Grant grant, DataOwners declared) {
+        String keyspace = CassandraLogins.keyspace(grant.name());
+        return declared.loginsNamed(login -> CassandraLogins.keyspace(login).equals(keyspace));
     }
 
     @Override

@@ -6,6 +6,8 @@ import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.manifest.Documents;
 import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.plan.DataOwners;
+import dev.statefulstack.internal.plan.DataOwners.DataOwner;
 import dev.statefulstack.internal.plan.Pair;
 import dev.statefulstack.internal.plan.Relocation;
 import dev.statefulstack.internal.plan.ScaleContract;
@@ -23,12 +25,14 @@ import dev.statefulstack.internal.systems.elasticsearch.SearchSpecBase;
 import dev.statefulstack.internal.systems.spec.SystemSpec;
 import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.values.Version;
+import dev.statefulstack.plan.Grant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** How a change of the manifests affects an Elasticsearch or OpenSearch cluster. */
 public final class ElasticsearchPlan implements SystemPlan {
@@ -117,6 +121,13 @@ public final class ElasticsearchPlan implements SystemPlan {
                         + (set.document().isGenerated()
                                 ? "with .bootstrapped()"
                                 : "without " + server.initialMastersSetting()));
+    }
+
+    /** A name also covers the indices that continue it after a dash. */
+    @Override
+    public Stream<DataOwner> ownersOfName(Grant grant, DataOwners declared) {
+        String prefix = grant.name() + "-";
+        return declared.loginsNamed(login -> prefix.startsWith(login + "-") || login.startsWith(prefix));
     }
 
     @Override

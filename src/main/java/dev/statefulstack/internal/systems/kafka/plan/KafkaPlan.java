@@ -7,6 +7,8 @@ import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.manifest.Documents;
 import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.plan.DataOwners;
+import dev.statefulstack.internal.plan.DataOwners.DataOwner;
 import dev.statefulstack.internal.plan.Pair;
 import dev.statefulstack.internal.plan.Relocation;
 import dev.statefulstack.internal.plan.ScaleContract;
@@ -30,6 +32,7 @@ import dev.statefulstack.internal.systems.spec.SystemSpec;
 import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.values.Lists;
 import dev.statefulstack.internal.text.values.Version;
+import dev.statefulstack.plan.Grant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -37,6 +40,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Kafka's rules for {@code plan}: how a change of the manifests affects a running cluster. */
 public record KafkaPlan(SystemSpec spec) implements SystemPlan {
@@ -129,6 +133,11 @@ public record KafkaPlan(SystemSpec spec) implements SystemPlan {
                 "mirror the topics and consumer offsets with MirrorMaker 2, and switch the clients when it has caught up",
                 " with " + same + " and the same node ids"
                         + (set.document().isGenerated() ? "" : ", if the controller quorum is static"));
+    }
+
+    @Override
+    public Stream<DataOwner> owners(Grant grant, DataOwners declared) {
+        return GrantReach.owners(grant, declared);
     }
 
     private static String clusterId(String id) {
