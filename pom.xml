@@ -925,6 +925,7 @@
                 <include>dev/statefulstack/plan/Issuer.java</include>
                 <include>dev/statefulstack/plan/KubernetesVersion.java</include>
                 <include>dev/statefulstack/plan/NodePool.java</include>
+                <include>dev/statefulstack/plan/OwnedTopic.java</include>
                 <include>dev/statefulstack/plan/Peers.java</include>
                 <include>dev/statefulstack/plan/Port.java</include>
                 <include>dev/statefulstack/plan/Probe.java</include>

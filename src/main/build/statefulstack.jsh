@@ -34,6 +34,7 @@ import dev.statefulstack.plan.Grant;
 import dev.statefulstack.plan.Issuer;
 import dev.statefulstack.plan.KubernetesVersion;
 import dev.statefulstack.plan.NodePool;
+import dev.statefulstack.plan.OwnedTopic;
 import dev.statefulstack.plan.Peers;
 import dev.statefulstack.plan.Phase;
 import dev.statefulstack.plan.Port;

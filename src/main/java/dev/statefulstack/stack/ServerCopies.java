@@ -44,9 +44,9 @@ final class ServerCopies {
     private final boolean declaresTopics;
 
     /** @param stack the environment's */
-    ServerCopies(ServerBase<?> stack) {
+    ServerCopies(StackBase<?> stack) {
         Options server = stack.options();
-        declaresTopics = stack.hasGrant(GrantKind.OWN_TOPIC);
+        declaresTopics = stack instanceof ServerBase<?> builtIn && builtIn.hasGrant(GrantKind.OWN_TOPIC);
         calls = new ArrayList<>(server.history());
         calls.addAll(server.everything());
         StackBase<?> fullSize = server.find(CommonOptions.FULL_SIZE);

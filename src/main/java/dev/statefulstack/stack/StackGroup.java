@@ -87,7 +87,11 @@ public final class StackGroup {
     /** Adds the stacks and errors of another group. */
     public synchronized void addAll(StackGroup other) {
         members.addAll(other.members());
-        errors.addAll(other.ownErrors());
+        for (Finding error : other.ownErrors()) {
+            if (!errors.contains(error)) {
+                errors.add(error);
+            }
+        }
     }
 
     /** Whether nothing was added. */

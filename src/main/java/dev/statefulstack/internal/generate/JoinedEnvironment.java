@@ -48,6 +48,10 @@ public record JoinedEnvironment(DeclaredEnvironment declared, List<Contribution>
      * @param problems receives a message for each part that cannot join, and is left out
      */
     public static List<JoinedEnvironment> of(List<Contribution> all, Consumer<String> problems) {
+        if (all.size() == 1 && !all.getFirst().isPart()) {
+            // Most scripts have one call, and linking the lambdas below would slow down their start.
+            return List.of(new JoinedEnvironment(all.getFirst().declared(), all, true));
+        }
         Map<String, List<Contribution>> definitions = definitions(all);
         Map<Contribution, List<Contribution>> parts = new HashMap<>();
         for (Contribution part :

@@ -66,10 +66,10 @@ public record StackSources(
                 problems.add(e);
             }
         }
-        Map<ScriptRunner.Place, Set<String>> names = new LinkedHashMap<>();
+        Map<ScriptRunner.ScriptPlace, Set<String>> names = new LinkedHashMap<>();
         for (Path script : scriptFiles()) {
             try {
-                ScriptRunner.Place place = new ScriptRunner.Place(
+                ScriptRunner.ScriptPlace place = new ScriptRunner.ScriptPlace(
                         environment(script),
                         script.equals(scripts) ? String.valueOf(script.getFileName()) : relativePath(script));
                 ScriptRunner.Emitted emitted = new ScriptRunner(err, err, cache).stacks(script.toString(), place);

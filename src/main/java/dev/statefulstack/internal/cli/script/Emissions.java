@@ -15,10 +15,10 @@ final class Emissions implements Receiver {
     private final List<Contribution> contributions = new ArrayList<>();
     private final Set<String> names = new LinkedHashSet<>();
     private final Evaluation script;
-    private final ScriptRunner.Place place;
+    private final ScriptRunner.ScriptPlace place;
     private boolean hasStacks;
 
-    Emissions(Evaluation script, ScriptRunner.Place place) {
+    Emissions(Evaluation script, ScriptRunner.ScriptPlace place) {
         this.place = place;
         this.script = script;
     }

@@ -83,7 +83,7 @@ public final class ScriptRunner {
     public StackGroup stacks(String file) throws UserError {
         List<String> problems = new ArrayList<>();
         List<JoinedEnvironment> environments =
-                JoinedEnvironment.of(stacks(file, new Place("", file)).contributions(), problems::add);
+                JoinedEnvironment.of(stacks(file, new ScriptPlace("", file)).contributions(), problems::add);
         if (!problems.isEmpty()) {
             throw UserError.wrong(String.join("\n\n", problems));
         }
@@ -112,10 +112,10 @@ public final class ScriptRunner {
      * @param directory the name of its environment; empty outside any
      * @param source its name in the generated files
      */
-    public record Place(String directory, String source) {}
+    public record ScriptPlace(String directory, String source) {}
 
     /** Like {@link #stacks(String)}, for a script of a project, whose stacks may need those of other scripts. */
-    public Emitted stacks(String file, Place place) throws UserError {
+    public Emitted stacks(String file, ScriptPlace place) throws UserError {
         Script script = Script.read(file);
         if (file.endsWith(".yaml") || file.endsWith(".yml")) {
             throw UserError.unreadable(file + ": this is a YAML file, but run takes a jshell script" + "\n  fix: lint "
@@ -131,13 +131,13 @@ public final class ScriptRunner {
         });
     }
 
-    private Emitted evaluate(Script script, Place place) throws UserError {
+    private Emitted evaluate(Script script, ScriptPlace place) throws UserError {
         ScriptCache.Entry entry = cache.entry(script);
         Recording known = entry == null ? null : entry.find();
         return known == null ? compile(script, entry, place) : replay(script, known, entry, place);
     }
 
-    private Emitted compile(Script script, ScriptCache.@Nullable Entry entry, Place place) throws UserError {
+    private Emitted compile(Script script, ScriptCache.@Nullable Entry entry, ScriptPlace place) throws UserError {
         Recording recording = new Recording();
         Emissions emissions;
         try (ScriptSession session =
@@ -150,7 +150,7 @@ public final class ScriptRunner {
         return stacks(script, emissions);
     }
 
-    private Emitted replay(Script script, Recording known, ScriptCache.@Nullable Entry entry, Place place)
+    private Emitted replay(Script script, Recording known, ScriptCache.@Nullable Entry entry, ScriptPlace place)
             throws UserError {
         try {
             return stacks(script, run(new Replay(script, known, err), place));
@@ -171,7 +171,7 @@ public final class ScriptRunner {
         }
     }
 
-    private static Emissions run(Evaluation evaluation, Place place) throws UserError {
+    private static Emissions run(Evaluation evaluation, ScriptPlace place) throws UserError {
         Emissions emissions = new Emissions(evaluation, place);
         Receiver before = Objects.requireNonNull(Receiver.CURRENT.getAndSet(emissions));
         try {

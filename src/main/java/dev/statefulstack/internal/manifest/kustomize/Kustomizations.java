@@ -6,6 +6,7 @@ import dev.statefulstack.internal.manifest.kustomize.KustomizeReferences.Referen
 import dev.statefulstack.internal.manifest.kustomize.NotBuilt.Cause;
 import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.tree.Node;
+import dev.statefulstack.internal.text.yaml.ConflictMarkers;
 import dev.statefulstack.internal.text.yaml.ParsedFile;
 import dev.statefulstack.internal.text.yaml.Source;
 import dev.statefulstack.internal.text.yaml.YamlDocument;
@@ -93,7 +94,8 @@ final class Kustomizations {
     private static void requireReadable(Kustomization owner, ParsedFile parsed) {
         for (YamlProblem problem : parsed.problems()) {
             if (problem.kind() != YamlProblem.Kind.LOOSE_JSON) {
-                owner.obstacles.add(new NotBuilt(Cause.FAILED, problem.position(), problem.what()));
+                Cause cause = problem.what().equals(ConflictMarkers.PROBLEM) ? Cause.CONFLICT : Cause.FAILED;
+                owner.obstacles.add(new NotBuilt(cause, problem.position(), problem.what()));
             }
         }
     }

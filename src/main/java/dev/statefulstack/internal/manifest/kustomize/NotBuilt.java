@@ -19,6 +19,9 @@ public record NotBuilt(Cause cause, Position position, String what) {
                 "a resource or patch is missing from the repository", "correct the path, or create the file first"),
         /** Such as the input of a secretGenerator, which is often kept out of Git on purpose. */
         MISSING_DATA("a file is missing from the repository", "correct the path, or create the file first"),
+        CONFLICT(
+                "a merge is not finished",
+                "resolve the conflicts; for generated files, run generate, and git add them"),
         FAILED("Kustomize fails", "run kustomize build on the directory, and fix what it reports");
 
         private final String summary;
@@ -31,7 +34,7 @@ public record NotBuilt(Cause cause, Position position, String what) {
 
         /** Whether the kustomization itself is wrong, rather than impossible to build here. */
         public boolean isMistake() {
-            return this == FAILED || this == MISSING_MANIFEST;
+            return this == FAILED || this == CONFLICT || this == MISSING_MANIFEST;
         }
 
         public String summary() {

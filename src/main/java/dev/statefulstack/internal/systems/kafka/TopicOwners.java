@@ -33,7 +33,7 @@ public final class TopicOwners extends ChecksBase {
             "Apache Kafka documentation: authorization and ACLs");
 
     /** A grant, and the call that has it. */
-    private record Claim<G extends Grant>(Setting<Login> call, G grant) {
+    private record GrantCall<G extends Grant>(Setting<Login> call, G grant) {
         String login() {
             return call.get().name();
         }
@@ -45,7 +45,7 @@ public final class TopicOwners extends ChecksBase {
     }
 
     private final Map<String, Setting<Login>> logins = new TreeMap<>();
-    private final List<Claim<Grant>> prefixes = new ArrayList<>();
+    private final List<GrantCall<Grant>> prefixes = new ArrayList<>();
 
     TopicOwners(Settings settings, Report report) {
         super(settings, report);
@@ -54,14 +54,14 @@ public final class TopicOwners extends ChecksBase {
             call.get().namedGrants().stream()
                     .filter(grant -> OptionValues.kind(grant) == GrantKind.OWN_PREFIX
                             && !grant.name().isEmpty())
-                    .forEach(grant -> prefixes.add(new Claim<>(call, grant)));
+                    .forEach(grant -> prefixes.add(new GrantCall<>(call, grant)));
         }
     }
 
     /** Returns the calls of {@code topic} and {@code Grant.ownTopic}: one for each name. */
     static List<Setting<KafkaOptions.Topic>> topics(Options options) {
         List<Setting<KafkaOptions.Topic>> all = new ArrayList<>(options.given(KafkaOptions.TOPIC));
-        for (Claim<OwnedTopic> claim : firstClaims(options)) {
+        for (GrantCall<OwnedTopic> claim : firstClaims(options)) {
             OwnedTopic topic = claim.grant();
             all.add(claim.as(
                     KafkaOptions.TOPIC,
@@ -73,7 +73,7 @@ public final class TopicOwners extends ChecksBase {
     /** Returns the calls of {@code topicConfig}, and the settings of owned topics. */
     static List<Setting<KafkaOptions.TopicConfig>> configs(Options options) {
         List<Setting<KafkaOptions.TopicConfig>> all = new ArrayList<>(options.given(KafkaOptions.TOPIC_CONFIG));
-        for (Claim<OwnedTopic> claim : firstClaims(options)) {
+        for (GrantCall<OwnedTopic> claim : firstClaims(options)) {
             OptionValues.config(claim.grant())
                     .forEach((key, value) -> all.add(claim.as(
                             KafkaOptions.TOPIC_CONFIG,
@@ -83,33 +83,33 @@ public final class TopicOwners extends ChecksBase {
     }
 
     /** Leaves out the second owner of a name, which gets only that finding. */
-    private static List<Claim<OwnedTopic>> firstClaims(Options options) {
-        Map<String, Claim<OwnedTopic>> first = new TreeMap<>();
+    private static List<GrantCall<OwnedTopic>> firstClaims(Options options) {
+        Map<String, GrantCall<OwnedTopic>> first = new TreeMap<>();
         claims(options).forEach(claim -> first.putIfAbsent(claim.grant().name(), claim));
         options.values(KafkaOptions.TOPIC).forEach(topic -> first.remove(topic.name()));
         return List.copyOf(first.values());
     }
 
-    private static List<Claim<OwnedTopic>> claims(Options options) {
-        List<Claim<OwnedTopic>> claims = new ArrayList<>();
+    private static List<GrantCall<OwnedTopic>> claims(Options options) {
+        List<GrantCall<OwnedTopic>> claims = new ArrayList<>();
         for (Setting<Login> call : options.given(CommonOptions.LOGIN)) {
             for (Grant grant : call.get().grants()) {
                 if (grant instanceof OwnedTopic topic && !topic.name().isEmpty()) {
-                    claims.add(new Claim<>(call, topic));
+                    claims.add(new GrantCall<>(call, topic));
                 }
             }
         }
-        claims.sort(Comparator.comparing(Claim::login));
+        claims.sort(Comparator.comparing(GrantCall::login));
         return claims;
     }
 
     void checkTopics() {
         Map<String, Setting<?>> ofStack = new HashMap<>();
         settings.options().given(KafkaOptions.TOPIC).forEach(call -> ofStack.put(call.get().name(), call));
-        Map<String, Claim<OwnedTopic>> first = new HashMap<>();
-        for (Claim<OwnedTopic> claim : claims(settings.options())) {
+        Map<String, GrantCall<OwnedTopic>> first = new HashMap<>();
+        for (GrantCall<OwnedTopic> claim : claims(settings.options())) {
             String name = claim.grant().name();
-            Claim<OwnedTopic> other = first.putIfAbsent(name, claim);
+            GrantCall<OwnedTopic> other = first.putIfAbsent(name, claim);
             Setting<?> declared = ofStack.get(name);
             if (declared != null) {
                 refuse(claim, "the stack " + settings.name(), declared, "remove " + declared + " to hand the topic over, or ");
@@ -132,7 +132,7 @@ public final class TopicOwners extends ChecksBase {
         firstClaims(settings.options()).forEach(claim -> checkConfig(claim, lines));
     }
 
-    private void checkNamesOfOthers(Claim<OwnedTopic> claim) {
+    private void checkNamesOfOthers(GrantCall<OwnedTopic> claim) {
         String name = claim.grant().name();
         Setting<Login> namesake = logins.get(name.split("\\.", -1)[0]);
         String rename = "name the topic \"" + claim.login() + "." + name + "\", or ";
@@ -151,7 +151,7 @@ public final class TopicOwners extends ChecksBase {
                         "narrow " + prefix.grant() + ", rename the topic, or "));
     }
 
-    private void refuse(Claim<OwnedTopic> claim, String owner, Setting<?> call, String otherFix) {
+    private void refuse(GrantCall<OwnedTopic> claim, String owner, Setting<?> call, String otherFix) {
         String name = claim.grant().name();
         add(
                 TWO_OWNERS,
@@ -162,7 +162,7 @@ public final class TopicOwners extends ChecksBase {
     }
 
     /** The stack can add settings to an owned topic, but not contradict its owner. */
-    private void checkConfig(Claim<OwnedTopic> claim, Map<List<String>, Setting<KafkaOptions.TopicConfig>> lines) {
+    private void checkConfig(GrantCall<OwnedTopic> claim, Map<List<String>, Setting<KafkaOptions.TopicConfig>> lines) {
         OptionValues.config(claim.grant()).forEach((key, value) -> {
             Setting<KafkaOptions.TopicConfig> other = lines.get(List.of(claim.grant().name(), key));
             if (other != null && !other.get().value().equals(value)) {
@@ -196,7 +196,7 @@ public final class TopicOwners extends ChecksBase {
                         && other.grant().name().startsWith(prefix)
                         // Equal prefixes get one finding.
                         && (!other.grant().equals(grant) || other.login().compareTo(own) < 0))
-                .min(Comparator.comparing(Claim::login))
+                .min(Comparator.comparing(GrantCall::login))
                 .ifPresent(other -> add(
                         SHARED_PREFIX,
                         call,

@@ -5,6 +5,9 @@ import java.util.regex.Pattern;
 
 /** Recognizes the lines that Git writes around a merge conflict. Source: git-merge(1), "How conflicts are presented". */
 public final class ConflictMarkers {
+    /** What a file with markers is reported as. */
+    public static final String PROBLEM = "the file has Git's conflict markers";
+
     /** The attribute {@code conflict-marker-size} can make them longer. */
     private static final Pattern MARKER = Pattern.compile("(?:<{7,}|\\|{7,}|>{7,})(?: .*)?|={7,}");
 

@@ -128,7 +128,7 @@ public final class YamlReader {
             problems.add(new YamlProblem(
                     YamlProblem.Kind.SYNTAX,
                     new Chunk(file, text, 1).positionOf(conflict),
-                    "the file has Git's conflict markers",
+                    ConflictMarkers.PROBLEM,
                     !text.contains(SplitFiles.HEADING)
                             ? "resolve the merge conflict"
                             : "resolve the conflicts in the sources, run generate, and git add the files"));

@@ -55,7 +55,8 @@ class SummaryTest {
                 KAFKA.topic("payments", 6)
                         .login("mailer", Grant.write("orders"))
                         .yaml());
-        String line = "adds .topic(\"payments\", 6); adds .login(\"mailer\", Grant.write(\"orders\"))";
+        String line = "adds .topic(\"payments\", 6); adds .login(\"mailer\", Grant.write(\"orders\"));"
+                + " Grant.write(\"orders\") of mailer reaches data of stack kafka";
         assertThat(line(change)).isEqualTo(line);
         String opening = "In namespace shop:\n~ kafka  adds .topic(\"payments\", 6);";
 
@@ -63,6 +64,7 @@ class SummaryTest {
                 .allSatisfy(text -> assertThat(text).startsWith(opening));
         assertThat(Change.markdown(Map.of("", change)))
                 .contains("1 rerun\n\n```diff\n" + opening, "- Reruns: Job kafka-reconcile\n")
+                .containsIgnoringWhitespaces("of mailer reaches data of stack kafka")
                 .doesNotContain("to delete", "Deletes objects");
         assertThat(change.json())
                 .containsSubsequence(
@@ -70,6 +72,8 @@ class SummaryTest {
                         line.replace("\"", "\\\""),
                         "\"type\": \"grant\"",
                         "\"derived\": false",
+                        "\"type\": \"owner\"",
+                        "\"new\": \"stack kafka\"",
                         "\"verdicts\"",
                         "\"left-behind\"");
     }
@@ -147,7 +151,8 @@ class SummaryTest {
         assertThat(line(between(KAFKA.login("mailer", Grant.read("orders")).yaml(), many.yaml())))
                 .contains("adds .userQuota(")
                 .endsWith("adds .login(\"mailer\", Grant.write(\"orders\"));"
-                        + " removes .login(\"mailer\", Grant.read(\"orders\")); and 10 more");
+                        + " removes .login(\"mailer\", Grant.read(\"orders\"));"
+                        + " Grant.write(\"orders\") of mailer reaches data of stack kafka; and 10 more");
         assertThat(line(between(DB.yaml(), DB.secure().yaml().replace("runAsNonRoot: true", "runAsNonRoot: false"))))
                 .contains("runAsNonRoot true -> false");
     }
