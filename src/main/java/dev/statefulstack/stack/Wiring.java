@@ -59,7 +59,7 @@ final class Wiring {
 
         Server(StackBase<?> declared) {
             this.declared = declared;
-            this.copies = new ServerCopies(declared.options());
+            this.copies = new ServerCopies(declared);
             this.wired = declared;
             this.options = declared.options();
         }
@@ -191,7 +191,7 @@ final class Wiring {
             return UseValidator.noServer(application.name(), call);
         }
         ServerUse purpose = use.purpose();
-        String fix = "add the server to the same Environment, or to the same call of emit";
+        String fix = "add the server to the same Environment, or to another provider or script of that environment";
         for (StackBase<?> other : byName.getOrDefault(use.name(), List.of())) {
             fix = "pass the stack that the environment has: " + other + " in the namespace " + other.namespace();
         }
