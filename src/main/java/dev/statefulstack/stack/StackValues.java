@@ -26,7 +26,7 @@ public final class StackValues {
     /** Returns a warning if the copy of the server that a client's call passed has calls that this stack lacks. */
     public static Optional<Finding> lostCalls(StackBase<?> server, String client, Setting<?> call, Use use) {
         Option<Use> method = Option.of(call.methodName());
-        return new ServerCopies(server.options())
+        return new ServerCopies(server)
                 .check(client, new Setting<>(method, use, call.arguments(), call.origin(), true));
     }
 
