@@ -26,7 +26,7 @@ final class Reconciled {
             kind: Kustomization
             metadata: {name: shop, namespace: shop}
             spec: {path: ./, sourceRef: {kind: GitRepository, name: platform}}
-            status: {inventory: {entries: [{id: shop_db_apps_StatefulSet}, {id: shop_db__Service}]}}
+            status: {inventory: {entries: [{id: shop_db_apps_StatefulSet}, {id: shop_db__Service}, {id: shop_db-headless__Service}]}}
             ---
             apiVersion: source.toolkit.fluxcd.io/v1
             kind: GitRepository
@@ -40,7 +40,8 @@ final class Reconciled {
             kind: Application
             metadata: {name: shop, namespace: shop}
             spec: {source: {path: .}, syncPolicy: {automated: {enabled: true, selfHeal: true}}}
-            status: {sync: {revision: "%s"}, resources: [{kind: StatefulSet, namespace: shop, name: db}, {kind: Service, namespace: shop, name: db}]}
+            status: {sync: {revision: "%s"}, resources: [{kind: StatefulSet, namespace: shop, name: db}, {kind: Service, namespace: shop, name: db},
+              {kind: Service, namespace: shop, name: db-headless}]}
             """;
 
     private Reconciled() {}

@@ -122,6 +122,11 @@ public record Apply(Snapshot manifests, List<SystemComparison> systems, boolean 
     }
 
     @Override
+    public boolean mayHaveStep(String id) {
+        return NumberedStepGroup.isIdFor(new TargetManifests(manifests).digest(), id);
+    }
+
+    @Override
     public void checkArguments(ProcedureFlags options) {
         if (manifests.isTransformed()) {
             throw StoppedException.failed("Kustomize transforms these manifests, so nothing was changed"

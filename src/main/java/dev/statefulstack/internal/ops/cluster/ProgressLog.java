@@ -27,6 +27,7 @@ public final class ProgressLog {
     private Function<String, String> known = Function.identity();
     private Duration last;
     private String status = "";
+    private String prefix = "";
     private boolean isWaiting;
 
     public ProgressLog(PrintStream out, Timer timer) {
@@ -34,6 +35,11 @@ public final class ProgressLog {
         this.timer = timer;
         start = timer.now();
         last = start;
+    }
+
+    /** Sets what later lines begin with, such as the name of one of several environments. */
+    public synchronized void setPrefix(String text) {
+        prefix = text;
     }
 
     /** From now on, hides the secrets of these manifests. Each step group passes the same ones, which are scanned once. */
@@ -87,7 +93,7 @@ public final class ProgressLog {
         last = timer.now();
         long seconds = last.minus(start).toSeconds();
         out.println(String.format(Locale.ROOT, "%3d:%02d ", seconds / 60, seconds % 60)
-                + Printable.line(withoutKnownSecrets(text)));
+                + Printable.line(prefix + withoutKnownSecrets(text)));
         out.flush();
     }
 }

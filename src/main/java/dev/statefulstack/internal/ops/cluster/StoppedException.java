@@ -66,6 +66,22 @@ public final class StoppedException extends RuntimeException {
         }
     }
 
+    /** Runs work before anything has changed, and names the environment in its failure. */
+    public static void inEnvironment(String name, Runnable work) {
+        try {
+            work.run();
+        } catch (StoppedException e) {
+            throw e.diagnosedIn(name);
+        } catch (UnusableInputException e) {
+            throw new UnusableInputException("in " + name + ": " + e.getMessage());
+        }
+    }
+
+    /** Returns a copy that names one of several environments, and has no namespace that another would diagnose in its cluster. */
+    public StoppedException diagnosedIn(String environment) {
+        return new StoppedException("in " + environment + ": " + getMessage(), isPause, List.of());
+    }
+
     /** Returns a copy whose message has no secret that the log knows. */
     public StoppedException redactedBy(ProgressLog log) {
         return new StoppedException(log.withoutKnownSecrets(String.valueOf(getMessage())), isPause, namespaces);

@@ -113,7 +113,8 @@ public final class ClusterSession {
         runner().run(action, RunningStack.line(cluster.context(), action));
     }
 
-    private void diagnose(String namespace) {
+    /** Prints the report of {@code doctor} on the stacks that the command has waited for. */
+    public void diagnose(String namespace) {
         user.diagnose(namespace, waiter.stacksIn(namespace));
     }
 

@@ -28,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -175,26 +176,19 @@ public final class GitOpsSuspension {
                 .collect(Collectors.joining());
     }
 
-    /** Runs the work between the suspension and the resumption. After a failure, the reconcilers stay suspended, and the log says so. */
-    public void around(ClusterSession session, boolean hasSteps, Runnable work) {
-        if (isEmpty()) {
-            work.run();
-            return;
-        }
+    public Set<Reconciler.Name> reconcilers() {
+        return Collections.unmodifiableSet(records.keySet());
+    }
+
+    /** After a failure, the reconcilers stay suspended. This makes the session's log say so. */
+    public void remindIn(ClusterSession session) {
         session.whenUnfinished(() -> remind(session.log));
-        StoppedException.within("", "", () -> {
-            if (hasSteps) {
-                records.values().forEach(each -> suspend(session, each));
-                session.lock.alsoCheck(this::checkSuspended);
-            }
-            work.run();
-            if (hasSteps || held.values().stream().anyMatch(each -> each.mayHold(kube))) {
-                awaitMerge(session);
-            }
-            session.lock.check();
-            session.lock.alsoCheck(() -> {});
-            records.values().forEach(each -> resume(session.log, each));
-        });
+    }
+
+    /** Suspends the reconcilers. From now on, the session stops if somebody resumes or syncs one. */
+    public void suspend(ClusterSession session) {
+        records.values().forEach(each -> suspend(session, each));
+        session.lock.alsoCheck(this::checkSuspended);
     }
 
     private void suspend(ClusterSession session, SuspensionRecord record) {
@@ -231,7 +225,8 @@ public final class GitOpsSuspension {
         };
     }
 
-    private void checkSuspended() {
+    /** Throws if somebody has resumed or synced a reconciler that this run has suspended. */
+    public void checkSuspended() {
         for (Reconciler.Name name : lastRequests.keySet()) {
             Reconciler reconciler = read(name);
             if (!isOurs(name, reconciler)
@@ -243,23 +238,13 @@ public final class GitOpsSuspension {
         }
     }
 
-    private void awaitMerge(ClusterSession session) {
-        if (compare().isDone()) {
-            return;
-        }
-        checkSuspended();
-        session.log.heading("Merge the change now. The cluster has it, and Git does not.");
-        try {
-            session.waiter.until(session.options.timeout(), List.of(), this::compare);
-        } catch (StoppedException timeout) {
-            checkSuspended();
-            throw StoppedException.paused(
-                    "paused, because Git does not have these manifests: " + timeout.getMessage()
-                            + "\n  fix: merge them, and run the same command. If other changes were merged too, pull those first");
-        }
+    /** Whether a suspension of this or an earlier run may still be in force. */
+    public boolean mayHold() {
+        return held.values().stream().anyMatch(each -> each.mayHold(kube));
     }
 
-    private Poll compare() {
+    /** Returns what the reconcilers' commits lack of the manifests. */
+    public Poll compare() {
         try {
             List<Commit> commits = records.keySet().stream()
                     .map(name -> read(name).commit(kube))
@@ -270,6 +255,13 @@ public final class GitOpsSuspension {
         } catch (UnusableInputException unknown) {
             return Poll.pending(String.valueOf(unknown.getMessage()));
         }
+    }
+
+    /** Resumes the reconcilers. Call it only when Git has the manifests. */
+    public void resume(ClusterSession session) {
+        session.lock.check();
+        session.lock.alsoCheck(() -> {});
+        records.values().forEach(each -> resume(session.log, each));
     }
 
     private void resume(ProgressLog log, SuspensionRecord record) {

@@ -28,4 +28,9 @@ public record ProcedureFlags(
         done = List.copyOf(done);
         acceptedRisks = List.copyOf(acceptedRisks);
     }
+
+    public ProcedureFlags withDone(List<String> ids) {
+        return new ProcedureFlags(
+                timeout, deletesData, endsRollback, ids, acceptedRisks, isRepair, skipsHealthChecks, ignoresGitOps, throttle);
+    }
 }

@@ -1,19 +1,22 @@
 package dev.statefulstack.internal.ops.runner;
 
+import dev.statefulstack.internal.findings.Counts;
 import dev.statefulstack.internal.findings.Printable;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
-import dev.statefulstack.internal.ops.engine.ClusterSession;
+import dev.statefulstack.internal.ops.cluster.Waiter.Poll;
 import dev.statefulstack.internal.ops.engine.CommandUser;
 import dev.statefulstack.internal.ops.engine.ProcedureFlags;
 import dev.statefulstack.internal.ops.engine.RunningStack;
 import dev.statefulstack.internal.ops.health.SystemOps;
-import dev.statefulstack.internal.ops.preflight.Preflight;
 import dev.statefulstack.internal.plan.action.Action;
 import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Runs the procedure of every command that changes a stack:
@@ -29,6 +32,9 @@ import java.util.function.Function;
  * </ol>
  *
  * <p>After a failure, the records and the suspensions stay, and the runner prints a diagnosis.
+ *
+ * <p>If one merge reaches several environments, each of these phases runs in all of them before the next begins. So no tool syncs until
+ * the last environment has had its steps, and the user is asked once to approve, and once to merge.
  */
 public record ProcedureRunner(
         Cluster cluster, List<SystemOps> operations, ProcedureFlags options, CommandUser user, PrintStream out) {
@@ -48,31 +54,133 @@ public record ProcedureRunner(
 
     /** Runs a procedure for another one, which has no steps of its own. */
     public void runPart(ClusterProcedure procedure) {
-        PlannedSteps plan = procedure.plan(this).orElse(null);
-        if (plan == null) {
-            return;
+        List<ProcedureRun> runs = new ArrayList<>();
+        plan(new EnvironmentProcedure("", this, procedure, () -> {}), runs);
+        runIfApproved(runs, this::isApproved);
+    }
+
+    /**
+     * Runs the procedures of several environments, in their order, around one merge.
+     *
+     * @param user approves all plans at once
+     * @throws StoppedException if one is refused, pauses or fails. No step of a later environment has run then
+     */
+    public static void runTogether(List<EnvironmentProcedure> environments, CommandUser user) {
+        environments.forEach(each -> each.procedure().checkArguments(each.runner().options()));
+        List<ProcedureRun> runs = new ArrayList<>();
+        for (EnvironmentProcedure each : environments) {
+            ProcedureRunner runner = each.runner().withStepsOf(each.procedure(), environments);
+            each.onTurn().run();
+            runner.preview("== " + each.name());
+            runner.out.println(runner.cluster.contextLine());
+            StoppedException.inEnvironment(
+                    each.name(),
+                    () -> plan(new EnvironmentProcedure(each.name(), runner, each.procedure(), each.onTurn()), runs));
+            runner.out.println();
+            runner.out.flush();
         }
-        plan.suspension.ifPresent(tools -> out.print(tools.text(plan.changesObjects)));
-        if (!isApproved()) {
-            plan.declined.run();
-            return;
-        }
-        ClusterSession session = new ClusterSession(cluster, operations, options, user, out);
-        plan.preparation.accept(session);
-        session.locked(plan.stacks, () -> {
-            plan.premises.check();
-            advised(session, plan.advice.filter(_ -> plan.advisesOnChecks), () -> {
-                plan.recheck.run();
-                Preflight.check(session, plan.actions, plan.before, plan.after);
-            });
-            advised(session, plan.advice, () -> {
-                Runnable steps = () -> plan.steps.accept(session);
-                plan.suspension.ifPresentOrElse(tools -> tools.around(session, plan.changesObjects, steps), steps);
-                // Last, so that a run that only has to resume Argo CD or Flux does not begin the procedure again.
-                plan.recordDeletion.accept(session);
-            });
-            plan.completion.accept(session);
+        checkSeparate(runs);
+        runIfApproved(runs, user::approves);
+    }
+
+    /** Leaves out the ids of {@code --done} that belong to another environment. One that belongs to none is still refused. */
+    private ProcedureRunner withStepsOf(ClusterProcedure procedure, List<EnvironmentProcedure> all) {
+        List<String> done = options.done().stream()
+                .filter(id -> procedure.mayHaveStep(id)
+                        || all.stream().noneMatch(other -> other.procedure().mayHaveStep(id)))
+                .toList();
+        return new ProcedureRunner(cluster, operations, options.withDone(done), user, out);
+    }
+
+    private static void plan(EnvironmentProcedure environment, List<ProcedureRun> runs) {
+        ProcedureRunner runner = environment.runner();
+        environment.procedure().plan(runner).ifPresent(plan -> {
+            plan.suspension.ifPresent(tools -> runner.out.print(tools.text(plan.changesObjects)));
+            runs.add(new ProcedureRun(environment, plan));
         });
+    }
+
+    /** Two environments would wait for each other's lock, or take each other's suspension for a stranger's. */
+    private static void checkSeparate(List<ProcedureRun> runs) {
+        Map<List<Object>, String> owners = new HashMap<>();
+        for (ProcedureRun run : runs) {
+            run.claims().forEach((claim, fix) -> {
+                String other = owners.put(List.of(run.context(), claim), run.name());
+                if (other != null) {
+                    throw StoppedException.failed("nothing was changed, because " + other + " and " + run.name()
+                            + " both have " + claim + ", in one cluster\n  fix: " + fix);
+                }
+            });
+        }
+    }
+
+    private static void runIfApproved(List<ProcedureRun> runs, BooleanSupplier approval) {
+        if (runs.isEmpty()) {
+            return;
+        }
+        if (approval.getAsBoolean()) {
+            lockAndRun(runs, 0);
+        } else {
+            runs.forEach(ProcedureRun::decline);
+        }
+    }
+
+    private static void lockAndRun(List<ProcedureRun> runs, int locked) {
+        if (locked < runs.size()) {
+            runs.get(locked).locked(() -> lockAndRun(runs, locked + 1));
+            return;
+        }
+        List<ProcedureRun> reconciled =
+                runs.stream().filter(ProcedureRun::hasTools).toList();
+        reconciled.forEach(ProcedureRun::suspend);
+        for (int i = 0; i < runs.size(); i++) {
+            ProcedureRun run = runs.get(i);
+            Runnable steps = () -> {
+                run.runSteps();
+                if (!run.hasTools()) {
+                    run.finish();
+                }
+            };
+            if (runs.size() == 1) {
+                steps.run();
+            } else {
+                StoppedException.within("", remaining(runs.subList(i + 1, runs.size()), !reconciled.isEmpty()), steps);
+            }
+        }
+        awaitMerge(reconciled.stream().filter(ProcedureRun::needsMerge).toList());
+        reconciled.forEach(ProcedureRun::resume);
+        reconciled.forEach(ProcedureRun::finish);
+    }
+
+    private static String remaining(List<ProcedureRun> later, boolean hasMerge) {
+        String names = Counts.first(5, later.stream().map(ProcedureRun::name).toList());
+        return (later.isEmpty() ? "" : "\nThis run has not begun the steps of " + names + ".")
+                + (hasMerge ? "\nMerge only when the command asks for it." : "");
+    }
+
+    /** All are compared in each poll, because the merge may also change one whose tool had its manifests before. */
+    private static void awaitMerge(List<ProcedureRun> runs) {
+        Supplier<Poll> comparison = () -> runs.stream()
+                .map(ProcedureRun::compareWithGit)
+                .filter(poll -> !poll.isDone())
+                .findFirst()
+                .orElse(Poll.DONE);
+        if (comparison.get().isDone()) {
+            return;
+        }
+        runs.forEach(ProcedureRun::checkSuspended);
+        ProcedureRun last = runs.getLast();
+        try {
+            last.awaitForAll(
+                    "Merge the change now. "
+                            + (runs.size() == 1 ? "The cluster has it" : "All " + runs.size() + " environments have it")
+                            + ", and Git does not.",
+                    comparison);
+        } catch (StoppedException timeout) {
+            runs.forEach(ProcedureRun::checkSuspended);
+            last.pause("paused, because Git does not have these manifests: " + timeout.getMessage()
+                    + "\n  fix: merge them, and run the same command. If other changes were merged too, pull those first");
+        }
     }
 
     /** Prints a line of the preview. */
@@ -99,10 +207,5 @@ public record ProcedureRunner(
 
     static StoppedException unapproved(String purpose) {
         return StoppedException.paused("nothing was changed. To " + purpose + ", answer yes or add --yes");
-    }
-
-    private static void advised(
-            ClusterSession session, Optional<Function<ClusterSession, String>> advice, Runnable work) {
-        advice.ifPresentOrElse(lines -> StoppedException.within("stopped: ", () -> lines.apply(session), work), work);
     }
 }
