@@ -257,7 +257,7 @@ public class PlanCommandTest {
         assertThat(planStacks("--environment", "staging")).isZero();
         assertThat(out()).doesNotContain("==", "3 -> 2");
         assertThat(planStacks("--environment", "prod")).isEqualTo(2);
-        assertThat(err()).contains("there are 'staging', 'production'");
+        assertThat(err()).contains("there is no environment 'prod'; this project has 'staging', 'production'");
 
         out.reset();
         assertThat(planStacks("--format", "json")).isEqualTo(1);

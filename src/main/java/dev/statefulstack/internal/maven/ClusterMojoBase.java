@@ -5,19 +5,25 @@ import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.jspecify.annotations.Nullable;
 
-/** A goal that changes the cluster of one environment. */
+/** A goal that changes the cluster of the selected environment. */
 public abstract class ClusterMojoBase extends StacksMojoBase {
     /** The kubectl context. Default: the one that the environment names, or else the current one. */
     @Parameter(property = "statefulstack.context")
     private @Nullable String context;
 
-    /** The environment that the cluster runs. Required if there are several. */
+    /** The same as environments, and takes precedence. */
     @Parameter(property = "statefulstack.environment")
     private @Nullable String environment;
 
     @Override
     boolean signsCertificates() {
         return true;
+    }
+
+    @Override
+    @Nullable
+    String environment() {
+        return environment;
     }
 
     @Override
@@ -30,9 +36,6 @@ public abstract class ClusterMojoBase extends StacksMojoBase {
         List<String> command = command(name);
         if (context != null) {
             command.add("--context=" + context);
-        }
-        if (environment != null) {
-            command.add("--environment=" + environment);
         }
         return command;
     }

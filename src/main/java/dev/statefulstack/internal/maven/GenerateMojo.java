@@ -28,6 +28,6 @@ public final class GenerateMojo extends FolderMojoBase {
 
     @Override
     void run(Library library) throws MojoExecutionException, MojoFailureException {
-        info(run(library, folderCommand("generate")));
+        summarize(run(library, folderCommand("generate")));
     }
 }

@@ -59,10 +59,6 @@ public final class PlanMojo extends StacksMojoBase {
     @Parameter(property = "statefulstack.layout", defaultValue = "stack")
     private String layout;
 
-    /** The environments to compare. Default: all. */
-    @Parameter(property = "statefulstack.environments")
-    private List<@Nullable String> environments;
-
     /** The effects that fail the goal; "statefulstack plan --help" lists them. Default: rejected,at-risk,ignored. */
     @Parameter(property = "statefulstack.failOn")
     private @Nullable String failOn;
@@ -106,9 +102,6 @@ public final class PlanMojo extends StacksMojoBase {
         }
         if (failOn != null) {
             command.addAll(List.of("--fail-on", failOn));
-        }
-        for (String environment : items("environments", environments, "production")) {
-            command.addAll(List.of("--environment", environment));
         }
         command.add(from == null ? outputDirectory.getPath() : from);
         report(library.run(command), output);

@@ -17,6 +17,13 @@ public abstract class StacksMojoBase extends LibraryMojoBase {
     @Parameter(property = "statefulstack.providers")
     private List<@Nullable String> providers;
 
+    /**
+     * The environments to select: names, or patterns such as staging-*. Default: all, but a goal that changes a cluster needs it if there
+     * are several.
+     */
+    @Parameter(property = "statefulstack.environments")
+    private List<@Nullable String> environments;
+
     /** A jshell script, or a directory of scripts. Each subdirectory is an environment of the same name. */
     @Parameter(property = "statefulstack.scripts", defaultValue = "${project.basedir}/src/main/statefulstack")
     private File scripts;
@@ -32,7 +39,13 @@ public abstract class StacksMojoBase extends LibraryMojoBase {
         return true;
     }
 
-    /** Returns the command with the options that select the sources of stacks. */
+    /** Returns the selection in the singular, which takes precedence. If a goal ignored it, that goal would work on all environments. */
+    @Nullable
+    String environment() {
+        return session().getUserProperties().getProperty("statefulstack.environment");
+    }
+
+    /** Returns the command with the options that select the sources of stacks, and the environments. */
     final List<String> command(String name) throws MojoExecutionException {
         List<String> command = new ArrayList<>(List.of(name));
         if (providers.isEmpty()) {
@@ -46,6 +59,10 @@ public abstract class StacksMojoBase extends LibraryMojoBase {
                     + " -Dstatefulstack.scripts to a script or a directory of scripts");
         }
         command.addAll(List.of("--scripts", scripts.getPath()));
+        String named = environment();
+        for (String each : named == null ? items("environments", environments, "production") : List.of(named.split(",", -1))) {
+            command.add("--environment=" + each);
+        }
         command.addAll(infos());
         if (session().getRequest().isShowErrors()) {
             command.add("--stack-traces");

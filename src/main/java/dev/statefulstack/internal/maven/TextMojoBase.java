@@ -12,10 +12,6 @@ import org.jspecify.annotations.Nullable;
 public abstract class TextMojoBase extends StacksMojoBase {
     private final String name;
 
-    /** The environments to include. Default: all. */
-    @Parameter(property = "statefulstack.environments")
-    private List<@Nullable String> environments;
-
     /** Writes the output to this file instead of standard output. */
     @Parameter(property = "statefulstack.output")
     private @Nullable File output;
@@ -34,9 +30,6 @@ public abstract class TextMojoBase extends StacksMojoBase {
     final void run(Library library) throws MojoExecutionException, MojoFailureException {
         List<String> command = command(name);
         command.addAll(extraOptions());
-        for (String environment : items("environments", environments, "production")) {
-            command.addAll(List.of("--environment", environment));
-        }
         GoalOutput.write(run(library, command), output, mavenVersion());
     }
 }

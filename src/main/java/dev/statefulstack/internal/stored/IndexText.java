@@ -14,6 +14,9 @@ public final class IndexText {
     /** Followed by the environment, whose name has neither a space nor a colon. */
     private static final String CONTEXT = "# kubectl context of ./";
 
+    /** Followed by an environment that {@code generate} has left behind its stacks, and by the checksum of its files. */
+    public static final String PENDING = "# pending ./";
+
     private static final String HEADER = "# Files that statefulstack wrote here, and deletes when their stack is gone."
             + " Keep this list with them.\n";
 
@@ -40,24 +43,34 @@ public final class IndexText {
 
     /** Returns the kubectl contexts in the text of an index, by environment; empty for one that names none. */
     public static Map<String, String> contexts(String list) {
-        Map<String, String> contexts = new TreeMap<>();
+        return byEnvironment(list, CONTEXT);
+    }
+
+    /** Returns the checksums of the pending environments in the text of an index. */
+    public static Map<String, String> pending(String list) {
+        return byEnvironment(list, PENDING);
+    }
+
+    private static Map<String, String> byEnvironment(String list, String prefix) {
+        Map<String, String> values = new TreeMap<>();
         for (String line : list.lines().toList()) {
             int colon = line.indexOf(':');
-            if (line.startsWith(CONTEXT) && colon > 0) {
-                contexts.put(
-                        line.substring(CONTEXT.length(), colon),
+            if (line.startsWith(prefix) && colon > 0) {
+                values.put(
+                        line.substring(prefix.length(), colon),
                         line.substring(colon + 1).strip());
             }
         }
-        return contexts;
+        return values;
     }
 
     /**
      * Returns the text of an index. Contexts are here and in no object, because their names mean nothing in a cluster.
      *
      * @param contexts of all environments, since one without a context may lie in the folder of another
+     * @param pending checksums by environment
      */
-    public static String of(String owner, List<String> names, Map<String, String> contexts) {
+    public static String of(String owner, List<String> names, Map<String, String> contexts, Map<String, String> pending) {
         StringBuilder text = new StringBuilder(HEADER);
         if (!owner.isEmpty()) {
             text.append(OWNER).append(owner).append('\n');
@@ -66,6 +79,8 @@ public final class IndexText {
             contexts.forEach((environment, context) -> text.append((CONTEXT + environment + ": " + context).strip())
                     .append('\n'));
         }
+        pending.forEach((environment, checksum) ->
+                text.append(PENDING).append(environment).append(": ").append(checksum).append('\n'));
         for (String name : names) {
             text.append(name).append('\n');
         }

@@ -3,9 +3,13 @@ package dev.statefulstack.internal.cli.command;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.ops.apply.Apply;
 import dev.statefulstack.internal.ops.engine.ProcedureFlags;
+import dev.statefulstack.internal.ops.runner.EnvironmentProcedure;
 import dev.statefulstack.internal.systems.catalog.Systems;
+import dev.statefulstack.stack.Environments;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -16,6 +20,7 @@ import picocli.CommandLine.Option;
         description = {
             "Shows the plan, asks, and runs it with your kubectl: namespace, Secrets, manifests, waits and the servers' own"
                     + " commands.",
+            "With several environments, it suspends Argo CD or Flux in all, runs the steps of each in order, and asks for one merge.",
             "After an interruption, the same command continues."
         },
         exitCodeList = {
@@ -74,10 +79,25 @@ final class ApplyCommand extends CommandBase {
         return Terminal.exitCode(main, "apply", () -> {
             ProcedureFlags options =
                     procedure.with(deleteData, endRollback, done, acceptedRisks, throttle.bytesPerSecond());
-            Snapshot manifests = input.manifests(main.err);
-            Apply apply = new Apply(prune ? manifests.withWholeStacks() : manifests, Systems.changes(), details);
-            procedure.run(main, input.cluster(main.err), options, apply);
+            Map<String, Deployable> selected = input.selected(main.err);
+            if (selected.size() == 1) {
+                procedure.run(main, input.cluster(main.err), options, apply(selected.values().iterator().next()));
+                return 0;
+            }
+            List<EnvironmentProcedure> environments = new ArrayList<>();
+            input.clusters(selected, main.err)
+                    .forEach((name, cluster) -> environments.add(new EnvironmentProcedure(
+                            Environments.title(name),
+                            procedure.runner(main, cluster, options),
+                            apply(Objects.requireNonNull(selected.get(name))),
+                            () -> input.printFor(cluster))));
+            procedure.runTogether(main, environments);
             return 0;
         });
+    }
+
+    private Apply apply(Deployable environment) {
+        Snapshot manifests = environment.manifests();
+        return new Apply(prune ? manifests.withWholeStacks() : manifests, Systems.changes(), details);
     }
 }

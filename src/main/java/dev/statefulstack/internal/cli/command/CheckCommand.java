@@ -9,7 +9,10 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "check",
-        description = "Checks that a directory of generated manifests is up to date. Writes nothing.",
+        description = {
+            "Checks that a directory of generated manifests is up to date. Writes nothing.",
+            "An environment that generate has left pending passes while its files are unchanged, unless you select it."
+        },
         exitCodeList = {
             "0:the directory is up to date",
             "1:the directory is out of date, or a stack, provider or script has errors",
@@ -27,6 +30,6 @@ final class CheckCommand extends ProjectCommand {
 
     @Override
     String run(Project project) throws UserError, IOException {
-        return line(project.check(target.target(), fixHint));
+        return line(project.check(target.target(isGoal()), fixHint));
     }
 }

@@ -8,7 +8,10 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "generate",
-        description = "Writes a project's manifests to a directory, and deletes the files of removed stacks.",
+        description = {
+            "Writes a project's manifests to a directory, and deletes the files of removed stacks.",
+            "With --environment, the other environments stay as they are, and those that differ are recorded as pending."
+        },
         exitCodeList = {
             "0:the directory is up to date",
             "1:a stack, provider or script has errors; nothing was written",
@@ -20,7 +23,7 @@ final class GenerateCommand extends ProjectCommand {
 
     @Override
     String run(Project project) throws UserError, IOException {
-        Project.Target to = target.target();
+        Project.Target to = target.target(isGoal());
         Risks risks = new Risks(to);
         Project.Written written = project.generate(to, risks::remember);
         return line(written.summary()) + risks.text(written.origins());

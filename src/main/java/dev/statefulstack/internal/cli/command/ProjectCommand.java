@@ -46,12 +46,17 @@ abstract class ProjectCommand extends CommandBase {
             sources.select(script);
         }
         sources.requireSource("");
-        if (main.failure.equals(main.err)) {
+        if (!isGoal()) {
             // The Maven goals pass default directories, which a project may lack.
             sources.requireExisting();
         }
         // The whole command counts as user code: stacks run their edits when they generate manifests.
         return UserCode.run(main.err, JVM_EXITED, this::exitCode);
+    }
+
+    /** Whether the command runs as a Maven goal, which collects its failure apart from its warnings. */
+    final boolean isGoal() {
+        return !main.failure.equals(main.err);
     }
 
     private Integer exitCode() {

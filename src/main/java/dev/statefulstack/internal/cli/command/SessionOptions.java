@@ -4,6 +4,7 @@ import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.ops.engine.ProcedureFlags;
 import dev.statefulstack.internal.ops.runner.ClusterProcedure;
+import dev.statefulstack.internal.ops.runner.EnvironmentProcedure;
 import dev.statefulstack.internal.ops.runner.ProcedureRunner;
 import dev.statefulstack.internal.plan.action.Console;
 import dev.statefulstack.internal.systems.catalog.Systems;
@@ -70,7 +71,18 @@ class SessionOptions {
 
     /** Runs a procedure for the person at the terminal. */
     void run(Commands commands, Cluster cluster, ProcedureFlags options, ClusterProcedure procedure) {
+        runner(commands, cluster, options).run(procedure);
+    }
+
+    ProcedureRunner runner(Commands commands, Cluster cluster, ProcedureFlags options) {
         Terminal user = new Terminal(commands, cluster.context(), yes);
-        new ProcedureRunner(cluster, Systems.operations(), options, user, commands.out).run(procedure);
+        return new ProcedureRunner(cluster, Systems.operations(), options, user, commands.out);
+    }
+
+    /** Runs the procedures of several environments around one merge, after one question. */
+    void runTogether(Commands commands, List<EnvironmentProcedure> environments) {
+        List<String> names =
+                environments.stream().map(EnvironmentProcedure::name).toList();
+        ProcedureRunner.runTogether(environments, new Terminal(commands, String.join(", ", names), yes));
     }
 }

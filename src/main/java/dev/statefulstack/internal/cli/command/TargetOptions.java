@@ -2,12 +2,16 @@ package dev.statefulstack.internal.cli.command;
 
 import dev.statefulstack.internal.cli.project.Layout;
 import dev.statefulstack.internal.cli.project.Project;
+import dev.statefulstack.internal.plan.action.KubectlText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /** The options that describe a project's output directory. */
@@ -47,10 +51,30 @@ final class TargetOptions {
                     "A glob pattern for hand-written manifests that belong in the directory, such as base/**. Repeatable.")
     private final List<String> kept = new ArrayList<>();
 
-    Project.Target target() {
+    @Mixin
+    private final EnvironmentOption environments = new EnvironmentOption();
+
+    /** @param isGoal whether Maven has composed the options, so that they mean nothing to the user */
+    Project.Target target(boolean isGoal) {
         if (output.toString().isEmpty()) {
             throw new ParameterException(command.commandLine(), "--output: the name is empty; is a variable not set?");
         }
-        return new Project.Target(output, layout, kustomization, owner, kept);
+        return new Project.Target(output, layout, kustomization, owner, kept, environments.selection(), isGoal ? Project.GENERATE : generate());
+    }
+
+    /** Returns the command {@code generate} with the arguments of this one, but without a selection. */
+    private String generate() {
+        ParseResult parsed = command.commandLine().getParseResult();
+        List<String> words = new ArrayList<>();
+        parsed.matchedPositionalsSet().forEach(script -> words.addAll(script.originalStringValues()));
+        for (OptionSpec option : parsed.matchedOptionsSet()) {
+            String name = option.longestName();
+            if (option.arity().max() == 0) {
+                words.add(Boolean.TRUE.equals(option.getValue()) ? name : name + "=false");
+            } else if (!name.equals("--environment") && !name.equals("--fix-hint")) {
+                option.originalStringValues().forEach(value -> words.addAll(List.of(name, value)));
+            }
+        }
+        return Project.GENERATE + " " + KubectlText.line(words);
     }
 }

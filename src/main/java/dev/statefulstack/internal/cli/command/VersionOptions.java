@@ -3,6 +3,8 @@ package dev.statefulstack.internal.cli.command;
 import dev.statefulstack.change.Change;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.internal.cli.project.EnvironmentDirectories;
+import dev.statefulstack.internal.cli.project.EnvironmentSelection;
 import dev.statefulstack.internal.cli.project.FolderContexts;
 import dev.statefulstack.internal.cli.project.GeneratedFiles;
 import dev.statefulstack.internal.cli.project.Layout;
@@ -20,12 +22,12 @@ import dev.statefulstack.internal.plan.input.SharedTrees;
 import dev.statefulstack.internal.systems.catalog.Systems;
 import dev.statefulstack.internal.text.files.FileNames;
 import dev.statefulstack.plan.KubernetesVersion;
+import dev.statefulstack.stack.Environments;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -113,11 +115,8 @@ final class VersionOptions {
             description = "The kubectl context for --live and for the printed commands. " + Deployable.CONTEXT_DEFAULT)
     private @Nullable String context;
 
-    @Option(
-            names = "--environment",
-            paramLabel = "NAME",
-            description = "Selects this environment of the project. Repeatable. Default: all")
-    private final List<String> environments = new ArrayList<>();
+    @Mixin
+    private final EnvironmentOption environments = new EnvironmentOption();
 
     @Mixin
     private final KustomizeOptions kustomize = new KustomizeOptions();
@@ -172,8 +171,12 @@ final class VersionOptions {
         if (ScriptOptions.isScript(input()) || ScriptOptions.isScript(old)) {
             return supplied(List.of(withScript(sources, err)));
         }
+        EnvironmentSelection selection = environments.selection();
         String place = live ? "" : against == null ? old : Snapshot.base(old, against);
         if (now != null || ((live || against != null) && !sources.areGiven())) {
+            if (selection.isGiven()) {
+                return supplied(ofDirectories(place, selection, err));
+            }
             SharedTrees trees = new SharedTrees();
             Snapshot manifests = Snapshot.read(now == null ? old : now, kustomize.kustomize(), trees);
             new GeneratedFiles(input(), manifests.documents()).requireBothHalves();
@@ -206,18 +209,21 @@ final class VersionOptions {
                                     new FolderContexts(input(), manifests.documents(), Snapshot::texts)));
         }
         sources.requireSource("there is no NEW, and ");
-        Map<String, Project.Folder> all = sources.project(err, Progress.NONE).files(layout, environments);
-        List<String> known = List.copyOf(all.keySet());
-        if (!environments.isEmpty()) {
-            requireKnownEnvironments(all.keySet());
-            all.keySet().retainAll(environments);
+        Map<String, Project.Folder> all = sources.project(err, Progress.NONE).files(layout, selection.values());
+        String folder = Snapshot.folder(old);
+        if (!live && !areFilesOld() && (against != null || old.indexOf(':') > 0)) {
+            // A merge changes what is committed, whatever the stacks of a pending environment say.
+            EnvironmentDirectories.pending(folder, all.keySet()).forEach((name, files) -> {
+                all.put(name, files);
+                if (selection.includes(name)) {
+                    err.println("note: " + Environments.title(name)
+                            + " is pending, so the plan has its generated files, and not its stacks");
+                }
+            });
         }
         String index = place.isEmpty() ? "" : generatedFileList(place);
-        Map<String, List<String>> written = WrittenFiles.byEnvironment(index, known);
-        if (!environments.isEmpty()) {
-            written.keySet().retainAll(environments);
-        }
-        String folder = Snapshot.folder(old);
+        Map<String, List<String>> written = WrittenFiles.byEnvironment(index, all.keySet());
+        written.keySet().retainAll(selection.among(written.keySet(), "this project"));
         List<Supplier<Comparison>> comparisons = new ArrayList<>();
         for (Map.Entry<String, List<String>> environment : written.entrySet()) {
             String name = environment.getKey();
@@ -241,6 +247,32 @@ final class VersionOptions {
             }
         }
         return List.copyOf(comparisons);
+    }
+
+    /** Compares the selected environments of directories that {@code generate} wrote. */
+    private List<Comparison> ofDirectories(String place, EnvironmentSelection selection, PrintStream err)
+            throws UserError, IOException {
+        EnvironmentDirectories after = EnvironmentDirectories.of(input());
+        EnvironmentDirectories before = EnvironmentDirectories.of(place);
+        Set<String> known = new TreeSet<>(after.names());
+        known.addAll(before.names());
+        List<Comparison> all = new ArrayList<>();
+        for (String name : selection.among(known, input())) {
+            SharedTrees trees = new SharedTrees();
+            Snapshot manifests = after.read(name, kustomize.kustomize(), trees);
+            Deployable checked = Deployable.of(after.directory(name), manifests);
+            all.add(
+                    live
+                            ? live(name, "", checked, err)
+                            : new Comparison(
+                                    name,
+                                    "",
+                                    null,
+                                    (after.names().contains(name) ? after : before).context(name),
+                                    before.read(name, kustomize.kustomize(), trees),
+                                    manifests));
+        }
+        return all;
     }
 
     /** Gives each comparison its context, and splits one that has several: a step must not mix the commands of two clusters. */
@@ -282,8 +314,8 @@ final class VersionOptions {
                     + "\n  fix: add --live for the cluster, or name the old version first: statefulstack plan OLD "
                     + KubectlText.word(old));
         }
-        if (!environments.isEmpty()) {
-            throw unusable("--environment", environments.getFirst(), "a script has only one environment");
+        if (environments.selection().isGiven()) {
+            throw unusable("--environment", environments.selection().values().getFirst(), "a script has only one environment");
         }
         Deployable manifests = ScriptOptions.isScript(input())
                 ? script(input(), sources, err)
@@ -354,14 +386,6 @@ final class VersionOptions {
 
     private static String heading(String environment, boolean isFirst) {
         return (isFirst ? "" : "\n") + "== " + (environment.isEmpty() ? "the unnamed environment" : environment) + "\n";
-    }
-
-    private void requireKnownEnvironments(Collection<String> known) {
-        for (String environment : environments) {
-            if (!known.contains(environment)) {
-                throw unusable("--environment", environment, "there are '" + String.join("', '", known) + "'");
-            }
-        }
     }
 
     private ParameterException unusable(String option, String text, String instead) {

@@ -88,8 +88,8 @@ record Index(String owner, List<String> names) {
                 + "\n  fix: remove the line");
     }
 
-    /** Returns the file's content, with the kubectl contexts of all environments. */
-    byte[] text(Map<String, String> contexts) {
-        return IndexText.of(owner, names, contexts).getBytes(StandardCharsets.UTF_8);
+    /** Returns the file's content, with the kubectl contexts of all environments, and the checksums of the pending ones. */
+    byte[] text(Map<String, String> contexts, Map<String, String> pending) {
+        return IndexText.of(owner, names, contexts, pending).getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -2,6 +2,7 @@ package dev.statefulstack.internal.cli.project;
 
 import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.internal.model.Labels;
+import dev.statefulstack.internal.stored.IndexText;
 import dev.statefulstack.internal.text.files.FileNames;
 import dev.statefulstack.internal.text.files.OutputFolder;
 import dev.statefulstack.internal.text.yaml.SourceText;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +54,10 @@ final class Output {
 
     private final Map<String, Object> origins = new TreeMap<>();
     private final Map<String, String> contexts = new TreeMap<>();
+    private final Map<String, String> pending = new TreeMap<>();
+
+    /** How many of the wanted files belong to environments that are left as they are. */
+    private int leftAsTheyAre;
 
     /**
      * Reads the index of the previous run.
@@ -83,13 +89,37 @@ final class Output {
         contexts.put(name, context);
     }
 
+    /** The kubectl contexts that the index gets, by environment. */
+    Map<String, String> contexts() {
+        return contexts;
+    }
+
+    Set<String> wanted() {
+        return wanted;
+    }
+
+    /**
+     * Leaves some files, and their entries in the index, as they are. Call it once, after all files are added.
+     *
+     * @param checksums of the pending environments, for the index
+     */
+    void leave(Predicate<String> files, Map<String, String> checksums) {
+        wanted.removeIf(files);
+        different.keySet().removeIf(files);
+        origins.keySet().removeIf(files);
+        List<String> staying = before.names().stream().filter(files).toList();
+        wanted.addAll(staying);
+        leftAsTheyAre = staying.size();
+        pending.putAll(checksums);
+    }
+
     /** Whether neither this run nor the previous one has any files. */
     boolean isEmpty() {
-        return wanted.isEmpty() && before.names().isEmpty();
+        return wanted.isEmpty() && before.names().isEmpty() && pending.isEmpty();
     }
 
     int size() {
-        return wanted.size();
+        return wanted.size() - leftAsTheyAre;
     }
 
     /** What has to be written, by name. */
@@ -191,7 +221,7 @@ final class Output {
 
     /** Whether the index has to be written. */
     boolean indexDiffers() throws IOException {
-        return !folder.hasContent(Index.FILE, index().text(contexts));
+        return !folder.hasContent(Index.FILE, index().text(contexts, pending));
     }
 
     /**
@@ -205,7 +235,10 @@ final class Output {
         if (!different.isEmpty() || !left.isEmpty()) {
             Set<String> both = new TreeSet<>(wanted);
             both.addAll(left);
-            write(Index.FILE, Index.of(before.owner(), both).text(contexts));
+            // An environment stays pending until all its files are written, so check finds half a promotion.
+            Map<String, String> unpromoted = IndexText.pending(Index.text(folder.path()));
+            unpromoted.putAll(pending);
+            write(Index.FILE, Index.of(before.owner(), both).text(contexts, unpromoted));
         }
         List<String> names = List.copyOf(different.keySet());
         for (int start = 0; start < names.size(); start += RENDERED_AT_ONCE) {
@@ -221,7 +254,7 @@ final class Output {
         for (String name : left) {
             folder.delete(name);
         }
-        write(Index.FILE, index().text(contexts));
+        write(Index.FILE, index().text(contexts, pending));
     }
 
     private void write(String name, byte[] bytes) throws UserError {

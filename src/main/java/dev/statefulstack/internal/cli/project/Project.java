@@ -35,17 +35,31 @@ public final class Project {
      *
      * @param owner the project's name, or empty; a folder belongs to one project
      * @param kept patterns of the user's manifests in the folder
+     * @param selection the environments to write or check
+     * @param generate the command that writes the folder, without a selection; for messages
      */
-    public record Target(Path folder, Layout layout, boolean kustomization, String owner, List<String> kept) {
+    public record Target(
+            Path folder,
+            Layout layout,
+            boolean kustomization,
+            String owner,
+            List<String> kept,
+            EnvironmentSelection selection,
+            String generate) {
         public Target {
             kept = List.copyOf(kept);
+        }
+
+        /** Creates one for all environments. */
+        public Target(Path folder, Layout layout, boolean kustomization, String owner, List<String> kept) {
+            this(folder, layout, kustomization, owner, kept, EnvironmentSelection.ALL, GENERATE);
         }
     }
 
     /**
      * What was written.
      *
-     * @param summary in one line
+     * @param summary one line, and then those about pending environments
      * @param origins the source lines that define the written files, by path in the folder
      */
     public record Written(String summary, Map<String, Object> origins) {}
@@ -58,6 +72,9 @@ public final class Project {
      * @param context the kubectl context that the environment names
      */
     public record Folder(Map<String, String> texts, Map<String, Object> origins, NamedContext context) {}
+
+    /** The command that writes a folder, without its options. */
+    public static final String GENERATE = "statefulstack generate";
 
     public static final String NO_STACKS = "no stacks were found";
 
@@ -82,7 +99,8 @@ public final class Project {
     /**
      * Updates the folder: writes changed files, and deletes the generated files of removed stacks.
      *
-     * @throws UserError if the project has errors; nothing is written then
+     * @throws UserError if the project has errors, also in an environment that is not selected, because some checks need all; nothing
+     *     is written then
      */
     public Written generate(Target target) throws UserError, IOException {
         return generate(target, changing -> {});
@@ -95,10 +113,13 @@ public final class Project {
      */
     public Written generate(Target target, Consumer<Set<String>> before) throws UserError, IOException {
         Output output = output(target);
+        PendingEnvironments pending = new PendingEnvironments(new OutputFolder(target.folder()), output, target.selection());
+        pending.restrictGenerate();
+        output.refuseClashes();
         if (output.isEmpty()) {
             return new Written(NO_STACKS, output.origins());
         }
-        List<String> foreign = output.foreign();
+        List<String> foreign = pending.selected(output.foreign());
         if (!foreign.isEmpty()) {
             err.println(Printable.text("warning  " + target.folder() + ": " + String.join(", ", foreign)
                     + (foreign.size() == 1 ? " is" : " are") + " not generated from a stack"
@@ -121,7 +142,8 @@ public final class Project {
         output.write();
         return new Written(
                 target.folder() + ": " + files(output) + ", "
-                        + output.different().size() + " written, " + left.size() + " deleted",
+                        + output.different().size() + " written, " + left.size() + " deleted"
+                        + pending.promotedText() + pending.text(target.generate()),
                 output.origins());
     }
 
@@ -129,19 +151,23 @@ public final class Project {
      * Compares the folder with the current stacks. Writes nothing.
      *
      * @param fixHint the command that updates the folder
-     * @return a one-line summary
+     * @return a line, and then those about pending environments
      * @throws UserError if the folder is out of date, or the project has errors
      */
     public String check(Target target, String fixHint) throws UserError, IOException {
         Output output = output(target);
+        OutputFolder folder = new OutputFolder(target.folder());
+        PendingEnvironments pending = new PendingEnvironments(folder, output, target.selection());
+        pending.restrictCheck();
+        output.refuseClashes();
         if (output.isEmpty()) {
             return NO_STACKS;
         }
-        Staleness staleness = new Staleness(new OutputFolder(target.folder()), output);
+        Staleness staleness = new Staleness(folder, output, pending.selected(output.foreign()));
         if (staleness.isStale()) {
-            throw UserError.wrong(staleness.report(fixHint));
+            throw UserError.wrong(staleness.report(fixHint) + pending.staleText());
         }
-        return target.folder() + ": " + files(output) + ", all up to date";
+        return target.folder() + ": " + files(output) + ", all up to date" + pending.text(target.generate());
     }
 
     /**
@@ -237,26 +263,16 @@ public final class Project {
 
     private Map<String, PlannedEnvironment> planned(List<String> environments) throws UserError, IOException {
         Map<String, PlannedEnvironment> planned = sources.read(err);
-        for (String name : environments) {
-            if (!planned.containsKey(name)) {
-                throw UserError.wrong("there is no environment '" + name + "'; " + list(planned.keySet()));
-            }
+        try {
+            new EnvironmentSelection(environments).among(planned.keySet(), "this project");
+        } catch (UserError e) {
+            // The commands that print text document exit code 1 for it.
+            throw UserError.wrong(String.valueOf(e.getMessage()));
         }
         if (planned.isEmpty()) {
             err.println(NO_STACKS);
         }
         return planned;
-    }
-
-    private static String list(Set<String> environments) {
-        if (environments.size() == 1 && environments.contains("")) {
-            return "this project has only an unnamed environment\n  fix: omit the environment name";
-        }
-        List<String> names = new ArrayList<>();
-        for (String name : environments) {
-            names.add(name.isEmpty() ? "an unnamed one" : "'" + name + "'");
-        }
-        return names.isEmpty() ? "this project has no stacks" : "this project has " + String.join(", ", names);
     }
 
     /**
@@ -316,8 +332,9 @@ public final class Project {
         ProjectFindings errors = new ProjectFindings(planned.size() > 1);
         Remarks remarks = new Remarks(planned.size() > 1, infos);
         WholeEnvironments whole = new WholeEnvironments(environments.isEmpty());
+        EnvironmentSelection selection = new EnvironmentSelection(environments);
         List<Map.Entry<String, PlannedEnvironment>> selected = planned.entrySet().stream()
-                .filter(environment -> environments.isEmpty() || environments.contains(environment.getKey()))
+                .filter(environment -> selection.includes(environment.getKey()))
                 .toList();
         EnvironmentBuilder builder = new EnvironmentBuilder(progress);
         Iterator<EnvironmentBuilder.Built> results = selected.parallelStream()
@@ -364,7 +381,9 @@ public final class Project {
             allNames.add(Layout.names(planned.stacks()));
             EnvironmentFiles result = results.next();
             errors.add(name, result.errors());
-            result.remarks().forEach(remark -> remarks.add(name, remark.findings(), remark.isNew()));
+            if (target.selection().includes(name)) {
+                result.remarks().forEach(remark -> remarks.add(name, remark.findings(), remark.isNew()));
+            }
             List<String> files = new ArrayList<>();
             for (Output.File file : result.files()) {
                 output.add(file);
@@ -381,7 +400,6 @@ public final class Project {
         for (Map<Planned, String> names : allNames) {
             target.layout().validateNames(names);
         }
-        output.refuseClashes();
         return output;
     }
 

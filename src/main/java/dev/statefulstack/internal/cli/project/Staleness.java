@@ -20,11 +20,12 @@ final class Staleness {
     private final List<String> obsolete;
     private final List<String> foreign;
 
-    Staleness(OutputFolder folder, Output output) throws IOException {
+    /** @param foreign the manifests in the folder that no stack has generated */
+    Staleness(OutputFolder folder, Output output, List<String> foreign) throws IOException {
         this.folder = folder;
         this.output = output;
         obsolete = output.obsolete();
-        foreign = output.foreign();
+        this.foreign = foreign;
     }
 
     boolean isStale() throws IOException {

@@ -1,16 +1,25 @@
 package dev.statefulstack.internal.cli.project;
 
+import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.internal.stored.IndexText;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Groups the generated manifests of a folder by environment. */
 public final class WrittenFiles {
     /** The file in the folder that lists them. */
     public static final String LIST = Index.FILE;
+
+    private static final Pattern ANNOTATION =
+            Pattern.compile("(?m)^    " + Pattern.quote(Labels.ENVIRONMENT) + ": ['\"]?([\\w./-]+)");
 
     private WrittenFiles() {}
 
@@ -26,24 +35,42 @@ public final class WrittenFiles {
         for (String environment : environments) {
             files.put(environment, new ArrayList<>());
         }
+        Set<String> known = new HashSet<>(environments);
         for (String name : IndexText.names(list)) {
             if (!name.equals(Layout.kustomizationFile()) && !name.endsWith("/" + Layout.kustomizationFile())) {
-                files.computeIfAbsent(environment(name, environments), gone -> new ArrayList<>())
+                files.computeIfAbsent(environment(name, known), gone -> new ArrayList<>())
                         .add(name);
             }
         }
         return files;
     }
 
-    static String environment(String file, Collection<String> environments) {
-        String deepest = "";
-        for (String environment : environments) {
-            if (file.startsWith(environment + "/") && environment.length() > deepest.length()) {
-                deepest = environment;
+    /**
+     * Returns the environments that an index and some of its files name, sorted. A path alone does not tell an environment's directory
+     * from a stack's.
+     *
+     * @param texts by their names in the index
+     */
+    static Set<String> environments(String list, Map<String, String> texts) {
+        Set<String> names = new TreeSet<>(IndexText.contexts(list).keySet());
+        names.addAll(IndexText.pending(list).keySet());
+        texts.forEach((file, text) -> {
+            Matcher annotation = ANNOTATION.matcher(text);
+            if (annotation.find() && file.startsWith(annotation.group(1) + "/")) {
+                names.add(annotation.group(1));
+            }
+        });
+        return names;
+    }
+
+    static String environment(String file, Set<String> environments) {
+        int last = file.lastIndexOf('/');
+        for (int slash = last; slash > 0; slash = file.lastIndexOf('/', slash - 1)) {
+            if (environments.contains(file.substring(0, slash))) {
+                return file.substring(0, slash);
             }
         }
-        int slash = file.lastIndexOf('/');
-        boolean isGone = deepest.isEmpty() && !environments.contains("") && slash > 0;
-        return isGone ? file.substring(0, slash) : deepest;
+        boolean isGone = !environments.contains("") && last > 0;
+        return isGone ? file.substring(0, last) : "";
     }
 }
