@@ -22,7 +22,7 @@ final class GitOpsRun implements AutoCloseable {
     private final Controller controller;
     private final boolean isFlux;
     private final String kubectl;
-    private final String object;
+    private String object;
     private String commit = "";
 
     /** @param tool argocd or flux */
@@ -91,7 +91,17 @@ final class GitOpsRun implements AutoCloseable {
         create(prunesAndHeals ? selfHealing(example()) : example());
     }
 
-    /** The same with both, but another one manages it in turn, as an app of apps or {@code flux bootstrap} does. */
+    /** Creates an Application that prunes and heals, with the name, the directory and the namespace of an environment. */
+    void installFor(String environment) throws IOException {
+        create(selfHealing(example()).replace("name: shop", "name: " + environment).replace("production", environment));
+    }
+
+    /** From now on, waits for the Application of this environment. */
+    void select(String environment) {
+        object = "application/" + environment;
+    }
+
+    /** Like {@link #install} with both, but another one manages it in turn, as an app of apps or {@code flux bootstrap} does. */
     void installBelowParent() throws IOException {
         scenario.type("mkdir clone/manifests/parent");
         // Argo CD would retry a rejected sync for five minutes.
