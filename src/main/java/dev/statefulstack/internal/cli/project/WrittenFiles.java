@@ -1,14 +1,17 @@
 package dev.statefulstack.internal.cli.project;
 
+import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.internal.stored.IndexText;
 import dev.statefulstack.internal.text.yaml.ChartFiles;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -21,6 +24,8 @@ public final class WrittenFiles {
     private static final Pattern IN_CHART = Pattern.compile("(|.*/)(" + Pattern.quote(ChartFiles.CHART) + "|"
             + Pattern.quote(ChartFiles.TEMPLATE) + "|" + ChartFiles.MANIFESTS + "/[^/]+(?<!/"
             + Pattern.quote(ChartFiles.CHART) + "))");
+    private static final Pattern ANNOTATION =
+            Pattern.compile("(?m)^    " + Pattern.quote(Labels.ENVIRONMENT) + ": ['\"]?([\\w./-]+)");
 
     private WrittenFiles() {}
 
@@ -36,6 +41,7 @@ public final class WrittenFiles {
         for (String environment : environments) {
             files.put(environment, new ArrayList<>());
         }
+        Set<String> known = new HashSet<>(environments);
         Set<String> names = new LinkedHashSet<>(IndexText.names(list));
         for (String name : names) {
             Matcher inChart = IN_CHART.matcher(name);
@@ -45,22 +51,39 @@ public final class WrittenFiles {
                     : !name.equals(Layout.kustomizationFile()) && !name.endsWith("/" + Layout.kustomizationFile());
             if (isManifest) {
                 String place = isInChart ? inChart.group(1) + ChartFiles.CHART : name;
-                files.computeIfAbsent(environment(place, environments), gone -> new ArrayList<>())
+                files.computeIfAbsent(environment(place, known), gone -> new ArrayList<>())
                         .add(name);
             }
         }
         return files;
     }
 
-    static String environment(String file, Collection<String> environments) {
-        String deepest = "";
-        for (String environment : environments) {
-            if (file.startsWith(environment + "/") && environment.length() > deepest.length()) {
-                deepest = environment;
+    /**
+     * Returns the environments that an index and some of its files name, sorted. A path alone does not tell an environment's directory
+     * from a stack's.
+     *
+     * @param texts by their names in the index
+     */
+    static Set<String> environments(String list, Map<String, String> texts) {
+        Set<String> names = new TreeSet<>(IndexText.contexts(list).keySet());
+        names.addAll(IndexText.pending(list).keySet());
+        texts.forEach((file, text) -> {
+            Matcher annotation = ANNOTATION.matcher(text);
+            if (annotation.find() && file.startsWith(annotation.group(1) + "/")) {
+                names.add(annotation.group(1));
+            }
+        });
+        return names;
+    }
+
+    static String environment(String file, Set<String> environments) {
+        int last = file.lastIndexOf('/');
+        for (int slash = last; slash > 0; slash = file.lastIndexOf('/', slash - 1)) {
+            if (environments.contains(file.substring(0, slash))) {
+                return file.substring(0, slash);
             }
         }
-        int slash = file.lastIndexOf('/');
-        boolean isGone = deepest.isEmpty() && !environments.contains("") && slash > 0;
-        return isGone ? file.substring(0, slash) : deepest;
+        boolean isGone = !environments.contains("") && last > 0;
+        return isGone ? file.substring(0, last) : "";
     }
 }
