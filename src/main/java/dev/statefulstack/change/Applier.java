@@ -98,7 +98,10 @@ public record Applier(Tool tool, boolean prunes) {
             for (Step step : steps) {
                 all.add(
                         applies(step)
-                                ? new Step(MergeSteps.MERGE, "Merge the change: " + tool + " applies the manifests.", List.of())
+                                ? new Step(
+                                        MergeSteps.MERGE,
+                                        "Merge the change: " + tool + " applies the manifests.",
+                                        List.of())
                                 : step);
             }
             return all;

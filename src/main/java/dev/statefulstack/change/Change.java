@@ -202,7 +202,8 @@ public final class Change {
     /** A GitOps tool applies all stacks together. That is safe if only Secrets have to come before the manifests. */
     private List<Step> inOrder() {
         if (applier.tool() != Applier.Tool.KUBECTL) {
-            List<Step> together = new AddedApplications(verdicts).inOneSync(inOneGroup().steps());
+            List<Step> together =
+                    new AddedApplications(verdicts).inOneSync(inOneGroup().steps());
             if (together.stream()
                             .dropWhile(RequiredSecrets::isCheck)
                             .limit(1)

@@ -165,7 +165,8 @@ public sealed class Grant permits OwnedTopic {
     /** Returns the Java expression that creates this value. */
     @Override
     public String toString() {
-        return "Grant." + kind.method + "(" + (kind.hasName() || kind == GrantKind.PERMISSION ? literal(argument) : "") + ")";
+        return "Grant." + kind.method + "(" + (kind.hasName() || kind == GrantKind.PERMISSION ? literal(argument) : "")
+                + ")";
     }
 
     static String literal(@Nullable String text) {

@@ -8,8 +8,8 @@ import dev.statefulstack.internal.generate.Contribution;
 import dev.statefulstack.internal.generate.CustomObject;
 import dev.statefulstack.internal.generate.DeclaredEnvironment;
 import dev.statefulstack.internal.generate.ImageList;
-import dev.statefulstack.internal.generate.StackLookup;
 import dev.statefulstack.internal.generate.JoinedEnvironment;
+import dev.statefulstack.internal.generate.StackLookup;
 import dev.statefulstack.internal.generate.WriteLoss;
 import dev.statefulstack.internal.generate.options.CallSite;
 import dev.statefulstack.internal.generate.options.CommonOptions;
@@ -158,8 +158,8 @@ public final class Environment {
 
     private void refuseIfPart(String what, String fix) {
         if (declared().isPart()) {
-            throw new IllegalStateException(
-                    "Environment.partOf(\"" + name + "\", ...) " + what + ", because it gets those of its environment: " + fix);
+            throw new IllegalStateException("Environment.partOf(\"" + name + "\", ...) " + what
+                    + ", because it gets those of its environment: " + fix);
         }
     }
 

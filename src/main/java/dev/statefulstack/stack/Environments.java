@@ -2,9 +2,9 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.internal.Internal;
-import dev.statefulstack.internal.generate.RemoteServer;
 import dev.statefulstack.internal.generate.CustomObject;
 import dev.statefulstack.internal.generate.DeclaredEnvironment;
+import dev.statefulstack.internal.generate.RemoteServer;
 import dev.statefulstack.internal.generate.options.CommonOptions;
 import dev.statefulstack.internal.generate.options.Options;
 import dev.statefulstack.internal.text.tree.MapNode;
@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -71,7 +71,9 @@ public final class Environments {
                     root == null
                             ? object
                             : new CustomObject(
-                                    CustomObjects.withDefaultNamespace(root, namespaces), object.findings(), object.line()));
+                                    CustomObjects.withDefaultNamespace(root, namespaces),
+                                    object.findings(),
+                                    object.line()));
         }
         return placed;
     }

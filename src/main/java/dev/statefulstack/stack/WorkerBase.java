@@ -69,7 +69,9 @@ public abstract class WorkerBase<S extends WorkerBase<S>> extends BuiltInBase<S>
         return unset(ApplicationOptions.WIRING)
                 .add(
                         ApplicationOptions.USES,
-                        all.contains(null) ? null : Use.of(server, grants, purpose).named(name),
+                        all.contains(null)
+                                ? null
+                                : Use.of(server, grants, purpose).named(name),
                         all.toArray());
     }
 

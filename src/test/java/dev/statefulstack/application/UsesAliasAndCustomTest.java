@@ -41,7 +41,8 @@ class UsesAliasAndCustomTest {
     private static final ApplicationStack MAILER = ApplicationTest.complete(StatefulStack.deployment("mailer"));
 
     private static Map<String, String> variables(AnyStack client, AnyStack... servers) {
-        List<AnyStack> all = Stream.concat(Stream.of(client), Stream.of(servers)).toList();
+        List<AnyStack> all =
+                Stream.concat(Stream.of(client), Stream.of(servers)).toList();
         String yaml = Environment.only(all).secure().stacks().getFirst().yaml();
         Workload pods = Workload.in(Snapshot.ofText("a.yaml", yaml).documents()).getFirst();
         Map<String, String> variables = new LinkedHashMap<>();

@@ -137,7 +137,9 @@ public class SharedMergeTest {
     void oneEnvironmentKeepsItsOwnProcedure() {
         assertThat(run(1, "plan --applied-by=flux @/old/staging @/new/staging"))
                 .containsSubsequence("What to do:\n1. Pause Flux", "2. Merge the change", "5. Resume Flux");
-        assertThat(run(1, "plan @/old NEW")).contains("== staging\n", "== production\n").doesNotContain("erge");
+        assertThat(run(1, "plan @/old NEW"))
+                .contains("== staging\n", "== production\n")
+                .doesNotContain("erge");
     }
 
     private static Change change(String old, String now) {
@@ -150,7 +152,11 @@ public class SharedMergeTest {
         Map<String, Change> changes = new LinkedHashMap<>();
         changes.put("staging", change(KAFKA.yaml(), KAFKA.memory("6Gi").yaml()));
         changes.put("production", change(KAFKA.yaml(), KAFKA.replicas(5).yaml()));
-        assertThat(List.of(Change.text(changes), Change.markdown(changes), Change.json(changes), Change.jsonOfAll(changes)))
+        assertThat(List.of(
+                        Change.text(changes),
+                        Change.markdown(changes),
+                        Change.json(changes),
+                        Change.jsonOfAll(changes)))
                 .allSatisfy(text -> assertThat(text)
                         .contains("Do not merge: the merge also reaches production")
                         .doesNotContain("Merge the change"));
@@ -159,7 +165,8 @@ public class SharedMergeTest {
     @Test
     void theImpactUsesTheNumbersOfTheEnvironmentsOwnSteps() {
         String kept = "apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: a, namespace: prod}\n";
-        Change change = change(kept + "---\napiVersion: v1\nkind: Secret\nmetadata: {name: key, namespace: prod}\n", kept);
+        Change change =
+                change(kept + "---\napiVersion: v1\nkind: Secret\nmetadata: {name: key, namespace: prod}\n", kept);
         assertThat(change.text()).contains("Deletes data: step 3", "3. Delete the objects");
         assertThat(Change.text(Map.of("a", change, "b", change)))
                 .contains("Deletes data: step 1", "After the merge:\n1. Delete the objects")
@@ -173,7 +180,8 @@ public class SharedMergeTest {
         var orders = StatefulStack.deployment("orders").namespace("data").image("registry.example.com/orders:1.0.0");
         var mailer = StatefulStack.deployment("mailer").namespace(namespace).image("registry.example.com/mailer:1.0.0");
         String old = Environment.only(KAFKA, db, orders.uses(db)).secure().yaml();
-        String now = Environment.only(KAFKA, db, orders.uses(db), mailer.uses(KAFKA).uses(db))
+        String now = Environment.only(
+                        KAFKA, db, orders.uses(db), mailer.uses(KAFKA).uses(db))
                 .secure()
                 .yaml();
         Change byKubectl = Changes.between(Snapshot.ofText("old.yaml", old), Snapshot.ofText("new.yaml", now));
@@ -181,7 +189,8 @@ public class SharedMergeTest {
 
         assertThat(change.steps()).extracting(Step::key).containsExactly("check-secrets", "merge");
         assertThat(change.steps().getFirst().commands())
-                .contains("kubectl -n " + namespace + " get secret db-login-mailer db-tls events-login-mailer events-tls");
+                .contains("kubectl -n " + namespace
+                        + " get secret db-login-mailer db-tls events-login-mailer events-tls");
         assertThat(change.text()).contains("Can start before its logins exist: " + namespace + "/mailer");
         assertThat(byKubectl.steps())
                 .startsWith(change.steps().getFirst())

@@ -37,7 +37,8 @@ class TakeOverClusterTest {
         String deliver = commands(Files.readString(Path.of("src/doc/repository/helm.md")), "chart")
                 .strip()
                 .replace("shop", "charted");
-        String script = "emit(StatefulStack.valkey(\"cache\").namespace(\"charted\").replicas(1).config(\"hz\", \"%d\"));";
+        String script =
+                "emit(StatefulStack.valkey(\"cache\").namespace(\"charted\").replicas(1).config(\"hz\", \"%d\"));";
         String configMaps = "kubectl -n charted get configmaps -o name -l app.kubernetes.io/instance=cache";
         Files.writeString(folder.resolve("charted.jsh"), script.formatted(20));
         session.run(deliver);

@@ -93,7 +93,9 @@ final class GitOpsRun implements AutoCloseable {
 
     /** Creates an Application that prunes and heals, with the name, the directory and the namespace of an environment. */
     void installFor(String environment) throws IOException {
-        create(selfHealing(example()).replace("name: shop", "name: " + environment).replace("production", environment));
+        create(selfHealing(example())
+                .replace("name: shop", "name: " + environment)
+                .replace("production", environment));
     }
 
     /** From now on, waits for the Application of this environment. */

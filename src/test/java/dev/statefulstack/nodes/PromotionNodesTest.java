@@ -76,7 +76,8 @@ public class PromotionNodesTest {
 
             String before = state(PRODUCTION) + lastSync(PRODUCTION);
             declare("20Gi");
-            assertThat(succeed("generate" + PROJECT + " --environment " + STAGING)).contains("pending  production");
+            assertThat(succeed("generate" + PROJECT + " --environment " + STAGING))
+                    .contains("pending  production");
             assertThat(succeed("check" + PROJECT)).contains("pending  production");
             production.stage("staging first", () -> applyAndMerge("20Gi", List.of(staging)));
             assertThat(state(PRODUCTION) + lastSync(PRODUCTION))
@@ -84,7 +85,8 @@ public class PromotionNodesTest {
                     .isEqualTo(before);
             assertThat(size(PRODUCTION)).isEqualTo("10Gi");
 
-            assertThat(succeed("generate" + PROJECT + " --environment " + PRODUCTION)).contains("promoted production");
+            assertThat(succeed("generate" + PROJECT + " --environment " + PRODUCTION))
+                    .contains("promoted production");
             production.stage("the promotion", () -> applyAndMerge("20Gi", List.of(production)));
 
             declare("30Gi");
@@ -114,15 +116,24 @@ public class PromotionNodesTest {
         String log = String.join("-", names) + ".log";
         production.file(log, "");
         String command = NamespaceAdmin.MAIN + "apply --yes --timeout 3m clone/manifests"
-                + names.stream().map(name -> " --environment " + name).collect(Collectors.joining()) + " >" + log + " 2>&1";
+                + names.stream().map(name -> " --environment " + name).collect(Collectors.joining()) + " >" + log
+                + " 2>&1";
         CompletableFuture<Result> apply = CompletableFuture.supplyAsync(
                 () -> production.run(command), task -> Thread.ofPlatform().start(task));
 
-        await(apply, log, "the first volume grows", () -> requested(names.getFirst()).equals(size));
+        await(
+                apply,
+                log,
+                "the first volume grows",
+                () -> requested(names.getFirst()).equals(size));
         List<String> syncs = names.stream().map(this::lastSync).toList();
         for (int i = 0; i < names.size(); i++) {
             String name = names.get(i);
-            await(apply, log, "the volume of " + name + " grows", () -> requested(name).equals(size));
+            await(
+                    apply,
+                    log,
+                    "the volume of " + name + " grows",
+                    () -> requested(name).equals(size));
             assertSuspended(names);
             for (String later : names.subList(i + 1, names.size())) {
                 assertThat(requested(later)).as("%s waits for its turn", later).isNotEqualTo(size);
@@ -132,7 +143,9 @@ public class PromotionNodesTest {
 
         await(apply, log, "it asks for the merge", () -> read(log).contains(MERGE));
         assertSuspended(names);
-        assertThat(names.stream().map(this::lastSync).toList()).as("no early sync").isEqualTo(syncs);
+        assertThat(names.stream().map(this::lastSync).toList())
+                .as("no early sync")
+                .isEqualTo(syncs);
         assertThat(names.stream().map(this::size).toList()).containsOnly(size);
         List<String> pods = names.stream().map(this::pod).toList();
 
@@ -140,7 +153,9 @@ public class PromotionNodesTest {
         assertThat(apply.join().exitCode()).as(() -> read(log)).isZero();
         assertThat(read(log)).containsOnlyOnce(MERGE);
         awaitSynced();
-        assertThat(names.stream().map(this::switchOf).toList()).as("all are resumed").doesNotContain("false");
+        assertThat(names.stream().map(this::switchOf).toList())
+                .as("all are resumed")
+                .doesNotContain("false");
         assertThat(names.stream().map(this::size).toList()).containsOnly(size);
         assertThat(names.stream().map(this::pod).toList())
                 .as("the sync has restarted nothing")
@@ -150,7 +165,9 @@ public class PromotionNodesTest {
     /** Fails at once if the command ends first. */
     private void await(CompletableFuture<Result> apply, String log, String what, BooleanSupplier condition) {
         Await.success(what, RealNodes.LONG, Duration.ofSeconds(2), () -> {
-            assertThat(apply.isDone() || condition.getAsBoolean()).as(() -> read(log)).isTrue();
+            assertThat(apply.isDone() || condition.getAsBoolean())
+                    .as(() -> read(log))
+                    .isTrue();
             return "";
         });
         assertThat(apply.isDone())

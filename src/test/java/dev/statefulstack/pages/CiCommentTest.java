@@ -24,7 +24,12 @@ class CiCommentTest {
     private Path folder;
 
     @ParameterizedTest
-    @CsvSource({"github-actions.yml, --paginate", "github-actions.yml, PATCH", "gitlab-ci.yml, per_page", "gitlab-ci.yml, PUT"})
+    @CsvSource({
+        "github-actions.yml, --paginate",
+        "github-actions.yml, PATCH",
+        "gitlab-ci.yml, per_page",
+        "gitlab-ci.yml, PUT"
+    })
     void aFailedCallFailsTheJob(String file, String failing) throws Exception {
         writePlan();
         assertThat(post(file, failing, false).exitCode()).isEqualTo(22);
@@ -43,7 +48,10 @@ class CiCommentTest {
     @ValueSource(strings = {"github-actions.yml", "gitlab-ci.yml"})
     void aMissingPlanReplacesThePreviousOne(String file) throws Exception {
         assertThat(post(file, "none", false).exitCode()).isZero();
-        assertThat(folder.resolve("posted")).content().startsWith(MARK + "**There is no plan").contains("abc123");
+        assertThat(folder.resolve("posted"))
+                .content()
+                .startsWith(MARK + "**There is no plan")
+                .contains("abc123");
     }
 
     @Test
@@ -75,19 +83,27 @@ class CiCommentTest {
             Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
         }
         Map<String, String> variables = Map.of(
-                "PATH", programs + ":" + System.getenv("PATH"),
-                "FAILING", failing,
-                "IS_FORK", String.valueOf(isFork),
-                "GITHUB_STEP_SUMMARY", "summary",
-                "COMMIT", "abc123",
-                "CI_COMMIT_SHA", "abc123");
+                "PATH",
+                programs + ":" + System.getenv("PATH"),
+                "FAILING",
+                failing,
+                "IS_FORK",
+                String.valueOf(isFork),
+                "GITHUB_STEP_SUMMARY",
+                "summary",
+                "COMMIT",
+                "abc123",
+                "CI_COMMIT_SHA",
+                "abc123");
         return Processes.run(folder, variables, List.of("bash", "-ec", script(file)));
     }
 
     private static String script(String file) throws Exception {
-        Object yaml = new Load(LoadSettings.builder().build()).loadFromString(Files.readString(Path.of("examples/ci", file)));
+        Object yaml =
+                new Load(LoadSettings.builder().build()).loadFromString(Files.readString(Path.of("examples/ci", file)));
         if (file.startsWith("github")) {
-            return field(((List<?>) field(yaml, "jobs", "plan", "steps")).getLast(), "run").toString();
+            return field(((List<?>) field(yaml, "jobs", "plan", "steps")).getLast(), "run")
+                    .toString();
         }
         List<?> lines = (List<?>) field(yaml, "comment", "script");
         return String.join("\n", lines.stream().map(Object::toString).toList());

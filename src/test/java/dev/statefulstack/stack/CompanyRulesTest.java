@@ -72,7 +72,8 @@ public class CompanyRulesTest {
             assertThat(error.id()).isEqualTo("backups");
             assertThat(error.why()).isEqualTo(WHY);
             assertThat(error.what()).startsWith("PostgreSqlStack shop/db violates");
-            assertThat(error.origin()).isEqualTo(StackValues.options(DB).creationSite().toString());
+            assertThat(error.origin())
+                    .isEqualTo(StackValues.options(DB).creationSite().toString());
             assertThat(error.fix())
                     .containsPattern("the rule at CompanyRulesTest.java:\\d+")
                     .doesNotContain(error.origin())
@@ -111,20 +112,27 @@ public class CompanyRulesTest {
     void rulesDoNotSeeCustomObjects() {
         assertThat(errors(Environment.only(DB.label("team", "shop"))
                         .with("{apiVersion: v1, kind: ConfigMap, metadata: {name: flags}}")
-                        .require("team", "every stack has a team", stack -> stack.labels()
-                                .containsKey("team"))))
+                        .require(
+                                "team",
+                                "every stack has a team",
+                                stack -> stack.labels().containsKey("team"))))
                 .isEmpty();
     }
 
     @Test
     void aConditionCanReadTheManifests() {
         Environment environment = Environment.only(EVENTS.allow("backups", "a cache"))
-                .require("small", "one object is enough", stack -> stack.resources().size() == 1);
+                .require(
+                        "small",
+                        "one object is enough",
+                        stack -> stack.resources().size() == 1);
 
         assertThat(errors(withRule(environment))).extracting(Finding::id).containsExactly("small");
         assertThat(errors(Environment.only(EVENTS.replicas(2))
-                        .require("some", "there are objects", stack -> !stack.resources()
-                                .isEmpty())))
+                        .require(
+                                "some",
+                                "there are objects",
+                                stack -> !stack.resources().isEmpty())))
                 .extracting(Finding::id)
                 .contains("kafka-two-voters")
                 .doesNotContain("require-failed");
@@ -174,9 +182,10 @@ public class CompanyRulesTest {
                         "null, ...)"),
                 arguments(
                         Environment.only(DB)
-                                .require("ours", WHY, stack -> stack.backup()
-                                        .orElseThrow()
-                                        .isComplete()),
+                                .require(
+                                        "ours",
+                                        WHY,
+                                        stack -> stack.backup().orElseThrow().isComplete()),
                         "require-failed",
                         "for PostgreSqlStack shop/db, the condition threw java.util.NoSuchElementException"),
                 arguments(withRule(Environment.only(DB.allow("backup", "x"))), "allow-unknown-rule", "\"backups\""),
@@ -205,8 +214,10 @@ public class CompanyRulesTest {
 
     @Test
     void joinedOptionsKeepTwoRulesWithOneId() {
-        Options first = CompanyRule.addTo(Options.shared(), "ours", "one", AnyStack.class, _ -> false, CallSite.ofUser());
-        Options second = CompanyRule.addTo(Options.shared(), "ours", "two", AnyStack.class, _ -> false, CallSite.ofUser());
+        Options first =
+                CompanyRule.addTo(Options.shared(), "ours", "one", AnyStack.class, _ -> false, CallSite.ofUser());
+        Options second =
+                CompanyRule.addTo(Options.shared(), "ours", "two", AnyStack.class, _ -> false, CallSite.ofUser());
         StackBase<?> stack = DB;
         for (Options shared : List.of(first, second, first)) {
             stack = stack.within(shared);

@@ -317,7 +317,8 @@ public class EveryOptionTest {
                     case "Grant" -> Grant.read(word);
                     case "NodePool" -> NodePool.any().nodeSelectorExists(word);
                     case "Issuer" -> Issuer.named(word);
-                    case "AnyStack", "ServerBase", "StackBase" -> StatefulStack.etcd(word).namespace(word);
+                    case "AnyStack", "ServerBase", "StackBase" ->
+                        StatefulStack.etcd(word).namespace(word);
                     case "Environment" -> Environment.of(word, StatefulStack.kafka(word));
                     case "KafkaStack" -> StatefulStack.kafka(word);
                     case "PostgreSqlStack" -> StatefulStack.postgresql(word);

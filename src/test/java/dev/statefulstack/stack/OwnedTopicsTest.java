@@ -74,7 +74,8 @@ class OwnedTopicsTest {
                 Arguments.of(EVENTS, app("ads").uses(EVENTS, Grant.ownTopic("stars", 6)), "the login ads"),
                 Arguments.of(EVENTS, app("ads").uses(EVENTS, Grant.ownPrefix("sta")), "the login ads"),
                 Arguments.of(EVENTS, app("stars").uses(EVENTS), "the login stars, by its name"),
-                Arguments.of(EVENTS, app("a").login("reviews").uses(EVENTS, Grant.ownTopic("stars", 3)), "also declares"),
+                Arguments.of(
+                        EVENTS, app("a").login("reviews").uses(EVENTS, Grant.ownTopic("stars", 3)), "also declares"),
                 Arguments.of(EVENTS.topic("stars", 6), app("ads"), ".topic(\"stars\", 6)"),
                 Arguments.of(EVENTS.topicConfig("stars", "retention.ms", "1000000"), app("ads"), "another value"));
     }
@@ -82,7 +83,8 @@ class OwnedTopicsTest {
     @ParameterizedTest
     @MethodSource("secondOwners")
     void aSecondOwnerIsAnErrorWithBothLines(KafkaStack server, AnyStack other, String expected) {
-        AnyStack reviews = app("reviews").uses(EVENTS, Grant.ownTopic("stars", 6).config("retention.ms", "2000000"));
+        AnyStack reviews =
+                app("reviews").uses(EVENTS, Grant.ownTopic("stars", 6).config("retention.ms", "2000000"));
 
         assertThat(InvalidStackException.errors(findings(server, other, reviews)))
                 .singleElement()
@@ -99,7 +101,9 @@ class OwnedTopicsTest {
     void aSharedPrefixStaysAWarning() {
         KafkaStack shared = EVENTS.login("a", Grant.ownPrefix("counter")).login("b", Grant.ownPrefix("counter"));
 
-        assertThat(shared.findings()).filteredOn(each -> each.id().equals("kafka-prefix-has-two-owners")).hasSize(1);
+        assertThat(shared.findings())
+                .filteredOn(each -> each.id().equals("kafka-prefix-has-two-owners"))
+                .hasSize(1);
         assertThat(shared.yaml()).contains("acl b PREFIXED ALL TOPIC counter");
     }
 
@@ -124,7 +128,8 @@ class OwnedTopicsTest {
     @Test
     void aTopicOnTheArgumentPointsToTheGrant() {
         assertThat(findings(PLAIN, app("reviews").uses(PLAIN.topic("stars", 6))))
-                .anyMatch(each -> each.id().equals("server-copy-differs") && each.fix().contains("Grant.ownTopic"));
+                .anyMatch(each ->
+                        each.id().equals("server-copy-differs") && each.fix().contains("Grant.ownTopic"));
     }
 
     static Stream<Arguments> reaches() {
@@ -153,7 +158,10 @@ class OwnedTopicsTest {
                         Grant.read("order_api"),
                         "login order-api"),
                 Arguments.of(
-                        StatefulStack.elasticsearch("search").secure().login("orders").login("ordersx"),
+                        StatefulStack.elasticsearch("search")
+                                .secure()
+                                .login("orders")
+                                .login("ordersx"),
                         Grant.write("orders-2026"),
                         "login orders"),
                 Arguments.of(
@@ -165,7 +173,9 @@ class OwnedTopicsTest {
     @ParameterizedTest
     @MethodSource("reaches")
     void planNamesTheOwner(ServerBase<?> server, Grant grant, String owners) {
-        assertThat(owners(server.login("mailer").yaml(), server.login("mailer", grant).yaml()))
+        assertThat(owners(
+                        server.login("mailer").yaml(),
+                        server.login("mailer", grant).yaml()))
                 .isEqualTo(owners.isEmpty() ? List.of() : List.of(owners));
     }
 
@@ -175,9 +185,11 @@ class OwnedTopicsTest {
         List<AnyStack> stacks = new ArrayList<>(List.of(EVENTS, app("reviews").uses(EVENTS, STARS)));
         for (String name : List.of("a", "b", "c")) {
             stacks.add(app(name)
-                    .uses(EVENTS, IntStream.range(0, 60)
-                            .mapToObj(i -> Grant.group("g".repeat(200) + i))
-                            .toArray(Grant[]::new)));
+                    .uses(
+                            EVENTS,
+                            IntStream.range(0, 60)
+                                    .mapToObj(i -> Grant.group("g".repeat(200) + i))
+                                    .toArray(Grant[]::new)));
         }
         String before = Environment.only(stacks).yaml();
         stacks.add(app("mailer").uses(EVENTS, Grant.read("stars")));

@@ -69,7 +69,9 @@ class OneMergeTest {
             return new Site(
                     cluster,
                     local.getFirst(),
-                    Processes.run(clone, Map.of(), List.of("sh", "-c", commit)).out().strip());
+                    Processes.run(clone, Map.of(), List.of("sh", "-c", commit))
+                            .out()
+                            .strip());
         }
 
         Site copy() {
@@ -87,8 +89,8 @@ class OneMergeTest {
 
         boolean hasBegun() {
             return cluster.store.all("persistentvolumeclaim").stream()
-                    .anyMatch(each ->
-                            !Store.text(each, "/spec/resources/requests/storage").equals("10Gi"));
+                    .anyMatch(each -> !Store.text(each, "/spec/resources/requests/storage")
+                            .equals("10Gi"));
         }
 
         boolean hasGrown() {

@@ -112,7 +112,9 @@ public final class CompanyRules {
         boolean hasErrors = found.stream().anyMatch(finding -> finding.severity() == Severity.ERROR);
         Report report = new Report();
         for (Setting<CompanyRule<?>> call : settings.options().given(CommonOptions.REQUIRE)) {
-            if (settings.options().sorted(CommonOptions.ALLOW).containsKey(call.get().id())) {
+            if (settings.options()
+                    .sorted(CommonOptions.ALLOW)
+                    .containsKey(call.get().id())) {
                 continue;
             }
             try {

@@ -56,7 +56,8 @@ public record JoinedEnvironment(DeclaredEnvironment declared, List<Contribution>
         Map<Contribution, List<Contribution>> parts = new HashMap<>();
         for (Contribution part :
                 all.stream().filter(Contribution::isPart).sorted(ORDER).toList()) {
-            List<Contribution> found = definitions.getOrDefault(part.environment().name(), List.of());
+            List<Contribution> found =
+                    definitions.getOrDefault(part.environment().name(), List.of());
             if (found.size() == 1) {
                 Groups.add(parts, found.getFirst(), part);
             } else {

@@ -47,7 +47,12 @@ public final class SecretCopies {
      * @param fields the top-level fields after {@code metadata}
      */
     public record Part(
-            String server, String apiVersion, String kind, String namespace, String name, Map<String, @Nullable Object> fields) {}
+            String server,
+            String apiVersion,
+            String kind,
+            String namespace,
+            String name,
+            Map<String, @Nullable Object> fields) {}
 
     /** The keys that connections name, by namespace and Secret. A client that is wired by hand gets no copy. */
     private final Map<String, Set<String>> wired = new HashMap<>();
@@ -234,7 +239,8 @@ public final class SecretCopies {
                 "secretStoreRef",
                 Json.object("kind", "SecretStore", "name", store),
                 "target",
-                Json.object("name", target, "creationPolicy", creationPolicy, "template", Json.object("type", "Opaque")),
+                Json.object(
+                        "name", target, "creationPolicy", creationPolicy, "template", Json.object("type", "Opaque")),
                 "data",
                 data);
     }

@@ -18,7 +18,9 @@ import java.util.Map;
 /** Validates one client's calls of {@code uses}. */
 public final class UseValidator {
     private static final Rule NO_SERVER = Rule.fatal(
-            "uses-needs-server", "only a built-in server, or a custom system with a client port, can be wired", "statefulstack");
+            "uses-needs-server",
+            "only a built-in server, or a custom system with a client port, can be wired",
+            "statefulstack");
     private static final Rule GRANT = Rule.fatal(
             "grant-on-custom-system",
             "statefulstack creates no logins in a custom system, so nothing would enforce the grant",
@@ -47,8 +49,8 @@ public final class UseValidator {
                 NO_SERVER,
                 client,
                 name + " is an application or a worker, and no server",
-                "pass its address with .env(\"" + Connection.variable(name, Connection.ADDRESS) + "\", stack.clientView()), and call"
-                        + " .clientsFrom(...) on " + name);
+                "pass its address with .env(\"" + Connection.variable(name, Connection.ADDRESS)
+                        + "\", stack.clientView()), and call" + " .clientsFrom(...) on " + name);
     }
 
     /** Returns what is wrong with a call, given the environment's stack of that server. */

@@ -84,9 +84,11 @@ public abstract class FolderMojoBase extends StacksMojoBase {
 
     /** Logs a command's output, with Maven's form of the command that promotes what is pending. */
     final void summarize(String output) throws MojoExecutionException {
-        info(PROMOTION.matcher(output).replaceAll(found -> Matcher.quoteReplacement(mavenCommand("generate", false)
-                + " -Dstatefulstack.environments="
-                + found.group(1).replace(" --environment ", ","))));
+        info(PROMOTION
+                .matcher(output)
+                .replaceAll(found -> Matcher.quoteReplacement(mavenCommand("generate", false)
+                        + " -Dstatefulstack.environments="
+                        + found.group(1).replace(" --environment ", ","))));
     }
 
     /**

@@ -60,7 +60,8 @@ public abstract class StacksMojoBase extends LibraryMojoBase {
         }
         command.addAll(List.of("--scripts", scripts.getPath()));
         String named = environment();
-        for (String each : named == null ? items("environments", environments, "production") : List.of(named.split(",", -1))) {
+        for (String each :
+                named == null ? items("environments", environments, "production") : List.of(named.split(",", -1))) {
             command.add("--environment=" + each);
         }
         command.addAll(infos());

@@ -71,7 +71,8 @@ public final class IndexText {
      * @param contexts of all environments, since one without a context may lie in the folder of another
      * @param pending checksums by environment
      */
-    public static String of(String owner, List<String> names, Map<String, String> contexts, Map<String, String> pending) {
+    public static String of(
+            String owner, List<String> names, Map<String, String> contexts, Map<String, String> pending) {
         StringBuilder text = new StringBuilder(HEADER);
         if (!owner.isEmpty()) {
             text.append(OWNER).append(owner).append('\n');
@@ -80,8 +81,11 @@ public final class IndexText {
             contexts.forEach((environment, context) -> text.append((CONTEXT + environment + ": " + context).strip())
                     .append('\n'));
         }
-        pending.forEach((environment, checksum) ->
-                text.append(PENDING).append(environment).append(": ").append(checksum).append('\n'));
+        pending.forEach((environment, checksum) -> text.append(PENDING)
+                .append(environment)
+                .append(": ")
+                .append(checksum)
+                .append('\n'));
         for (String name : names) {
             text.append(name).append('\n');
         }

@@ -81,7 +81,11 @@ final class ApplyCommand extends CommandBase {
                     procedure.with(deleteData, endRollback, done, acceptedRisks, throttle.bytesPerSecond());
             Map<String, Deployable> selected = input.selected(main.err);
             if (selected.size() == 1) {
-                procedure.run(main, input.cluster(main.err), options, apply(selected.values().iterator().next()));
+                procedure.run(
+                        main,
+                        input.cluster(main.err),
+                        options,
+                        apply(selected.values().iterator().next()));
                 return 0;
             }
             List<EnvironmentProcedure> environments = new ArrayList<>();

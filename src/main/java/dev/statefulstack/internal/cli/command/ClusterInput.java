@@ -149,13 +149,15 @@ final class ClusterInput {
             }
         });
         if (named.size() > 1 && context != null) {
-            throw new UnusableInputException("--context: it names one cluster, but the environments name different contexts"
-                    + "\n  fix: leave out --context, and give each environment its .context(...)");
+            throw new UnusableInputException(
+                    "--context: it names one cluster, but the environments name different contexts"
+                            + "\n  fix: leave out --context, and give each environment its .context(...)");
         }
         if (named.size() > 1 && !without.isEmpty()) {
-            throw UserError.unreadable("some of the environments name a kubectl context, but not " + String.join(", ", without)
-                    + "\n  why: the current context may be another environment's cluster"
-                    + "\n  fix: give each environment its .context(...)");
+            throw UserError.unreadable(
+                    "some of the environments name a kubectl context, but not " + String.join(", ", without)
+                            + "\n  why: the current context may be another environment's cluster"
+                            + "\n  fix: give each environment its .context(...)");
         }
         Map<String, Cluster> byContext = new HashMap<>();
         Map<String, Cluster> clusters = new LinkedHashMap<>();

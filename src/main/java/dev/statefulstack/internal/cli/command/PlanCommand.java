@@ -101,8 +101,9 @@ final class PlanCommand extends CommandBase {
     @Option(
             names = "--applied-by",
             paramLabel = "TOOL",
-            description = "The tool that applies the manifests: ${COMPLETION-CANDIDATES}. Argo CD and Flux would revert"
-                    + " some manual steps. Environments that change together get one procedure, with one merge. Default: ${DEFAULT-VALUE}")
+            description =
+                    "The tool that applies the manifests: ${COMPLETION-CANDIDATES}. Argo CD and Flux would revert"
+                            + " some manual steps. Environments that change together get one procedure, with one merge. Default: ${DEFAULT-VALUE}")
     private By appliedBy = By.kubectl;
 
     @Option(

@@ -59,7 +59,14 @@ final class TargetOptions {
         if (output.toString().isEmpty()) {
             throw new ParameterException(command.commandLine(), "--output: the name is empty; is a variable not set?");
         }
-        return new Project.Target(output, layout, kustomization, owner, kept, environments.selection(), isGoal ? Project.GENERATE : generate());
+        return new Project.Target(
+                output,
+                layout,
+                kustomization,
+                owner,
+                kept,
+                environments.selection(),
+                isGoal ? Project.GENERATE : generate());
     }
 
     /** Returns the command {@code generate} with the arguments of this one, but without a selection. */

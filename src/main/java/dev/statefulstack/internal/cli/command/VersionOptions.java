@@ -315,7 +315,8 @@ final class VersionOptions {
                     + KubectlText.word(old));
         }
         if (environments.selection().isGiven()) {
-            throw unusable("--environment", environments.selection().values().getFirst(), "a script has only one environment");
+            throw unusable(
+                    "--environment", environments.selection().values().getFirst(), "a script has only one environment");
         }
         Deployable manifests = ScriptOptions.isScript(input())
                 ? script(input(), sources, err)

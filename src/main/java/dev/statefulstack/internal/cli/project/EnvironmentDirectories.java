@@ -38,8 +38,8 @@ public final class EnvironmentDirectories {
         }
         String index = index(place);
         if (index.isEmpty()) {
-            throw UserError.unreadable("--environment: " + place + " has no environments, because it has no " + Index.FILE
-                    + "\n  fix: name the directory that generate wrote, or leave out --environment");
+            throw UserError.unreadable("--environment: " + place + " has no environments, because it has no "
+                    + Index.FILE + "\n  fix: name the directory that generate wrote, or leave out --environment");
         }
         return new EnvironmentDirectories(place, index, Snapshot.texts(place, IndexText.names(index)));
     }
@@ -94,7 +94,8 @@ public final class EnvironmentDirectories {
         Snapshot all = Snapshot.read(directory(environment), kustomize, trees);
         String prefix = environment.isEmpty() ? "" : environment + "/";
         List<String> below = files.entrySet().stream()
-                .filter(other -> !other.getKey().equals(environment) && other.getKey().startsWith(prefix))
+                .filter(other ->
+                        !other.getKey().equals(environment) && other.getKey().startsWith(prefix))
                 .flatMap(other -> other.getValue().stream())
                 .toList();
         return below.isEmpty()

@@ -46,7 +46,8 @@ record EnvironmentFiles(
         for (Planned stack : stacks) {
             if (valid.size() < members.size()
                     && members.get(valid.size()).stack().equals(stack.stack())) {
-                boolean isNew = !Files.exists(layout.path(folder.path(), prefix, Objects.requireNonNull(names.get(stack))));
+                boolean isNew =
+                        !Files.exists(layout.path(folder.path(), prefix, Objects.requireNonNull(names.get(stack))));
                 remarks.add(new Remark(members.get(valid.size()).remarks(), isNew));
                 valid.add(stack);
             }

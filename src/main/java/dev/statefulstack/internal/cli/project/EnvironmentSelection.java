@@ -51,8 +51,9 @@ public final class EnvironmentSelection {
             List<String> matching =
                     known.stream().filter(patterns.get(i).asMatchPredicate()).toList();
             if (matching.isEmpty()) {
-                throw UserError.unreadable((values.get(i).contains("*") ? "no environment matches '" : "there is no environment '")
-                        + values.get(i) + "'; " + holder + " has " + list(known));
+                throw UserError.unreadable(
+                        (values.get(i).contains("*") ? "no environment matches '" : "there is no environment '")
+                                + values.get(i) + "'; " + holder + " has " + list(known));
             }
             selected.addAll(matching);
         }

@@ -89,7 +89,8 @@ final class HelmChart {
                 throw UserError.wrong("the chart of " + Environments.title(environment) + " would contain that of "
                         + inner
                         + "\n  why: Helm packages every file below a chart's directory, and stores it in the release"
-                        + "\n  fix: give the outer environment a name such as " + prefix + "main, or use another layout");
+                        + "\n  fix: give the outer environment a name such as " + prefix
+                        + "main, or use another layout");
             }
             String twin = byChart.putIfAbsent(name(environment), environment);
             if (twin != null) {

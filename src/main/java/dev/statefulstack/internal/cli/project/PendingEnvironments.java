@@ -55,7 +55,8 @@ final class PendingEnvironments {
      * @param output of all environments
      * @throws UserError if a part of the selection matches nothing
      */
-    PendingEnvironments(OutputFolder folder, Output output, EnvironmentSelection selection) throws UserError, IOException {
+    PendingEnvironments(OutputFolder folder, Output output, EnvironmentSelection selection)
+            throws UserError, IOException {
         this.folder = folder;
         this.output = output;
         this.selection = selection;
@@ -185,7 +186,9 @@ final class PendingEnvironments {
                     .append(differences.get(name))
                     .append(edited.contains(name) ? "; its files have changed since it became pending" : "");
         }
-        return text.isEmpty() ? "" : text + "\n  to promote, run " + generate + " " + EnvironmentSelection.options(pending());
+        return text.isEmpty()
+                ? ""
+                : text + "\n  to promote, run " + generate + " " + EnvironmentSelection.options(pending());
     }
 
     /** Returns a line that names the pending environments that {@code generate} has written; empty for none. */
@@ -204,8 +207,9 @@ final class PendingEnvironments {
             if (!left.contains(name)) {
                 text.append("\n")
                         .append(Environments.title(name))
-                        .append(" is pending, but its files have changed since: by hand, or by a promotion of older stacks."
-                                + "\n  fix: restore them from Git, or promote it. To keep them as they are, delete its line '")
+                        .append(
+                                " is pending, but its files have changed since: by hand, or by a promotion of older stacks."
+                                        + "\n  fix: restore them from Git, or promote it. To keep them as they are, delete its line '")
                         .append(IndexText.PENDING.strip())
                         .append(name)
                         .append("' from ")

@@ -113,7 +113,8 @@ public final class Project {
      */
     public Written generate(Target target, Consumer<Set<String>> before) throws UserError, IOException {
         Output output = output(target);
-        PendingEnvironments pending = new PendingEnvironments(new OutputFolder(target.folder()), output, target.selection());
+        PendingEnvironments pending =
+                new PendingEnvironments(new OutputFolder(target.folder()), output, target.selection());
         pending.restrictGenerate();
         output.refuseClashes();
         if (output.isEmpty()) {

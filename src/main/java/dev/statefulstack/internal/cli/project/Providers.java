@@ -124,12 +124,13 @@ record Providers(ClassLoader loader, PrintStream err, boolean stackTraces) {
         Set<String> names = new HashSet<>();
         for (Environment environment : environments) {
             if (!Environments.declared(environment).isPart() && !names.add(environment.name())) {
-                throw UserError.wrong(type.getName() + ": environments() returns "
-                        + (environment.name().isEmpty()
-                                ? "two unnamed environments"
-                                : "the environment '" + environment.name() + "' twice")
-                        + "\n  why: the files of both would be in one folder, and another environment may be missing"
-                        + "\n  fix: rename one, or put all stacks into one environment, for example with Environment.partOf");
+                throw UserError.wrong(
+                        type.getName() + ": environments() returns "
+                                + (environment.name().isEmpty()
+                                        ? "two unnamed environments"
+                                        : "the environment '" + environment.name() + "' twice")
+                                + "\n  why: the files of both would be in one folder, and another environment may be missing"
+                                + "\n  fix: rename one, or put all stacks into one environment, for example with Environment.partOf");
             }
         }
         return environments;

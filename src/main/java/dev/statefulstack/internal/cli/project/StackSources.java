@@ -106,7 +106,8 @@ public record StackSources(
                 group.addAll(built, joined.get(i).definition().source());
             }
             for (JoinedEnvironment.Placed each : stacks.get(i)) {
-                group.add(new Planned(each.stack(), each.from().line(), each.from().source(), null));
+                group.add(new Planned(
+                        each.stack(), each.from().line(), each.from().source(), null));
             }
         }
     }

@@ -16,7 +16,8 @@ final class Staleness {
     /** The number of files shown with a diff. The others are only listed. */
     private static final int MAX_DIFFS = 10;
 
-    private static final String CONFLICT = "  (has Git's conflict markers; regenerate it instead of editing it, then git add it)\n";
+    private static final String CONFLICT =
+            "  (has Git's conflict markers; regenerate it instead of editing it, then git add it)\n";
 
     private final OutputFolder folder;
     private final Output output;

@@ -24,6 +24,7 @@ public final class WrittenFiles {
     private static final Pattern IN_CHART = Pattern.compile("(|.*/)(" + Pattern.quote(ChartFiles.CHART) + "|"
             + Pattern.quote(ChartFiles.TEMPLATE) + "|" + ChartFiles.MANIFESTS + "/[^/]+(?<!/"
             + Pattern.quote(ChartFiles.CHART) + "))");
+
     private static final Pattern ANNOTATION =
             Pattern.compile("(?m)^    " + Pattern.quote(Labels.ENVIRONMENT) + ": ['\"]?([\\w./-]+)");
 

@@ -91,7 +91,9 @@ public final class ScriptRunner {
         for (JoinedEnvironment environment : environments) {
             StackGroup built = environment.built();
             if (built == null) {
-                environment.stacks().forEach(each -> group.add(each.stack(), each.from().line()));
+                environment
+                        .stacks()
+                        .forEach(each -> group.add(each.stack(), each.from().line()));
             } else {
                 group.addAll(built);
             }

@@ -95,7 +95,8 @@ public final class CallText {
         return switch (argument) {
             case Source source -> source.text();
             case OwnedTopic topic -> {
-                StringBuilder chain = new StringBuilder(of("Grant.ownTopic", topic.name(), OptionValues.partitions(topic)));
+                StringBuilder chain =
+                        new StringBuilder(of("Grant.ownTopic", topic.name(), OptionValues.partitions(topic)));
                 if (OptionValues.factor(topic) != null) {
                     chain.append(of(".replicationFactor", OptionValues.factor(topic)));
                 }

@@ -137,7 +137,15 @@ public final class CommonOptions {
 
     /** Options whose environment and stack values are merged. For all others, the stack's value overrides the environment's. */
     private static final List<Option<?>> MERGED = List.of(
-            LABEL, ANNOTATION, POD_ANNOTATION, NODE_SELECTOR, TOLERATION, PULL_SECRET, SINGLE_REGISTRY, EDIT_PODS, REQUIRE);
+            LABEL,
+            ANNOTATION,
+            POD_ANNOTATION,
+            NODE_SELECTOR,
+            TOLERATION,
+            PULL_SECRET,
+            SINGLE_REGISTRY,
+            EDIT_PODS,
+            REQUIRE);
 
     public static final Option<HelperSize> HELPER_RESOURCES = Option.of("helperResources");
 

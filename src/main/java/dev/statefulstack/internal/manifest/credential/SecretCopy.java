@@ -57,8 +57,8 @@ public record SecretCopy(String name, String environment, String namespace, Stri
     public String command(Collection<String> keys, String from, String to, String targetNamespace) {
         StringJoiner data = new StringJoiner(",");
         keys.forEach(key -> data.add("\"" + key + "\":\"{{index .data \"" + key + "\"}}\""));
-        String template = "{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"metadata\":{\"name\":\"" + name + "\"},\"data\":{"
-                + data + "}}";
+        String template = "{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"metadata\":{\"name\":\"" + name
+                + "\"},\"data\":{" + data + "}}";
         return kubectl(from, "<context of " + environment + ">", namespace) + " get secret " + original
                 + " -o go-template=" + ShellWords.quote(template) + " | "
                 + kubectl(to, "<context of this environment>", targetNamespace) + " apply --server-side -f -";

@@ -31,6 +31,14 @@ public record ProcedureFlags(
 
     public ProcedureFlags withDone(List<String> ids) {
         return new ProcedureFlags(
-                timeout, deletesData, endsRollback, ids, acceptedRisks, isRepair, skipsHealthChecks, ignoresGitOps, throttle);
+                timeout,
+                deletesData,
+                endsRollback,
+                ids,
+                acceptedRisks,
+                isRepair,
+                skipsHealthChecks,
+                ignoresGitOps,
+                throttle);
     }
 }

@@ -43,7 +43,8 @@ final class ProcedureRun {
     Map<Object, String> claims() {
         Map<Object, String> claims = new LinkedHashMap<>();
         plan.stacks.forEach(stack -> claims.put(stack, "give each environment its own .context(...) or namespace"));
-        tools.ifPresent(suspension -> suspension.reconcilers()
+        tools.ifPresent(suspension -> suspension
+                .reconcilers()
                 .forEach(tool -> claims.put(tool, "apply the directory that it syncs, without a selection")));
         return claims;
     }
@@ -64,7 +65,8 @@ final class ProcedureRun {
     /** Locks the stacks and checks the plan. The stacks stay locked until the rest has run. */
     void locked(Runnable rest) {
         ProcedureRunner runner = environment.runner();
-        started = new ClusterSession(runner.cluster(), runner.operations(), runner.options(), runner.user(), runner.out());
+        started = new ClusterSession(
+                runner.cluster(), runner.operations(), runner.options(), runner.user(), runner.out());
         session().log.setPrefix(environment.prefix());
         phase(() -> plan.preparation.accept(session()));
         session().locked(plan.stacks, () -> {

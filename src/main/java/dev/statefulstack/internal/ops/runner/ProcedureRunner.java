@@ -66,7 +66,8 @@ public record ProcedureRunner(
      * @throws StoppedException if one is refused, pauses or fails. No step of a later environment has run then
      */
     public static void runTogether(List<EnvironmentProcedure> environments, CommandUser user) {
-        environments.forEach(each -> each.procedure().checkArguments(each.runner().options()));
+        environments.forEach(
+                each -> each.procedure().checkArguments(each.runner().options()));
         List<ProcedureRun> runs = new ArrayList<>();
         for (EnvironmentProcedure each : environments) {
             ProcedureRunner runner = each.runner().withStepsOf(each.procedure(), environments);
@@ -178,8 +179,9 @@ public record ProcedureRunner(
                     comparison);
         } catch (StoppedException timeout) {
             runs.forEach(ProcedureRun::checkSuspended);
-            last.pause("paused, because Git does not have these manifests: " + timeout.getMessage()
-                    + "\n  fix: merge them, and run the same command. If other changes were merged too, pull those first");
+            last.pause(
+                    "paused, because Git does not have these manifests: " + timeout.getMessage()
+                            + "\n  fix: merge them, and run the same command. If other changes were merged too, pull those first");
         }
     }
 

@@ -23,7 +23,8 @@ final class AlikePlans {
     private static final String CONTEXT_FLAG = "--context ";
 
     /** The number in a source position, before the end of its parentheses in text or Markdown. */
-    private static final Pattern LINE_NUMBER = Pattern.compile("(?<=\\.(?:yaml|yml|json|java|jsh)):\\d+(?=\\)|&#41;| -> )");
+    private static final Pattern LINE_NUMBER =
+            Pattern.compile("(?<=\\.(?:yaml|yml|json|java|jsh)):\\d+(?=\\)|&#41;| -> )");
 
     /** In the order in which they are tried. */
     private enum Variable {
@@ -71,7 +72,8 @@ final class AlikePlans {
                 .toList());
         List<AlikePlans> groups = new ArrayList<>();
         texts.forEach((name, text) -> {
-            ChangeReport.Target target = Objects.requireNonNull(reports.get(name)).target();
+            ChangeReport.Target target =
+                    Objects.requireNonNull(reports.get(name)).target();
             Map<Variable, String> values = new EnumMap<>(Variable.class);
             values.put(Variable.CONTEXT, target.context());
             values.put(Variable.ENVIRONMENT, name.substring(parentOfNames.length()));
@@ -211,7 +213,8 @@ final class AlikePlans {
         return places.values().stream()
                 .distinct()
                 .sorted()
-                .filter(variable -> members.stream().anyMatch(each -> !each.value(variable).equals(first.value(variable))))
+                .filter(variable ->
+                        members.stream().anyMatch(each -> !each.value(variable).equals(first.value(variable))))
                 .toList();
     }
 

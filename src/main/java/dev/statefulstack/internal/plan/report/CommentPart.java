@@ -51,7 +51,8 @@ record CommentPart(Kind kind, String start, List<CommentPart> parts, String note
     /** Returns a copy with other texts. The function gets all that {@link #appendTo} prints, in its order. */
     CommentPart map(UnaryOperator<String> function) {
         String first = function.apply(start);
-        List<CommentPart> inside = parts.stream().map(part -> part.map(function)).toList();
+        List<CommentPart> inside =
+                parts.stream().map(part -> part.map(function)).toList();
         return new CommentPart(kind, first, inside, note, function.apply(end));
     }
 

@@ -133,7 +133,8 @@ public final class MarkdownReport {
                     .parts());
             ChangeReport first = Objects.requireNonNull(changed.get(names.getFirst()));
             String name = changed.size() == 1 && names.getFirst().isEmpty() ? "plan" : text(names(names));
-            plans.add(new CommentPart(Kind.VERDICT, "### " + name + ": " + text(first.summary()) + "\n\n", parts, "", ""));
+            plans.add(new CommentPart(
+                    Kind.VERDICT, "### " + name + ": " + text(first.summary()) + "\n\n", parts, "", ""));
         }
         return plans;
     }
@@ -179,8 +180,9 @@ public final class MarkdownReport {
             Kind first = report.isApplicable() ? Kind.RISK : Kind.REJECTION;
             rows.add(CommentPart.of(
                     rows.size() < ShortList.MAX_ITEMS ? first : Kind.FURTHER_RISK,
-                    "| **" + risk.label() + "** | " + text(entry.place().object().title()) + "<br>" + text(entry.what())
-                            + " [" + entry.rule().id() + "] | " + text(why) + " |\n"));
+                    "| **" + risk.label() + "** | "
+                            + text(entry.place().object().title()) + "<br>" + text(entry.what()) + " ["
+                            + entry.rule().id() + "] | " + text(why) + " |\n"));
         }
         return CommentPart.frame("| | what | why |\n|---|---|---|\n", rows, "\n" + MORE, "\n");
     }
@@ -239,7 +241,8 @@ public final class MarkdownReport {
     private static CommentPart drift(String heading, String text) {
         List<CommentPart> lines = new ArrayList<>();
         for (String line : fenced(text).lines().toList()) {
-            lines.add(CommentPart.of(lines.size() < ShortList.MAX_ITEMS ? Kind.FURTHER_RISK : Kind.DETAIL, line + "\n"));
+            lines.add(
+                    CommentPart.of(lines.size() < ShortList.MAX_ITEMS ? Kind.FURTHER_RISK : Kind.DETAIL, line + "\n"));
         }
         return CommentPart.frame("\n" + text(heading) + "\n\n```text\n", lines, MORE, "```\n");
     }
@@ -251,7 +254,10 @@ public final class MarkdownReport {
     private static CommentPart fence(String start, String language, Kind kind, String text, String end) {
         return CommentPart.frame(
                 start + "```" + language + "\n",
-                fenced(text).lines().map(line -> CommentPart.of(kind, line + "\n")).toList(),
+                fenced(text)
+                        .lines()
+                        .map(line -> CommentPart.of(kind, line + "\n"))
+                        .toList(),
                 MORE,
                 "```\n" + end);
     }

@@ -58,7 +58,8 @@ public record SharedMerge(int environments, boolean isApplicable, String apply, 
         private List<String> createSecrets(List<String> environments) {
             return names.keySet().containsAll(environments)
                     ? environments.stream()
-                            .map(each -> "statefulstack secrets --create " + KubectlText.word(path + "/" + names.get(each)))
+                            .map(each ->
+                                    "statefulstack secrets --create " + KubectlText.word(path + "/" + names.get(each)))
                             .toList()
                     : List.of();
         }
@@ -81,14 +82,16 @@ public record SharedMerge(int environments, boolean isApplicable, String apply, 
             return null;
         }
         if (!refused.isEmpty()) {
-            String title = "Do not merge: the merge also reaches " + list(refused) + ", where the change must not be applied.";
+            String title =
+                    "Do not merge: the merge also reaches " + list(refused) + ", where the change must not be applied.";
             return new SharedMerge(
                     count,
                     false,
                     "",
                     List.of(
                             new SharedStep(title, List.of(), refused, null),
-                            new SharedStep("Fix that as described below, and plan again.", List.of(), refused, Stage.ANY)));
+                            new SharedStep(
+                                    "Fix that as described below, and plan again.", List.of(), refused, Stage.ANY)));
         }
         boolean pauses = parts.values().stream().anyMatch(part -> !part.pause().isEmpty());
         return new SharedMerge(
@@ -131,8 +134,8 @@ public record SharedMerge(int environments, boolean isApplicable, String apply, 
         List<String> after = withStep(parts, step -> step.stage() == Stage.AFTER_MERGE);
         if (!after.isEmpty()) {
             steps.add(new SharedStep(
-                    "Run the steps \"" + Stage.AFTER_MERGE.heading + "\" of one environment at a time: " + list(after) + "."
-                            + (paused.isEmpty() ? "" : " If one fails, leave it and the remaining ones paused."),
+                    "Run the steps \"" + Stage.AFTER_MERGE.heading + "\" of one environment at a time: " + list(after)
+                            + "." + (paused.isEmpty() ? "" : " If one fails, leave it and the remaining ones paused."),
                     List.of(),
                     after,
                     Stage.AFTER_MERGE));

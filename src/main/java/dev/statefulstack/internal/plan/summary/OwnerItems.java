@@ -77,7 +77,8 @@ final class OwnerItems {
         String text = found == null
                 ? subject + " may reach data of any login"
                 : subject + " reaches data of " + ShortList.of(others);
-        SummaryItem item = new SummaryItem(Kind.OWNER, subject, null, found == null ? "" : String.join(", ", others), text, false);
+        SummaryItem item =
+                new SummaryItem(Kind.OWNER, subject, null, found == null ? "" : String.join(", ", others), text, false);
         if (!items.contains(item)) {
             items.add(item);
         }

@@ -151,7 +151,8 @@ public final class DeliveryValidator extends ChecksBase {
         List<String> owners = source == null
                 ? List.of()
                 : source.server().security().logins().stream()
-                        .filter(login -> !login.name().equals(source.connection().login().name()))
+                        .filter(login ->
+                                !login.name().equals(source.connection().login().name()))
                         .map(login -> login.name() + ".")
                         .toList();
         for (String key : List.of("topics", "topics.exclude", "groups", "groups.exclude", Mirror.PARTIAL)) {

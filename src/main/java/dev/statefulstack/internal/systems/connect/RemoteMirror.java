@@ -71,7 +71,8 @@ public final class RemoteMirror implements RemoteServer {
 
     /** Returns the source's name in connectors, variables and Secrets. It has the environment's, since regions name their stacks alike. */
     String alias() {
-        String full = (environment() + "-" + source.name()).toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "-");
+        String full =
+                (environment() + "-" + source.name()).toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "-");
         return full.length() <= LONGEST_ALIAS ? full : full.substring(0, LONGEST_ALIAS - 9) + "-" + Sha256.hex(full, 4);
     }
 

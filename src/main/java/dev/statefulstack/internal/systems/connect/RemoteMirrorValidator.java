@@ -86,7 +86,8 @@ public final class RemoteMirrorValidator {
             return finding(
                     Connections.MISSING,
                     source,
-                    "the environment " + environment + " has no KafkaStack " + (namespace == null ? "" : namespace + "/")
+                    "the environment " + environment + " has no KafkaStack "
+                            + (namespace == null ? "" : namespace + "/")
                             + source.mirror.use().name(),
                     "pass the source's environment, and the Kafka stack that it has");
         }
@@ -144,7 +145,8 @@ public final class RemoteMirrorValidator {
         if (!client.authenticates()) {
             return null;
         }
-        String certificate = client.takesCertificateLogins() && !client.acceptsLogin() ? ".certificateLogin" + argument : "";
+        String certificate =
+                client.takesCertificateLogins() && !client.acceptsLogin() ? ".certificateLogin" + argument : "";
         if (!MirrorAccess.mirrorLogins(source.server()).contains(login)) {
             return finding(
                     NO_LOGIN,
@@ -176,7 +178,8 @@ public final class RemoteMirrorValidator {
             return List.of(finding(
                     DIFFERS,
                     passed,
-                    "the project generates the environment " + passed.mirror.environment() + " from another copy, in which "
+                    "the project generates the environment " + passed.mirror.environment()
+                            + " from another copy, in which "
                             + (error == null ? "the source has another address, protocol or Secret" : error.what()),
                     "pass the environment that you generate, with all its options, such as .secure()"));
         }
@@ -217,7 +220,8 @@ public final class RemoteMirrorValidator {
             if (stack instanceof KafkaConnectStack connect) {
                 Settings workers = new Settings(StackValues.options(connect));
                 if (ConnectOptions.kafka(workers).stream()
-                        .anyMatch(own -> Site.of(target.environment(), own.server()).equals(target))) {
+                        .anyMatch(own ->
+                                Site.of(target.environment(), own.server()).equals(target))) {
                     Mirror.sources(workers)
                             .forEach(source -> sources.add(Site.of(
                                     Objects.requireNonNullElse(source.environment(), target.environment()),

@@ -88,8 +88,7 @@ public final class Declarations {
         boolean isSmall = options.find(KafkaOptions.SMALL_TOPICS) != null;
         for (Setting<KafkaOptions.Topic> call : TopicOwners.topics(options)) {
             KafkaOptions.Topic topic = call.get();
-            topics.put(
-                    topic.name(), isSmall ? new KafkaOptions.Topic(topic.name(), topic.partitions(), null) : topic);
+            topics.put(topic.name(), isSmall ? new KafkaOptions.Topic(topic.name(), topic.partitions(), null) : topic);
         }
         for (Setting<KafkaOptions.TopicConfig> call : TopicOwners.configs(options)) {
             KafkaOptions.TopicConfig line = call.get();

@@ -89,6 +89,7 @@ public final class ExternalClient {
         Env.SecretKey username = user.username();
         Env.Source name =
                 username == null ? new Env.Text(empty.login().name()) : new Env.SecretKey(loginCopy, username.key());
-        return KafkaConnection.withSasl(plain.with(Connection.USERNAME, name).with(Connection.PASSWORD, proof), mechanism);
+        return KafkaConnection.withSasl(
+                plain.with(Connection.USERNAME, name).with(Connection.PASSWORD, proof), mechanism);
     }
 }

@@ -105,14 +105,20 @@ public final class TopicOwners extends ChecksBase {
 
     void checkTopics() {
         Map<String, Setting<?>> ofStack = new HashMap<>();
-        settings.options().given(KafkaOptions.TOPIC).forEach(call -> ofStack.put(call.get().name(), call));
+        settings.options()
+                .given(KafkaOptions.TOPIC)
+                .forEach(call -> ofStack.put(call.get().name(), call));
         Map<String, GrantCall<OwnedTopic>> first = new HashMap<>();
         for (GrantCall<OwnedTopic> claim : claims(settings.options())) {
             String name = claim.grant().name();
             GrantCall<OwnedTopic> other = first.putIfAbsent(name, claim);
             Setting<?> declared = ofStack.get(name);
             if (declared != null) {
-                refuse(claim, "the stack " + settings.name(), declared, "remove " + declared + " to hand the topic over, or ");
+                refuse(
+                        claim,
+                        "the stack " + settings.name(),
+                        declared,
+                        "remove " + declared + " to hand the topic over, or ");
             } else if (other == null) {
                 checkNamesOfOthers(claim);
             } else if (!other.login().equals(claim.login())) {
@@ -121,7 +127,8 @@ public final class TopicOwners extends ChecksBase {
                 add(
                         TWO_OWNERS,
                         claim.call(),
-                        "the login " + claim.login() + " also declares the topic '" + name + "' in " + quoted(other.call()),
+                        "the login " + claim.login() + " also declares the topic '" + name + "' in "
+                                + quoted(other.call()),
                         "keep one of the two declarations");
             }
         }
@@ -164,7 +171,8 @@ public final class TopicOwners extends ChecksBase {
     /** The stack can add settings to an owned topic, but not contradict its owner. */
     private void checkConfig(GrantCall<OwnedTopic> claim, Map<List<String>, Setting<KafkaOptions.TopicConfig>> lines) {
         OptionValues.config(claim.grant()).forEach((key, value) -> {
-            Setting<KafkaOptions.TopicConfig> other = lines.get(List.of(claim.grant().name(), key));
+            Setting<KafkaOptions.TopicConfig> other =
+                    lines.get(List.of(claim.grant().name(), key));
             if (other != null && !other.get().value().equals(value)) {
                 add(
                         TWO_OWNERS,

@@ -1,7 +1,7 @@
 package dev.statefulstack.internal.text.redact;
-import dev.statefulstack.internal.text.values.TextScan;
 
 import dev.statefulstack.internal.text.redact.SecretNames.Level;
+import dev.statefulstack.internal.text.values.TextScan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -207,7 +207,9 @@ public class HelmLayoutTest {
         generate("--layout=helm", Environment.only(CACHE));
         Snapshot chart = Snapshot.of(folder.resolve("out"));
         String installed = Files.readString(folder.resolve("out/files/cache.yaml"))
-                .replace("\n    app.kubernetes.io/managed-by: statefulstack", "\n    app.kubernetes.io/managed-by: Helm");
+                .replace(
+                        "\n    app.kubernetes.io/managed-by: statefulstack",
+                        "\n    app.kubernetes.io/managed-by: Helm");
 
         assertThat(installed).contains("managed-by: Helm");
         assertThat(Changes.between(Snapshot.ofText("installed", installed), chart)

@@ -56,7 +56,12 @@ public class PromotionTest {
     private Path manifests;
 
     private static Environment environment(String name, String memory) {
-        return Environment.of(name, StatefulStack.etcd("db").namespace("shop").bootstrapped().memory(memory))
+        return Environment.of(
+                        name,
+                        StatefulStack.etcd("db")
+                                .namespace("shop")
+                                .bootstrapped()
+                                .memory(memory))
                 .context(name);
     }
 
@@ -276,7 +281,8 @@ public class PromotionTest {
         declared = all("2Gi");
         String line = command.replace(" STACKS", STACKS) + STAGING;
 
-        assertThat(run(exitCode, line + " --environment prod")).contains("there is no environment 'prod'; ", "'production'");
+        assertThat(run(exitCode, line + " --environment prod"))
+                .contains("there is no environment 'prod'; ", "'production'");
         assertThat(run(exitCode, line + " --environment dev-*")).contains("no environment matches 'dev-*'");
         assertThat(files("")).isEqualTo(before);
     }
@@ -330,6 +336,7 @@ public class PromotionTest {
     }
 
     private String shell(String command) throws IOException, InterruptedException {
-        return Processes.run(repository, Map.of(), List.of("bash", "-c", command)).out();
+        return Processes.run(repository, Map.of(), List.of("bash", "-c", command))
+                .out();
     }
 }

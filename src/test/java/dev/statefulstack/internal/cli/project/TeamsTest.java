@@ -27,8 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Several providers and scripts contribute to one environment, and their branches merge. */
 public class TeamsTest {
     private static final KafkaStack EVENTS = StatefulStack.kafka("events").namespace("data");
-    private static final String QUOTA = "{apiVersion: v1, kind: ResourceQuota, metadata: {name: quota}, spec: {hard: {pods: '90'}}}";
-    private static final String BOTH = " --provider=" + Platform.class.getName() + " --provider=" + Growth.class.getName();
+    private static final String QUOTA =
+            "{apiVersion: v1, kind: ResourceQuota, metadata: {name: quota}, spec: {hard: {pods: '90'}}}";
+    private static final String BOTH =
+            " --provider=" + Platform.class.getName() + " --provider=" + Growth.class.getName();
     private static final String SERVER = "var events = StatefulStack.kafka(\"events\").namespace(\"data\");\n";
     private static final String REVIEWS = """
             var reviews = StatefulStack.deployment("reviews").namespace("growth").image("example.com/reviews:1")
@@ -94,7 +96,8 @@ public class TeamsTest {
         Map<String, String> files = generatedInBothOrders();
 
         assertThat(files.get("staging/events.yaml"))
-                .contains("Platform. Do not edit", "team: platform", "grant reviews WRITE reviews-events", "replicas: 1")
+                .contains(
+                        "Platform. Do not edit", "team: platform", "grant reviews WRITE reviews-events", "replicas: 1")
                 .doesNotContain("team: growth");
         assertThat(files.get("staging/reviews.yaml"))
                 .contains("Growth. Do not edit", "team: growth", "SASL_SSL")
@@ -107,9 +110,18 @@ public class TeamsTest {
     void theServersDefinitionGeneratesTheSecretsOfAnothersApplication() {
         Environment apps = Environment.of(
                 "staging",
-                StatefulStack.deployment("ads").namespace("data").image("example.com/ads:1").uses(EVENTS));
+                StatefulStack.deployment("ads")
+                        .namespace("data")
+                        .image("example.com/ads:1")
+                        .uses(EVENTS));
 
-        assertThat(Environment.join("staging", List.of(apps, Environment.of("staging", EVENTS).secure().externalSecrets()))
+        assertThat(Environment.join(
+                                "staging",
+                                List.of(
+                                        apps,
+                                        Environment.of("staging", EVENTS)
+                                                .secure()
+                                                .externalSecrets()))
                         .stacks()
                         .getFirst()
                         .yaml())
@@ -144,7 +156,9 @@ public class TeamsTest {
         Environment whole = Environment.join(
                 "staging", List.of(Environment.of("staging", EVENTS), Environment.partOf("staging", service("ads"))));
 
-        assertThat(whole.stack(EVENTS).topics()).extracting(topic -> topic.name()).containsExactly("ads-events");
+        assertThat(whole.stack(EVENTS).topics())
+                .extracting(topic -> topic.name())
+                .containsExactly("ads-events");
     }
 
     @Test
@@ -172,15 +186,20 @@ public class TeamsTest {
 
     @Test
     void scriptsAreWiredAndEmitPartsFromAnyDirectory() throws IOException {
-        write("scripts/staging/platform.jsh", SERVER + "emit(Environment.only(events).secure().label(\"a\", \"b\")"
-                + ".editPods(pod -> pod.getSpec().setSchedulerName(\"mine\")));");
-        write("scripts/staging/ads.jsh", SERVER + REVIEWS.replace("reviews", "ads").replace("stars", "clicks") + "emit(ads);");
+        write(
+                "scripts/staging/platform.jsh",
+                SERVER + "emit(Environment.only(events).secure().label(\"a\", \"b\")"
+                        + ".editPods(pod -> pod.getSpec().setSchedulerName(\"mine\")));");
+        write(
+                "scripts/staging/ads.jsh",
+                SERVER + REVIEWS.replace("reviews", "ads").replace("stars", "clicks") + "emit(ads);");
         write("scripts/teams/growth.jsh", SERVER + REVIEWS + "emit(Environment.partOf(\"staging\", reviews));");
 
         assertThat(run("generate --scripts=@/scripts --output=@/out")).startsWith("0 ");
 
         Map<String, String> files = files("out");
-        assertThat(files).containsOnlyKeys(".statefulstack", "staging/ads.yaml", "staging/events.yaml", "staging/reviews.yaml");
+        assertThat(files)
+                .containsOnlyKeys(".statefulstack", "staging/ads.yaml", "staging/events.yaml", "staging/reviews.yaml");
         assertThat(files.get("staging/events.yaml"))
                 .contains("from staging/platform.jsh.", "topic stars 6", "topic clicks 6", "schedulerName: mine");
         assertThat(files.get("staging/reviews.yaml"))
@@ -225,7 +244,8 @@ public class TeamsTest {
         assertThat(run("generate" + options)).startsWith("0 ");
 
         assertThat(files("out")).isEqualTo(files("fresh")).doesNotContainKey("staging/removed.yaml");
-        assertThat(files("out").get("staging/events.yaml")).contains("topic ratings-events 6", "topic reviews-events 6");
+        assertThat(files("out").get("staging/events.yaml"))
+                .contains("topic ratings-events 6", "topic reviews-events 6");
         git("add out");
         assertThat(git("diff --cached --check")).isEmpty();
         assertThat(run("check" + options)).startsWith("0 ");
@@ -247,7 +267,8 @@ public class TeamsTest {
     private String git(String command) throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(List.of("git", "-c", "user.name=a", "-c", "user.email=a@example.com"));
         words.addAll(List.of(command.split(" ", -1)));
-        ProcessBuilder builder = new ProcessBuilder(words).directory(temp.toFile()).redirectErrorStream(true);
+        ProcessBuilder builder =
+                new ProcessBuilder(words).directory(temp.toFile()).redirectErrorStream(true);
         builder.environment().put("LC_ALL", "C");
         Process git = builder.start();
         String output = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

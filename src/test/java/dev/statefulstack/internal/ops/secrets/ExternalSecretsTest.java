@@ -138,7 +138,8 @@ class ExternalSecretsTest {
     @Test
     void aNamespaceCanReadOnlyItsLoginAndTheCaCertificate() {
         ApplicationStack orders = application("orders", "web").uses(DB);
-        var mailer = StatefulStack.externalApplication("mailer").namespace("mail").uses(DB);
+        var mailer =
+                StatefulStack.externalApplication("mailer").namespace("mail").uses(DB);
         Environment teams = teams(orders, mailer);
         Manifests manifests = Manifests.read(teams.yaml());
 

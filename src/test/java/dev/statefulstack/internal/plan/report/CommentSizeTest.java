@@ -66,7 +66,12 @@ class CommentSizeTest {
             reports.put(
                     name,
                     isMerged && i != refused
-                            ? report(random, name, 1, true, new MergePart("Flux", List.of("flux suspend " + name), "", own))
+                            ? report(
+                                    random,
+                                    name,
+                                    1,
+                                    true,
+                                    new MergePart("Flux", List.of("flux suspend " + name), "", own))
                             : own);
             if (random.nextInt(environments) < 2) {
                 drift.put("Drift in " + name, ("  topic " + value(random) + "\n").repeat(pick(random, 1, 30)));
@@ -80,7 +85,8 @@ class CommentSizeTest {
         assertThat(comment).containsPattern("\\*\\*This change (can be applied|is not safe)");
         assertThat(comment).contains("| **needs steps** |");
         if (refused >= 0) {
-            assertThat(comment).contains("### e" + refused, "**This change is not safe to apply.**", "Do not merge this");
+            assertThat(comment)
+                    .contains("### e" + refused, "**This change is not safe to apply.**", "Do not merge this");
         } else if (all.merge() != null) {
             assertThat(comment).containsOnlyOnce("Merge the change, once");
         }
@@ -116,10 +122,12 @@ class CommentSizeTest {
     /** Escaping makes some of these several times longer. */
     private static String value(Random random) {
         List<String> pieces = List.of("a", "```", "</details>", "|", "\u001b", "\uD83D\uDE00", "word ");
-        return pieces.get(random.nextInt(pieces.size())).repeat(random.nextInt(60) == 0 ? 8000 : pick(random, 1, 5, 40));
+        return pieces.get(random.nextInt(pieces.size()))
+                .repeat(random.nextInt(60) == 0 ? 8000 : pick(random, 1, 5, 40));
     }
 
-    private static ChangeReport report(Random random, String name, int size, boolean isApplicable, @Nullable MergePart merge) {
+    private static ChangeReport report(
+            Random random, String name, int size, boolean isApplicable, @Nullable MergePart merge) {
         List<Risk> risks = new ArrayList<>();
         List<ReportStep> steps = new ArrayList<>();
         List<StackLine> stacks = new ArrayList<>();
@@ -137,7 +145,10 @@ class CommentSizeTest {
             steps.add(new ReportStep(
                     title, title, List.of("echo " + value(random)), List.of(), false, false, ReportStep.Stage.ANY));
             stacks.add(new StackLine(
-                    StackLine.Verb.CHANGE, "team" + i, "db", List.of(SummaryItem.of(SummaryItem.Kind.SIZE, value(random)))));
+                    StackLine.Verb.CHANGE,
+                    "team" + i,
+                    "db",
+                    List.of(SummaryItem.of(SummaryItem.Kind.SIZE, value(random)))));
         }
         return new ChangeReport(
                 stacks,
@@ -185,6 +196,7 @@ class CommentSizeTest {
         Map<String, Change> changes = new LinkedHashMap<>();
         changes.put("dev", inEnvironment("dev", "eu", "", one));
         changes.put("staging", inEnvironment("staging", context, "", other));
-        assertThat(Change.markdown(changes)).containsSubsequence("**2 environments change.**", "### dev: ", "### staging: ");
+        assertThat(Change.markdown(changes))
+                .containsSubsequence("**2 environments change.**", "### dev: ", "### staging: ");
     }
 }

@@ -97,9 +97,10 @@ class RemoteMirrorTest {
 
         assertThat(copies).extracting(Requirement::name).containsExactly("eu-events.ca", "eu-events.connect-mirror");
         assertThat(copies.getFirst().toString())
-                .endsWith("kubectl --context eu-admin -n data get secret events-tls -o go-template='{\"apiVersion\":"
-                        + "\"v1\",\"kind\":\"Secret\",\"metadata\":{\"name\":\"eu-events.ca\"},\"data\":{\"ca.crt\":"
-                        + "\"{{index .data \"ca.crt\"}}\"}}' | kubectl --context us-admin -n data apply --server-side -f -");
+                .endsWith(
+                        "kubectl --context eu-admin -n data get secret events-tls -o go-template='{\"apiVersion\":"
+                                + "\"v1\",\"kind\":\"Secret\",\"metadata\":{\"name\":\"eu-events.ca\"},\"data\":{\"ca.crt\":"
+                                + "\"{{index .data \"ca.crt\"}}\"}}' | kubectl --context us-admin -n data apply --server-side -f -");
         assertThat(copies.getLast().keys()).containsOnlyKeys("password", "username");
         assertThat(copies.getLast().value()).contains("get secret events-login-connect-mirror ");
         assertThat(US.requirements())
@@ -113,8 +114,8 @@ class RemoteMirrorTest {
 
     @Test
     void nothingGeneratesTheCopies() {
-        List<SecretNeed> needs =
-                SecretNeeds.in(Snapshot.ofText("us.yaml", US.yaml()).documents(), List.of(Kafka.SPEC, KafkaConnect.SPEC));
+        List<SecretNeed> needs = SecretNeeds.in(
+                Snapshot.ofText("us.yaml", US.yaml()).documents(), List.of(Kafka.SPEC, KafkaConnect.SPEC));
 
         assertThat(needs.stream()
                         .filter(need -> need.name().startsWith("eu-events."))
@@ -137,15 +138,13 @@ class RemoteMirrorTest {
                         spec:
                           secretStoreRef: {kind: ClusterSecretStore, name: vault}
                           dataFrom: [{extract: {key: eu/ca}}]
-                        """)))
-                .extracting(Requirement::name)
-                .containsExactly("eu-events.connect-mirror");
+                        """))).extracting(Requirement::name).containsExactly("eu-events.connect-mirror");
     }
 
     @Test
     void aCertificateLoginReplacesThePassword() {
-        Environment us = us(CONNECT.mirrors(
-                eu(SOURCE.certificateLogin("connect-mirror").externalCertificateLogins()), EVENTS));
+        Environment us =
+                us(CONNECT.mirrors(eu(SOURCE.certificateLogin("connect-mirror").externalCertificateLogins()), EVENTS));
 
         assertThat(KafkaConnectTest.settings(us, "mirror-eu-events"))
                 .containsEntry("source.cluster.security.protocol", "SSL")
@@ -179,8 +178,8 @@ class RemoteMirrorTest {
 
     @Test
     void theSourcesDeclarationsAreCompared() {
-        Environment us = us(CONNECT.mirrors(EU, EVENTS.topic("lost", 1))
-                .connectorConfig("mirror-eu-events", "topics", "order"));
+        Environment us =
+                us(CONNECT.mirrors(EU, EVENTS.topic("lost", 1)).connectorConfig("mirror-eu-events", "topics", "order"));
 
         assertThat(us.manifests().findings())
                 .extracting(Finding::id)
@@ -271,9 +270,10 @@ class RemoteMirrorTest {
     void aLoopThroughTwoEnvironmentsIsAnError() {
         Environment us = Environment.of("us", CONNECT.mirrors(EU, EVENTS), in("us").mirrorLogin("connect-mirror"))
                 .secure();
-        Environment back = Environment.of("eu", SOURCE, CONNECT.mirrors(us, EVENTS)).secure();
-        Environment onwards = Environment.of("asia", in("asia"), CONNECT.mirrors(us, EVENTS))
-                .secure();
+        Environment back =
+                Environment.of("eu", SOURCE, CONNECT.mirrors(us, EVENTS)).secure();
+        Environment onwards =
+                Environment.of("asia", in("asia"), CONNECT.mirrors(us, EVENTS)).secure();
 
         assertThat(errorsOfProject(back, us)).containsExactly("connect-mirror-loop", "connect-mirror-loop");
         assertThat(errorsOfProject(EU, us, onwards)).isEmpty();

@@ -38,7 +38,9 @@ class StrictnessTest {
                             + " remove the line"),
             Map.entry("k: 1\n \u00A0l: 2\n", "2:4: " + NO_KEY),
             Map.entry("k: 1\n\u3000l: 2\n  m: 3\n", "3:4: " + NO_KEY),
-            Map.entry("k: 1\n<<<<<<< HEAD\nl: 2\n=======\nl: 3\n>>>>>>> main\n", "2:1: the file has Git's conflict markers"),
+            Map.entry(
+                    "k: 1\n<<<<<<< HEAD\nl: 2\n=======\nl: 3\n>>>>>>> main\n",
+                    "2:1: the file has Git's conflict markers"),
             Map.entry("```yaml\nk: 1\n```\n", "1:1: found character '`'"),
             Map.entry("// today\n{\n  \"k\": 1\n}\n", "3:6: " + NO_KEY),
             Map.entry("// at: noon\n// by me\n\n\n{\"k\": 1}\n", "5:1: " + NO_COLON),

@@ -256,7 +256,8 @@ public record KafkaPlan(SystemSpec spec) implements SystemPlan {
                         : "keep .dedicatedControllers(" + old.replicas() + ")";
         return keep + ". Only a new cluster can have other controllers: add a Kafka stack with a new name, and copy the"
                 + " topics and offsets to it with StatefulStack.kafkaConnect(name).uses(newKafka).mirrors(oldKafka)."
-                + " All clients stop for the cutover, and .uses(\"" + old.set().document().stack()
+                + " All clients stop for the cutover, and .uses(\""
+                + old.set().document().stack()
                 + "\", newKafka) keeps the names of their variables: see \"Cut over\" on the"
                 + " manual's page about Kafka Connect";
     }
