@@ -1,4 +1,5 @@
 package dev.statefulstack.internal.cli.project;
+import dev.statefulstack.internal.text.values.Template;
 
 import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.internal.manifest.Document;
@@ -25,13 +26,7 @@ final class HelmChart {
             ChartFiles.HEADING + " Do not edit: change the source, then run \"generate\" again.\n";
 
     /** Source of the deletion: helm/helm pkg/engine/engine.go. */
-    private static final String TEMPLATE = """
-            {{- /* Helm deletes "<no value>" from the output, once. Nesting it in itself preserves it. */}}
-            {{- range $path, $_ := .Files.Glob "%s/**.{yaml,yml,json}" }}
-            ---
-            {{ $.Files.Get $path | replace "<no value>" "<no<no value> value>" }}
-            {{- end }}
-            """.formatted(ChartFiles.MANIFESTS);
+    private static final String TEMPLATE = Template.load("helm/manifests.tpl").fill("directory", ChartFiles.MANIFESTS);
 
     private HelmChart() {}
 

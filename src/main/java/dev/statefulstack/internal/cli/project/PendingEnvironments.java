@@ -1,4 +1,5 @@
 package dev.statefulstack.internal.cli.project;
+import dev.statefulstack.internal.text.yaml.ConflictMarkers;
 
 import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.internal.findings.Counts;
@@ -124,14 +125,26 @@ final class PendingEnvironments {
     }
 
     /** Leaves out what is not selected, and records what is pending. An earlier record stays, so that no later run approves an edit. */
-    void restrictGenerate() throws IOException {
+    void restrictGenerate() throws UserError, IOException {
         all.stream().filter(name -> !selection.includes(name)).forEach(left::add);
         Map<String, String> records = new TreeMap<>();
         for (String name : pending()) {
+            refuseConflicts(name);
             String earlier = recorded.get(name);
             records.put(name, earlier == null ? checksum(name) : earlier);
         }
         leave(records);
+    }
+
+    /** Recorded as pending, a file with conflict markers would pass {@code check}. */
+    private void refuseConflicts(String environment) throws UserError, IOException {
+        for (String name : of(indexed, environment)) {
+            if (ConflictMarkers.firstIn(folder.read(name).map(SourceText::lenient).orElse("")) >= 0) {
+                throw UserError.wrong(folder.path().resolve(name) + ": " + ConflictMarkers.PROBLEM
+                        + "\n  why: " + Environments.title(environment) + " is not selected, so they would stay; nothing was written"
+                        + "\n  fix: select it too, which promotes it; or take one side's files with git checkout");
+            }
+        }
     }
 
     /** Leaves out what is not selected. Without a selection, that is what is recorded as pending, and is still as it was then. */

@@ -109,8 +109,19 @@ public class PromotionTest {
         run(0, GENERATE + STAGING);
     }
 
+    @Test
+    void anEnvironmentWithAMergeConflictDoesNotBecomePending() throws IOException {
+        run(0, GENERATE);
+        Path file = manifests.resolve("production/db.yaml");
+        Files.writeString(file, Files.readString(file) + "<<<<<<< HEAD\na: 1\n=======\na: 2\n>>>>>>> growth\n");
+        String index = index();
+
+        assertThat(run(1, GENERATE + STAGING)).contains("production/db.yaml: the file has Git's conflict markers");
+        assertThat(index()).isEqualTo(index);
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"--layout=stack", "--layout=resource --kustomization", "--layout=split"})
+    @ValueSource(strings = {"--layout=stack", "--layout=resource --kustomization", "--layout=split", "--layout=helm"})
     void productionStaysAsItIsUntilThePrintedCommandPromotesIt(String options) throws IOException {
         run(0, GENERATE + " " + options);
         Map<String, String> production = files("production");
