@@ -65,10 +65,12 @@ nav:
       - start/concepts.md
   - Repository:
       - repository/environments.md
+      - repository/teams.md
       - repository/plan.md
       - repository/lint.md
       - repository/ci.md
       - repository/gitops.md
+      - repository/helm.md
       - repository/gradle-and-kotlin.md
   - Applications:
       - applications/applications.md

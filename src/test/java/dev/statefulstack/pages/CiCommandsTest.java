@@ -36,7 +36,7 @@ class CiCommandsTest {
                 git init --quiet
                 git add .
                 git commit --quiet --message old
-                sed -i '/"production").replicas(3).storage("200Gi")/s/200Gi/500Gi/' src/main/java/com/example/platform/Platform.java
+                sed -i 's/200Gi/500Gi/' src/main/java/com/example/platform/Platform.java
                 sed -i 's/200Gi/500Gi/' manifests/production/events.yaml
                 git commit --quiet --all --message new
                 mkdir ../yaml

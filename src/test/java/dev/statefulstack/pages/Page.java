@@ -168,6 +168,10 @@ public record Page(Path file, String text) {
                     file.toString(), stacks(folder).stream().map(AnyStack::yaml).toList());
         }
         for (Block block : blocks()) {
+            if (Files.isRegularFile(Path.of("examples/platform-repo", block.title()))) {
+                // Its providers need each other, and its committed manifests have their own tests.
+                continue;
+            }
             Matcher provider = PROVIDER.matcher(block.text());
             String script = block.title().endsWith(".jsh")
                     ? block.text()
