@@ -42,6 +42,19 @@ class SuspensionTest {
         assertThat(SuspensionRecord.in(cluster, "shop")).isEmpty();
     }
 
+    @Test
+    void itRequestsTheSyncThatRestoresArgoCdsTrackingMarks() {
+        Procedure procedure = Reconciled.apply(Applier.Tool.ARGOCD, Reconciled.AFTER);
+        SimulatedCluster cluster =
+                procedure.start().edit("application/shop", "{spec: {syncPolicy: {automated: {prune: true}}}}");
+
+        assertThat(procedure.run(cluster, cluster).output()).contains("resumed the");
+
+        JsonNode application = reconciler(cluster);
+        assertThat(application.at("/operation/sync/revision")).isEqualTo(application.at("/status/sync/revision"));
+        assertThat(application.at("/operation/sync/prune").asBoolean()).isTrue();
+    }
+
     @ParameterizedTest
     @CsvSource({"has another version of StatefulSet", "lacks PodDisruptionBudget", "still has PodDisruptionBudget"})
     void itStaysSuspendedWhileGitDiffers(String difference) {

@@ -79,21 +79,26 @@ record ArgoApplication(Document live) implements Reconciler {
         return Nodes.text(live.root(), "status", "sync", "revision");
     }
 
-    /** Argo CD tries each commit once. If it has tried this one, only a requested sync gives the objects their tracking marks again. */
+    /**
+     * Also requests a sync, because only that gives the objects their tracking marks again. Argo CD would start none: it tries each commit
+     * once, and ignores a missing mark on an object with an instance label. Source: util/argo/resource_tracking.go, Normalize.
+     */
     @Override
     public Map<String, @Nullable Object> resumingPatch(@Nullable Boolean value) {
         Map<String, @Nullable Object> patch = patch(value);
-        if (lastSync("syncResult", "revision").equals(revision()) && !isSyncing()) {
+        if (!isSyncing()) {
             List<String> options = Nodes.items(live.root(), "spec", "syncPolicy", "syncOptions").stream()
                     .map(Nodes::text)
                     .toList();
+            // It replaces the automated sync of this commit, so it prunes like one, and obeys the same sync windows.
+            boolean prunes = Nodes.text(live.root(), "spec", "syncPolicy", "automated", "prune").equals("true");
             patch.put(
                     "operation",
                     Json.object(
                             "initiatedBy",
-                            Json.object("username", "statefulstack"),
+                            Json.object("username", "statefulstack", "automated", true),
                             "sync",
-                            Json.object("revision", revision(), "syncOptions", options)));
+                            Json.object("revision", revision(), "prune", prunes, "syncOptions", options)));
         }
         return patch;
     }
