@@ -341,7 +341,8 @@ class ArchitectureTest {
             .doNotHaveSimpleName("ServerContainer")
             .and()
             .doNotHaveSimpleName("HelpMojo")
-            .and(DescribedPredicate.<JavaClass>describe("are not sealed", type -> !type.reflect().isSealed()))
+            .and(DescribedPredicate.<JavaClass>describe(
+                    "are not sealed", type -> !type.reflect().isSealed()))
             .should()
             .haveModifier(com.tngtech.archunit.core.domain.JavaModifier.FINAL);
 

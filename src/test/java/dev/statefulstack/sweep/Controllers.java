@@ -28,7 +28,8 @@ record Controllers(Store store, Servers servers, RolloutBehavior rollouts) {
         store.all("job").forEach(this::run);
         // A sync that follows a resumption finds nothing to change.
         store.all("application").stream()
-                .filter(application -> text(application, "/operation/initiatedBy/username").equals("statefulstack"))
+                .filter(application ->
+                        text(application, "/operation/initiatedBy/username").equals("statefulstack"))
                 .forEach(application -> application.remove("operation"));
         store.all("persistentvolumeclaim")
                 .forEach(pvc -> pvc.withObject("/status/capacity")

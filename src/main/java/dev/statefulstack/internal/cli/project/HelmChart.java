@@ -1,11 +1,11 @@
 package dev.statefulstack.internal.cli.project;
-import dev.statefulstack.internal.text.values.Template;
 
 import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.manifest.Pruning;
 import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.tree.ScalarNode;
+import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.internal.text.yaml.ChartFiles;
 import dev.statefulstack.stack.Environments;
 import java.util.Collection;

@@ -1,11 +1,11 @@
 package dev.statefulstack.internal.cli.project;
-import dev.statefulstack.internal.text.yaml.ConflictMarkers;
 
 import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.internal.findings.Counts;
 import dev.statefulstack.internal.stored.IndexText;
 import dev.statefulstack.internal.text.files.OutputFolder;
 import dev.statefulstack.internal.text.values.Sha256;
+import dev.statefulstack.internal.text.yaml.ConflictMarkers;
 import dev.statefulstack.internal.text.yaml.SourceText;
 import dev.statefulstack.stack.Environments;
 import java.io.IOException;
@@ -139,9 +139,12 @@ final class PendingEnvironments {
     /** Recorded as pending, a file with conflict markers would pass {@code check}. */
     private void refuseConflicts(String environment) throws UserError, IOException {
         for (String name : of(indexed, environment)) {
-            if (ConflictMarkers.firstIn(folder.read(name).map(SourceText::lenient).orElse("")) >= 0) {
+            if (ConflictMarkers.firstIn(
+                            folder.read(name).map(SourceText::lenient).orElse(""))
+                    >= 0) {
                 throw UserError.wrong(folder.path().resolve(name) + ": " + ConflictMarkers.PROBLEM
-                        + "\n  why: " + Environments.title(environment) + " is not selected, so they would stay; nothing was written"
+                        + "\n  why: " + Environments.title(environment)
+                        + " is not selected, so they would stay; nothing was written"
                         + "\n  fix: select it too, which promotes it; or take one side's files with git checkout");
             }
         }

@@ -91,7 +91,8 @@ record ArgoApplication(Document live) implements Reconciler {
                     .map(Nodes::text)
                     .toList();
             // It replaces the automated sync of this commit, so it prunes like one, and obeys the same sync windows.
-            boolean prunes = Nodes.text(live.root(), "spec", "syncPolicy", "automated", "prune").equals("true");
+            boolean prunes = Nodes.text(live.root(), "spec", "syncPolicy", "automated", "prune")
+                    .equals("true");
             patch.put(
                     "operation",
                     Json.object(
