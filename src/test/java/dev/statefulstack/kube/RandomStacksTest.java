@@ -132,6 +132,6 @@ class RandomStacksTest {
         List<String> refusals = new ArrayList<>(Refusals.of(server, yaml));
         // These API servers have only IPv4 addresses for Services.
         refusals.removeIf(refusal -> refusal.contains("\"IPv6\": not configured on this cluster"));
-        return refusals;
+        return List.copyOf(refusals);
     }
 }

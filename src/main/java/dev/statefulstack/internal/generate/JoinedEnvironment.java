@@ -273,6 +273,6 @@ public record JoinedEnvironment(DeclaredEnvironment declared, List<Contribution>
                             ? ofObjects.getOrDefault(stack.namespace(), definition())
                             : declaring.remove()));
         }
-        return placed;
+        return List.copyOf(placed);
     }
 }

@@ -17,6 +17,7 @@ import dev.statefulstack.internal.text.files.FileNames;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -191,7 +192,7 @@ final class ClusterInput {
                 Snapshot manifests = directories.read(name, Kustomize.DEFAULT, new SharedTrees());
                 selected.put(name, Deployable.of(directories.directory(name), manifests));
             }
-            return selected;
+            return Collections.unmodifiableMap(selected);
         }
         Snapshot manifests = Snapshot.read(input);
         List<String> clusters = Snapshot.byCluster(Snapshot.ofFiles(input, Map.of()), manifests).stream()

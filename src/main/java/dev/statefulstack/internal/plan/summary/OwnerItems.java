@@ -59,7 +59,7 @@ final class OwnerItems {
         logins.forEach((login, grants) -> grants.stream()
                 .filter(grant -> !former.getOrDefault(login, List.of()).contains(grant))
                 .forEach(grant -> addItem(login, grant, system.owners(grant, owners), owners, items)));
-        return items;
+        return List.copyOf(items);
     }
 
     private static void addItem(
