@@ -1,4 +1,5 @@
 package dev.statefulstack.change;
+import java.util.Map;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -44,6 +45,15 @@ class PlanTextTest {
 
     private static String plan(Change change) {
         return new PlanText(Reports.of(change), false).forPlan("");
+    }
+
+    @Test
+    void aSecureCustomSystemIsNotSaidToHaveTls() {
+        String yaml = StatefulStack.of("nats").image("nats:2.12.0").user(1000).port("client", 4222).secure().yaml();
+
+        assertThat(Changes.between(Snapshot.ofFiles("old", Map.of()), Snapshot.ofText("new.yaml", yaml)).text())
+                .contains("+ nats")
+                .doesNotContain("TLS");
     }
 
     @Test

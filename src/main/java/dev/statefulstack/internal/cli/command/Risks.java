@@ -48,8 +48,7 @@ final class Risks {
             return environments;
         }
         String folder = target.folder().toString();
-        String list = Snapshot.texts(folder, List.of(WrittenFiles.LIST)).getOrDefault(WrittenFiles.LIST, "");
-        WrittenFiles.byEnvironment(list, List.of()).forEach((environment, files) -> {
+        WrittenFiles.byEnvironment(index(), List.of()).forEach((environment, files) -> {
             // With several files per stack, a comparison also needs the unchanged files.
             List<String> read = target.layout() != Layout.STACK && !Collections.disjoint(files, changing)
                     ? files
@@ -59,6 +58,10 @@ final class Risks {
             }
         });
         return environments;
+    }
+
+    private String index() {
+        return Snapshot.texts(target.folder().toString(), List.of(WrittenFiles.LIST)).getOrDefault(WrittenFiles.LIST, "");
     }
 
     /**
@@ -105,6 +108,7 @@ final class Risks {
                     verdict.spot().object().title() + ": " + verdict.what().replace("\n", "; ")));
             out.append('\n');
         }
-        return out.append(change.procedure()).toString();
+        // Environments have objects of the same names, so a command without its context could change the wrong cluster.
+        return out.append(change.inContext(WrittenFiles.context(index(), environment)).procedure()).toString();
     }
 }

@@ -77,6 +77,12 @@ public final class WrittenFiles {
         return names;
     }
 
+    /** Returns the kubectl context of the environment that has this directory; empty for none. */
+    public static String context(String list, String directory) {
+        Map<String, String> contexts = IndexText.contexts(list);
+        return contexts.getOrDefault(environment(directory + "/", contexts.keySet()), "");
+    }
+
     static String environment(String file, Set<String> environments) {
         int last = file.lastIndexOf('/');
         for (int slash = last; slash > 0; slash = file.lastIndexOf('/', slash - 1)) {

@@ -173,8 +173,9 @@ final class StackVersion {
 
     List<String> features() {
         List<String> features = new ArrayList<>();
+        // On a custom system, .secure() only closes the NetworkPolicy.
         if (members.getFirst().isStatefulSet()
-                && (secureState() == SecureState.SECURE
+                && ((secureState() == SecureState.SECURE && product() != null)
                         || SecretNeeds.in(documents, systems).stream().anyMatch(need -> need.certificate() != null))) {
             features.add("TLS");
         }

@@ -78,6 +78,14 @@ public class PrintedContextTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"stack", "resource"})
+    void theStepsThatGeneratePrintsHaveTheContextToo(String layout) {
+        String generate = "generate --layout=" + layout + " --output=@/" + layout;
+        run(0, generate + " --provider=" + Old.class.getName());
+        commandsHaveTheContextOfTheirEnvironment(0, generate + " NEW", "eu");
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "secrets --offline @/new/manifests, dev",
         "secrets --offline @/both.jsh, the unnamed environment",
