@@ -4,6 +4,7 @@ import dev.statefulstack.internal.cli.project.Project;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Properties;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -80,6 +81,18 @@ public abstract class FolderMojoBase extends StacksMojoBase {
             command.addAll(List.of("--keep", pattern));
         }
         return command;
+    }
+
+    @Override
+    @Nullable
+    final String environment() {
+        String named = super.environment();
+        return named == null && selectsEmptyName(session().getUserProperties()) ? "" : named;
+    }
+
+    /** Maven reads an empty property as an empty list, so a shell variable that is not set would promote all environments. */
+    static boolean selectsEmptyName(Properties properties) {
+        return "".equals(properties.getProperty("statefulstack.environments"));
     }
 
     /** Logs a command's output, with Maven's form of the command that promotes what is pending. */
