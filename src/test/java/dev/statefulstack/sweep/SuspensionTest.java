@@ -55,6 +55,24 @@ class SuspensionTest {
         assertThat(application.at("/operation/sync/prune").asBoolean()).isTrue();
     }
 
+    @Test
+    void itResumesWhenGitHasTheStacksAsAChart() {
+        String exempt = "    kustomize.toolkit.fluxcd.io/prune: disabled\n";
+        String settings = "---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: settings\n  namespace: shop\n"
+                + "  annotations:\n" + exempt;
+        Procedure procedure = Reconciled.procedure(
+                Applier.Tool.ARGOCD,
+                Reconciled.BEFORE,
+                Reconciled.AFTER + settings,
+                (Reconciled.AFTER + settings).replace(exempt, exempt + "    helm.sh/resource-policy: keep\n"),
+                (before, manifests) -> Procedure.apply("", before, manifests));
+        SimulatedCluster cluster = procedure.start();
+
+        assertThat(procedure.run(cluster, cluster).output())
+                .contains("resumed the")
+                .doesNotContain("Merge the change now");
+    }
+
     @ParameterizedTest
     @CsvSource({"has another version of StatefulSet", "lacks PodDisruptionBudget", "still has PodDisruptionBudget"})
     void itStaysSuspendedWhileGitDiffers(String difference) {

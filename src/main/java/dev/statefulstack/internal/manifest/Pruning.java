@@ -1,5 +1,7 @@
 package dev.statefulstack.internal.manifest;
 
+import dev.statefulstack.internal.text.tree.MapNode;
+import dev.statefulstack.internal.text.tree.ScalarNode;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -62,11 +64,18 @@ public final class Pruning {
      * Whether a chart must add {@link #HELM_POLICY}. Unlike the other tools, Helm always prunes, so it must also keep the kinds
      * whose deletion deletes data. The user's own policy stays.
      */
-    public static boolean needsExemptionInHelm(Document document) {
+    private static boolean needsExemptionInHelm(Document document) {
         boolean holdsData = Nodes.text(document.root(), "apiVersion").equals("v1")
                 && document.kind().matches("Namespace|PersistentVolume|PersistentVolumeClaim");
         return (holdsData || isExemptInArgoCd(document) || isExemptInFlux(document))
                 && Nodes.find(document.root(), "metadata", "annotations", HELM_POLICY) == null;
+    }
+
+    /** Returns the object as a generated chart has it. */
+    public static MapNode inChart(Document document) {
+        return needsExemptionInHelm(document)
+                ? document.root().withAt(ScalarNode.string(HELM_KEEP), "metadata", "annotations", HELM_POLICY)
+                : document.root();
     }
 
     /** Whether Helm keeps the object when it leaves the chart. */

@@ -1,10 +1,6 @@
 package dev.statefulstack.internal.cli.project;
 
 import dev.statefulstack.internal.cli.script.UserError;
-import dev.statefulstack.internal.manifest.Document;
-import dev.statefulstack.internal.manifest.Pruning;
-import dev.statefulstack.internal.text.tree.MapNode;
-import dev.statefulstack.internal.text.tree.ScalarNode;
 import dev.statefulstack.internal.text.values.Template;
 import dev.statefulstack.internal.text.yaml.ChartFiles;
 import dev.statefulstack.stack.Environments;
@@ -54,14 +50,6 @@ final class HelmChart {
         String words = environment.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
         String name = words.substring(0, Math.min(words.length(), LONGEST_NAME)).replaceAll("^-|-$", "");
         return name.isEmpty() ? "statefulstack" : name;
-    }
-
-    /** Returns the object as the chart has it. */
-    static MapNode translated(Document document) {
-        return Pruning.needsExemptionInHelm(document)
-                ? document.root()
-                        .withAt(ScalarNode.string(Pruning.HELM_KEEP), "metadata", "annotations", Pruning.HELM_POLICY)
-                : document.root();
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.internal.findings.Printable;
 import dev.statefulstack.internal.manifest.ConfigNames;
 import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Pruning;
 import dev.statefulstack.internal.text.tree.ListNode;
 import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.tree.Node;
@@ -77,7 +78,7 @@ public enum Layout {
                 file,
                 () -> heading(source)
                         + YamlWriter.write(documents.stream()
-                                .map(each -> this == HELM ? HelmChart.translated(each) : each.root())
+                                .map(each -> this == HELM ? Pruning.inChart(each) : each.root())
                                 .toList())));
         return files;
     }

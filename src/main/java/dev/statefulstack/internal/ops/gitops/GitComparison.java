@@ -2,6 +2,7 @@ package dev.statefulstack.internal.ops.gitops;
 
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.internal.manifest.Document;
+import dev.statefulstack.internal.manifest.Pruning;
 import dev.statefulstack.internal.ops.cluster.Cluster;
 import dev.statefulstack.internal.plan.AppliedManifest;
 import dev.statefulstack.internal.plan.Commit;
@@ -69,7 +70,7 @@ public final class GitComparison {
                     .toList();
             named.removeAll(same);
             if (!manifest.kind().equals("Secret")
-                    && (same.isEmpty() || !same.stream().allMatch(each -> AppliedManifest.areEqual(each, manifest)))) {
+                    && (same.isEmpty() || !same.stream().allMatch(each -> isEqual(each, manifest)))) {
                 return Optional.of((same.isEmpty() ? "lacks " : "has another version of ") + manifest);
             }
         }
@@ -83,5 +84,14 @@ public final class GitComparison {
                 .filter(each -> !live.contains(each.key()))
                 .map(each -> "still has " + each)
                 .findFirst();
+    }
+
+    /** A chart has one more annotation than the stacks that it was generated from. A sync that adds it undoes nothing. */
+    private static boolean isEqual(Document inGit, Document manifest) {
+        return AppliedManifest.areEqual(
+                inGit,
+                Pruning.isExemptInHelm(inGit)
+                        ? new Document(Pruning.inChart(manifest), "", manifest.namespace())
+                        : manifest);
     }
 }
