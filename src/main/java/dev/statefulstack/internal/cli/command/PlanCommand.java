@@ -232,7 +232,7 @@ final class PlanCommand extends CommandBase {
     }
 
     /** Prints the plan, and returns the highest exit code. */
-    private int print(List<Supplier<Outcome>> outcomes, PlanDrift drift) {
+    private int print(List<Supplier<Outcome>> outcomes, PlanDrift drift) throws UserError, IOException {
         PrintStream out = main.out;
         Map<String, ChangeReport> reports = new LinkedHashMap<>();
         List<Verdict> verdicts = new ArrayList<>();

@@ -222,7 +222,9 @@ final class VersionOptions {
             });
         }
         String index = place.isEmpty() ? "" : generatedFileList(place);
-        Map<String, List<String>> written = WrittenFiles.byEnvironment(index, all.keySet());
+        Map<String, List<String>> written =
+                WrittenFiles.byEnvironment(index, WrittenFiles.withRemoved(index, all));
+        written.entrySet().removeIf(each -> each.getValue().isEmpty() && !all.containsKey(each.getKey()));
         written.keySet().retainAll(selection.among(written.keySet(), "this project"));
         List<Supplier<Comparison>> comparisons = new ArrayList<>();
         for (Map.Entry<String, List<String>> environment : written.entrySet()) {

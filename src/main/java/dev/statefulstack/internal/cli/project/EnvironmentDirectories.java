@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -73,6 +74,18 @@ public final class EnvironmentDirectories {
     /** Returns the names of those that have files, sorted. */
     public Set<String> names() {
         return files.keySet();
+    }
+
+    /**
+     * Returns the environment that has a subdirectory, such as a stack's or a chart's. It is empty if another one of the same context is
+     * below that, because their files would be in one plan.
+     */
+    Optional<String> onlyOneIn(String subdirectory) {
+        String name = WrittenFiles.environment(subdirectory + "/", names());
+        boolean isAlone = names().stream()
+                .noneMatch(other ->
+                        other.startsWith(subdirectory + "/") && context(other).equals(context(name)));
+        return isAlone && !name.isEmpty() && names().contains(name) ? Optional.of(name) : Optional.empty();
     }
 
     public String directory(String environment) {

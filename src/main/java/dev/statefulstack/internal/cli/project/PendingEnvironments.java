@@ -10,6 +10,7 @@ import dev.statefulstack.internal.text.yaml.SourceText;
 import dev.statefulstack.stack.Environments;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -88,7 +90,7 @@ final class PendingEnvironments {
 
     private void compare(List<String> obsolete) throws IOException {
         Map<String, Set<String>> wanted = byEnvironment(output.wanted());
-        Map<String, Set<String>> different = byEnvironment(output.different().keySet());
+        Map<String, Set<String>> different = byEnvironment(changed());
         Map<String, Set<String>> removed = byEnvironment(obsolete);
         for (String name : all) {
             int count = of(different, name).size() + of(removed, name).size();
@@ -107,6 +109,23 @@ final class PendingEnvironments {
         }
     }
 
+    /** Leaves out what only Git has converted to CRLF: other checkouts would have nothing pending. */
+    private List<String> changed() throws IOException {
+        List<String> changed = new ArrayList<>();
+        for (Map.Entry<String, Supplier<String>> file : output.different().entrySet()) {
+            String there = folder.read(file.getKey()).map(SourceText::lenient).orElse("");
+            if (!there.contains("\r\n")
+                    || !withLf(there).equals(file.getValue().get())) {
+                changed.add(file.getKey());
+            }
+        }
+        return changed;
+    }
+
+    private static String withLf(String text) {
+        return text.replace("\r\n", "\n");
+    }
+
     private static Set<String> of(Map<String, Set<String>> files, String environment) {
         return files.getOrDefault(environment, Collections.emptySet());
     }
@@ -118,7 +137,8 @@ final class PendingEnvironments {
                     .append(name)
                     .append(' ')
                     .append(folder.read(name)
-                            .map(bytes -> Sha256.hex(new String(bytes, StandardCharsets.ISO_8859_1), CHECKSUM_BYTES))
+                            .map(bytes -> withLf(new String(bytes, StandardCharsets.ISO_8859_1)))
+                            .map(text -> Sha256.hex(text, CHECKSUM_BYTES))
                             .orElse(""));
         }
         return Sha256.hex(files.toString(), CHECKSUM_BYTES);
@@ -217,7 +237,7 @@ final class PendingEnvironments {
     }
 
     /** Returns the lines that follow the fix of a failed {@code check}, which would promote more than the user may want. */
-    String staleText() {
+    String staleText() throws IOException {
         StringBuilder text = new StringBuilder();
         for (String name : edited) {
             if (!left.contains(name)) {
@@ -238,6 +258,11 @@ final class PendingEnvironments {
         Set<String> stale = new TreeSet<>(differences.keySet());
         stale.addAll(recorded.keySet());
         stale.removeAll(waiting);
+        if (stale.isEmpty() && edited.isEmpty() && (!output.different().isEmpty() || output.indexDiffers())) {
+            // Only line endings or the index differ, as after a merge conflict.
+            stale.addAll(all);
+            stale.removeAll(waiting);
+        }
         if (!selection.isGiven() && !waiting.isEmpty() && !stale.isEmpty()) {
             text.append("\nThat also promotes ")
                     .append(waiting.stream().map(Environments::title).collect(Collectors.joining(", ")))

@@ -60,6 +60,21 @@ public final class WrittenFiles {
     }
 
     /**
+     * Returns the project's environments, and then the removed ones whose files would otherwise get another kubectl context than the index
+     * records.
+     */
+    public static Set<String> withRemoved(String list, Map<String, Project.Folder> declared) {
+        Set<String> all = new LinkedHashSet<>(declared.keySet());
+        IndexText.contexts(list).forEach((name, context) -> {
+            Project.Folder around = declared.get(environment(name + "/", declared.keySet()));
+            if (around == null || !context.equals(around.context().name())) {
+                all.add(name);
+            }
+        });
+        return all;
+    }
+
+    /**
      * Returns the environments that an index and some of its files name, sorted. A path alone does not tell an environment's directory
      * from a stack's.
      *

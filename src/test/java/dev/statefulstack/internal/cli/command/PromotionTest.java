@@ -210,6 +210,68 @@ public class PromotionTest {
     }
 
     @Test
+    void aConflictInTheIndexAloneIsToldHowToLeaveProductionPending() throws IOException {
+        leaveProductionPending();
+        String index = index();
+        Files.writeString(manifests.resolve(".statefulstack"), index + "<<<<<<< HEAD\n=======\n>>>>>>> growth\n");
+
+        assertThat(run(1, CHECK))
+                .contains("That also promotes production", "add --environment staging-eu --environment staging-us");
+        run(0, GENERATE + STAGING);
+        assertThat(index()).isEqualTo(index);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1Gi", "2Gi"})
+    void whatACheckoutWithCrlfRecordsHoldsInOneWithLf(String memory) throws IOException {
+        run(0, GENERATE);
+        replaceInFiles("\n", "\r\n");
+        declared = all(memory);
+
+        run(0, GENERATE + STAGING);
+        replaceInFiles("\r\n", "\n");
+
+        assertThat(run(0, CHECK).contains("pending  production")).isEqualTo(memory.equals("2Gi"));
+    }
+
+    private void replaceInFiles(String text, String replacement) throws IOException {
+        for (Map.Entry<String, String> file : files("").entrySet()) {
+            Files.writeString(manifests.resolve(file.getKey()), file.getValue().replace(text, replacement));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"helm, shop", "resource, shop", "resource, other"})
+    void thePlanOfTwoDirectoriesNamesEnvironmentsThatApplyKnows(String layout, String namespace) {
+        for (String size : List.of("10Gi", "20Gi")) {
+            var db = StatefulStack.etcd("db").bootstrapped().storage(size);
+            declared = List.of(
+                    Environment.of("eu/qa", db.namespace(namespace)).context("qa"),
+                    Environment.of("staging", db.namespace("shop")).context("staging"));
+            run(0, "generate --output @/" + size + " --layout=" + layout + STACKS);
+        }
+
+        assertThat(run(1, "plan --applied-by=argocd @/10Gi @/20Gi"))
+                .containsPattern("statefulstack apply \\S+ --environment eu/qa --environment staging\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"stack, eu/old", "resource, eu/old", "resource, old"})
+    void aRemovedEnvironmentIsDeletedInItsOwnContext(String layout, String removed) {
+        Environment eu = Environment.of("eu", StatefulStack.etcd("db").namespace("eu"))
+                .context("eu");
+        declared = List.of(eu, environment(removed, "1Gi"));
+        run(0, GENERATE + " --layout=" + layout);
+        declared = List.of(eu);
+
+        String plan = "plan @ --details --layout=" + layout + STACKS;
+        for (String selection : List.of("", " --environment " + removed)) {
+            assertThat(run(0, plan + selection))
+                    .contains("kubectl --context " + removed + " -n shop delete statefulset db");
+        }
+    }
+
+    @Test
     void aFileOfTheUserInAPendingEnvironmentFailsOnlyTheCheckOfAll() throws IOException {
         leaveProductionPending();
         Files.writeString(manifests.resolve("production/mine.yaml"), "kind: ConfigMap\n");
