@@ -2,10 +2,12 @@ package dev.statefulstack.stack;
 
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.internal.findings.Rule;
+import dev.statefulstack.internal.generate.options.ApplicationOptions;
 import dev.statefulstack.internal.generate.options.Setting;
 import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.model.Connection;
 import dev.statefulstack.internal.model.Login;
 import dev.statefulstack.internal.model.Security;
 import dev.statefulstack.plan.Env;
@@ -66,6 +68,35 @@ final class SecretCollisions {
             derived.add(name + "-logins-ca");
         }
         return derived;
+    }
+
+    /**
+     * Finds servers of one name in two namespaces, whose Secrets have one name in their client's namespace. The client would send the
+     * password of one to the other.
+     *
+     * @param connections by the server's namespace and name
+     */
+    static List<Finding> ofNamesakes(StackBase<?> client, Map<String, Connection> connections) {
+        Map<List<String>, Connection> readers = new HashMap<>();
+        for (Map.Entry<String, Connection> each : connections.entrySet()) {
+            String name = each.getKey().substring(each.getKey().indexOf('/') + 1);
+            Connection connection = each.getValue();
+            for (Env.SecretKey key : connection.secretKeys()) {
+                Connection first = readers.putIfAbsent(List.of(name, key.secret()), connection);
+                // Without another name, the variables have their own error.
+                if (first != null && !first.server().equals(connection.server())) {
+                    return List.of(new Settings(client.options())
+                            .finding(
+                                    COLLISION,
+                                    client.options().setting(ApplicationOptions.USES),
+                                    "the servers " + first.view().namespace() + "/" + name + " and " + each.getKey()
+                                            + " both need the Secret " + key.secret() + " in the namespace "
+                                            + client.namespace(),
+                                    "rename one of the servers: the name in .uses changes only variables and paths"));
+                }
+            }
+        }
+        return List.of();
     }
 
     static List<Finding> check(List<EnvironmentServices> environments) {

@@ -109,6 +109,7 @@ final class Wiring {
             if (found != null) {
                 StackBase<?> application = inWaveOfServers((StackBase<?>) stack);
                 Map<String, Connection> connections = connections(application);
+                found.addAll(SecretCollisions.ofNamesakes(application, connections));
                 Connections.Resolved result = new Connections.Resolved(
                         List.copyOf(connections.values()), purposes(application, connections), found);
                 all.add(application.copy(application.options().orElse(ApplicationOptions.WIRING, result)));

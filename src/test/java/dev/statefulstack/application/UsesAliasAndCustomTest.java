@@ -94,10 +94,22 @@ class UsesAliasAndCustomTest {
     @Test
     void aNameSeparatesNamesakes() {
         KafkaStack audit = EVENTS.namespace("audit");
+        ApplicationStack both =
+                MAILER.uses(EVENTS).uses("audit", audit).allow("secret-name-collides", "both have the same values");
 
-        assertThat(variables(MAILER.uses(EVENTS).uses("audit", audit), EVENTS, audit))
+        assertThat(variables(both, EVENTS, audit))
                 .containsEntry("EVENTS_ADDRESS", "events.shop.svc.cluster.local:9096")
                 .containsEntry("AUDIT_ADDRESS", "events.audit.svc.cluster.local:9096");
+    }
+
+    @Test
+    void secureNamesakesWouldShareTheirSecrets() {
+        KafkaStack audit = EVENTS.namespace("audit");
+
+        assertThatExceptionOfType(InvalidStackException.class)
+                .isThrownBy(() -> variables(MAILER.uses(EVENTS).uses("audit", audit), EVENTS, audit))
+                .withMessageContainingAll(
+                        "secret-name-collides", "audit/events and shop/events both need the Secret events-login-mailer");
     }
 
     @Test

@@ -198,6 +198,23 @@ public record Connection(
                 .toList();
     }
 
+    /** Returns the keys that the variables and files read from Secrets in the application's namespace. */
+    public List<Env.SecretKey> secretKeys() {
+        List<Env.SecretKey> keys = new ArrayList<>();
+        for (Env.Source source : variables.values()) {
+            if (source instanceof Env.SecretKey key) {
+                keys.add(key);
+            }
+        }
+        for (Storage.Files file : files) {
+            String key = file.key();
+            if (key != null) {
+                keys.add(new Env.SecretKey(file.object(), key));
+            }
+        }
+        return keys;
+    }
+
     public boolean has(String suffix) {
         return variables.containsKey(suffix);
     }
