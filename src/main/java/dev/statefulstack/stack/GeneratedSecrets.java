@@ -5,6 +5,7 @@ import dev.statefulstack.internal.findings.Rule;
 import dev.statefulstack.internal.generate.CustomObject;
 import dev.statefulstack.internal.generate.SecretCopies;
 import dev.statefulstack.internal.generate.options.CallSite;
+import dev.statefulstack.internal.generate.options.CommonOptions;
 import dev.statefulstack.internal.manifest.Description;
 import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.manifest.Nodes;
@@ -50,7 +51,7 @@ final class GeneratedSecrets {
     private final List<CustomObject> objects = new ArrayList<>();
     private final Set<String> cas = new HashSet<>();
 
-    /** By namespace and stack; without the stacks that take over a Helm release, whose Secrets exist. */
+    /** By namespace and stack; without the stacks that lack the option, or take over a Helm release, whose Secrets exist. */
     private final Map<String, Labels> labels = new HashMap<>();
 
     /** The same of all servers, since clients need copies of existing Secrets too. */
@@ -73,13 +74,13 @@ final class GeneratedSecrets {
                 documents.addAll(pipeline.documents());
                 StackModel model = pipeline.computedModel();
                 CredentialSource system = stack.credentials();
-                copies.addClient(stack.namespace(), stack.options());
+                copies.addStack(stack.namespace(), stack.options());
                 if (model == null || system == null) {
                     continue;
                 }
                 allSystems.putIfAbsent(model.labels().system(), system);
                 pipeline.documents().forEach(each -> secrets.labelsOfAll.put(each.stackId(), model.labels()));
-                if (model.labels().release() == null) {
+                if (model.labels().release() == null && stack.options().setting(CommonOptions.EXTERNAL_SECRETS) != null) {
                     systems.putIfAbsent(model.labels().system(), system);
                     secrets.labels.put(stack.namespace() + "/" + stack.name(), model.labels());
                 }

@@ -8,7 +8,6 @@ import dev.statefulstack.internal.generate.options.Setting;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Environments;
 import dev.statefulstack.stack.StackBase;
-import dev.statefulstack.stack.StackValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -86,15 +85,14 @@ public record DeclaredEnvironment(String name, List<AnyStack> stacks, Options sh
             return joined;
         }
         // The Secrets of a server depend on all its applications, so they follow from the wired stacks.
-        List<AnyStack> generating = Environments.of(joined).stacks().stream()
-                .filter(stack -> stack instanceof StackBase<?> ours
-                        && StackValues.options(ours).setting(CommonOptions.EXTERNAL_SECRETS) != null)
+        List<AnyStack> wired = Environments.of(joined).stacks().stream()
+                .filter(StackBase.class::isInstance)
                 .toList();
         return new DeclaredEnvironment(
                 name,
                 stacks,
                 common,
-                Environments.withGeneratedSecrets(new DeclaredEnvironment(name, generating, secrets, objects)));
+                Environments.withGeneratedSecrets(new DeclaredEnvironment(name, wired, secrets, objects)));
     }
 
     private static <T> Options withFirst(Options into, Options from, Option<T> option) {

@@ -4,10 +4,10 @@ import dev.statefulstack.check.Finding;
 import dev.statefulstack.internal.findings.Rule;
 import dev.statefulstack.internal.generate.options.ApplicationOptions;
 import dev.statefulstack.internal.generate.options.CallSite;
+import dev.statefulstack.internal.generate.options.CommonOptions;
 import dev.statefulstack.internal.generate.options.Options;
 import dev.statefulstack.internal.manifest.credential.SecretNeed;
 import dev.statefulstack.internal.model.Connection;
-import dev.statefulstack.internal.model.Storage;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.plan.Env;
 import java.util.ArrayList;
@@ -54,71 +54,88 @@ public final class SecretCopies {
             String name,
             Map<String, @Nullable Object> fields) {}
 
-    /** The keys that connections name, by namespace and Secret. A client that is wired by hand gets no copy. */
-    private final Map<String, Set<String>> wired = new HashMap<>();
+    /**
+     * What connections read from one Secret of their clients' namespace.
+     *
+     * @param homes the namespaces of their servers
+     */
+    private record WiredSecret(Set<String> keys, Set<String> homes) {}
+
+    /** By namespace and Secret. A client that is wired by hand gets no copy. */
+    private final Map<String, WiredSecret> wired = new HashMap<>();
+
+    /** The stacks that have the option. Two definitions of one environment can differ, and then that of either side is enough. */
+    private final Set<String> generating = new HashSet<>();
 
     private final List<Part> parts = new ArrayList<>();
     private final List<Finding> findings = new ArrayList<>();
 
-    /** Notes the keys that a stack gets from the servers that it uses. */
-    public void addClient(String namespace, Options options) {
+    /** Notes a stack, and the keys that it gets from the servers that it uses. */
+    public void addStack(String namespace, Options options) {
+        if (options.setting(CommonOptions.EXTERNAL_SECRETS) != null) {
+            generating.add(namespace + "/" + options.stack());
+        }
         Connections.Resolved resolved = options.find(ApplicationOptions.WIRING);
         if (resolved == null) {
             return;
         }
         for (Connection connection : resolved.connections()) {
-            for (Env.Source source : connection.variables().values()) {
-                if (source instanceof Env.SecretKey key) {
-                    wiredKeys(namespace, key.secret()).add(key.key());
-                }
-            }
-            for (Storage.Files files : connection.files()) {
-                String key = files.key();
-                if (key != null) {
-                    wiredKeys(namespace, files.object()).add(key);
-                }
+            for (Env.SecretKey key : connection.secretKeys()) {
+                WiredSecret secret = wired.computeIfAbsent(
+                        namespace + "/" + key.secret(), first -> new WiredSecret(new HashSet<>(), new TreeSet<>()));
+                secret.keys().add(key.key());
+                secret.homes().add(connection.view().namespace());
             }
         }
     }
 
-    private Set<String> wiredKeys(String namespace, String secret) {
-        return wired.computeIfAbsent(namespace + "/" + secret, first -> new HashSet<>());
-    }
-
-    /** Derives the objects for those of the environment's Secrets that are copies. Call it once, after {@link #addClient}. */
+    /** Derives the objects for those of the environment's Secrets that are copies. Call it once, after {@link #addStack}. */
     public void copy(List<SecretNeed> needs, CallSite line) {
         Map<String, SecretNeed> byId = new HashMap<>();
         needs.forEach(need -> byId.put(need.toString(), need));
         Map<String, List<SecretNeed>> byServer = new TreeMap<>();
         for (SecretNeed need : needs) {
-            Set<String> keys = wired.get(need.toString());
-            if (keys == null || !need.provider().isEmpty()) {
+            WiredSecret secret = wired.get(need.toString());
+            if (secret == null || !need.provider().isEmpty()) {
                 continue;
             }
-            Set<String> servers = new TreeSet<>();
-            List<String> others = new ArrayList<>();
-            need.keys().forEach((name, key) -> {
-                SecretNeed original = byId.get(key.original() + "/" + need.name());
-                if (original != null && keys.contains(name)) {
-                    servers.add(serverOf(original));
-                } else {
-                    others.add(name);
-                }
-            });
-            if (servers.size() == 1 && others.isEmpty()) {
-                byServer.computeIfAbsent(servers.iterator().next(), first -> new ArrayList<>())
-                        .add(need);
-            } else if (!servers.isEmpty()) {
-                findings.add(new Finding(
-                        NOT_COPIED,
-                        ".externalSecrets()",
-                        "the Secret " + need + " cannot be copied from " + String.join(" and ", servers)
-                                + (others.isEmpty() ? "" : ", because pods also read " + String.join(", ", others)),
-                        "give the other keys a Secret of their own, or add an ExternalSecret for all keys with .with(...)",
-                        line.toString()));
+            List<String> servers = secret.homes().stream()
+                    .filter(home -> !home.equals(need.namespace()))
+                    .map(home -> byId.get(home + "/" + need.name()))
+                    .map(original -> original == null ? "" : serverOf(original))
+                    .filter(server -> !server.isEmpty())
+                    .toList();
+            if (servers.isEmpty() || !isWanted(need, servers)) {
+                continue;
             }
+            List<String> others = need.keys().keySet().stream()
+                    .filter(key -> !secret.keys().contains(key))
+                    .toList();
+            boolean hasTwoSources = secret.homes().size() > 1 || !serverOf(need).isEmpty();
+            if (!hasTwoSources && others.isEmpty()) {
+                byServer.computeIfAbsent(servers.getFirst(), first -> new ArrayList<>())
+                        .add(need);
+                continue;
+            }
+            findings.add(new Finding(
+                    NOT_COPIED,
+                    ".externalSecrets()",
+                    "the Secret " + need + " cannot be copied from " + String.join(" and ", servers)
+                            + (hasTwoSources
+                                    ? ", because servers in two namespaces have a Secret of that name"
+                                    : ", because pods also read " + String.join(", ", others)),
+                    hasTwoSources
+                            ? "rename one server or its Secret, or move an application to another namespace"
+                            : "give the other keys a Secret of their own, or add an ExternalSecret for all keys with .with(...)",
+                    line.toString()));
         }
         byServer.forEach(this::export);
+    }
+
+    private boolean isWanted(SecretNeed copy, List<String> servers) {
+        return servers.stream().anyMatch(generating::contains)
+                || copy.readers().stream()
+                        .anyMatch(reader -> generating.contains(reader.document().stackId()));
     }
 
     private static String serverOf(SecretNeed original) {

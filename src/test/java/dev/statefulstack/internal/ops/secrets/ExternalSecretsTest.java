@@ -181,6 +181,54 @@ class ExternalSecretsTest {
     }
 
     @Test
+    void aSecretOfTwoServersIsCopiedOnce() {
+        PostgreSqlStack other = StatefulStack.postgresql("other").namespace("data");
+        Environment teams = Environment.only(
+                        DB.tls("company"),
+                        other.tls("company"),
+                        application("orders", "web").uses(DB),
+                        application("mailer", "web").uses(other))
+                .secure()
+                .externalSecrets();
+
+        assertThat(readableFrom("web", Manifests.read(teams.yaml()))).containsOnlyOnce("company:ca.crt");
+    }
+
+    @Test
+    void aCopyWithTwoSourcesIsAnError() {
+        PostgreSqlStack audit = DB.namespace("audit");
+        ApplicationStack orders = application("orders", "web").uses(DB);
+
+        assertThatThrownBy(teams(audit, orders, application("mailer", "web").uses(audit))::yaml)
+                .hasMessageContaining("web/db-tls cannot be copied from audit/db and data/db");
+        assertThatThrownBy(teams(DB.namespace("web"), orders)::yaml)
+                .hasMessageContaining("web/db-tls cannot be copied from data/db, because servers in two namespaces");
+    }
+
+    @Test
+    void theOptionOfEitherDefinitionMakesTheCopies() {
+        Environment server = Environment.of("staging", DB).secure();
+        Environment client =
+                Environment.of("staging", application("orders", "web").uses(DB));
+        String ofServer = Environment.join("staging", List.of(server.externalSecrets(), client))
+                .yaml();
+        String ofClient = Environment.join("staging", List.of(server, client.externalSecrets()))
+                .yaml();
+
+        for (String yaml : List.of(ofServer, ofClient)) {
+            assertThat(readableFrom("web", Manifests.read(yaml)))
+                    .containsExactly("db-login-orders:password", "db-login-orders:username", "db-tls:ca.crt");
+        }
+        assertThat(ofServer).contains("kind: Password");
+        assertThat(ofClient).doesNotContain("kind: Password");
+        assertThat(Environment.join(
+                                "staging",
+                                List.of(server, client, Environment.of("staging", KAFKA).externalSecrets()))
+                        .yaml())
+                .doesNotContain("SecretStore");
+    }
+
+    @Test
     void aCopyNeverGetsTheServersKey() {
         Environment teams = teams(application("orders", "web").uses(DB).envFromSecret("KEY", "db-tls", "tls.key"));
         assertThatThrownBy(teams::yaml)
