@@ -117,8 +117,8 @@ class DeclaredValuesTest {
         assertThat(shop.grants()).extracting(Grant::kind).containsExactly("read", "write");
         assertThat(PRODUCTION.stack(SHOP).servers())
                 .containsExactly(
-                        new UsedServer(PostgreSqlStack.class, "data", "db", new DeclaredLogin("shop", List.of())),
-                        new UsedServer(KafkaStack.class, "data", "events", shop));
+                        new UsedServer(PostgreSqlStack.class, "data", "db", new DeclaredLogin("shop", List.of()), ""),
+                        new UsedServer(KafkaStack.class, "data", "events", shop, ""));
         assertThat(SHOP.login("web").servers())
                 .extracting(server -> server.login().name())
                 .containsOnly("web");

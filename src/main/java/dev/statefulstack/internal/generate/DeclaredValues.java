@@ -117,7 +117,11 @@ public final class DeclaredValues {
             if (earlier != null) {
                 grants.addAll(earlier.grants());
             }
-            all.put(id, new UsedServer(use.system(), where, use.name(), login(new Login(login, grants))));
+            all.put(id, new UsedServer(use.system(), where, use.name(), login(new Login(login, grants)), ""));
+        }
+        for (RemoteServer remote : options.values(RemoteServer.OPTION)) {
+            UsedServer server = remote.used(new Settings(options));
+            all.put(server.namespace() + "/" + server.name() + " " + server.environment(), server);
         }
         return List.copyOf(all.values());
     }

@@ -5,6 +5,7 @@ import dev.statefulstack.internal.generate.options.Option;
 import dev.statefulstack.internal.generate.options.Setting;
 import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.internal.model.Connection;
+import dev.statefulstack.plan.UsedServer;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.StackBase;
 import dev.statefulstack.stack.StackValues;
@@ -23,6 +24,9 @@ public interface RemoteServer {
 
     /** Returns its line in the client's record of calls. */
     String recorded();
+
+    /** Returns its entry in the client's {@code servers()}. */
+    UsedServer used(Settings client);
 
     /** Returns null if the client cannot use the server, which the client's validator reports. */
     @Nullable

@@ -10,12 +10,16 @@ import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.internal.model.Connection;
 import dev.statefulstack.internal.text.values.Sha256;
 import dev.statefulstack.kafka.KafkaStack;
+import dev.statefulstack.plan.DeclaredLogin;
+import dev.statefulstack.plan.UsedServer;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Environment;
+import dev.statefulstack.stack.Environments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The arguments of {@code mirrors(environment, source)}. {@link RemoteSource} has what follows from them. */
@@ -65,6 +69,11 @@ public final class RemoteMirror implements RemoteServer {
         return environment.name();
     }
 
+    /** A part lacks the settings that decide the source's protocol and Secrets. */
+    boolean isOfPart() {
+        return Environments.declared(environment).isPart();
+    }
+
     Use use() {
         return source;
     }
@@ -79,7 +88,7 @@ public final class RemoteMirror implements RemoteServer {
     private RemoteSource passed(Settings workers, @Nullable Setting<?> call) {
         List<KafkaStack> known = namesakes;
         if (known == null) {
-            known = namesakesIn(environment.stacks());
+            known = isOfPart() ? List.of() : namesakesIn(environment.stacks());
             namesakes = known;
         }
         return new RemoteSource(this, select(known, workers), workers, call);
@@ -111,6 +120,16 @@ public final class RemoteMirror implements RemoteServer {
     public String recorded() {
         String stack = (source.namespace() == null ? "" : source.namespace() + "/") + source.name();
         return CallText.of("mirrors", new CallText.Source(environment()), new CallText.Source(stack));
+    }
+
+    @Override
+    public UsedServer used(Settings client) {
+        KafkaStack stack = passed(client, null).stack;
+        String namespace = stack == null
+                ? Objects.requireNonNullElse(source.namespace(), RemoteSource.namespaceOf(client))
+                : stack.namespace();
+        DeclaredLogin login = new DeclaredLogin(RemoteSource.loginOf(client), List.of());
+        return new UsedServer(source.system(), namespace, source.name(), login, environment());
     }
 
     @Override

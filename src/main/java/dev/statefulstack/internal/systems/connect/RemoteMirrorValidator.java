@@ -81,6 +81,13 @@ public final class RemoteMirrorValidator {
                     "give each Kubernetes cluster its own Environment.of(name, ...). Within one environment, call"
                             + " .mirrors(source)");
         }
+        if (source.mirror.isOfPart()) {
+            return finding(
+                    UNREACHABLE,
+                    source,
+                    "the argument is only a part of the environment " + environment + ", and lacks its settings",
+                    "pass the whole environment: Environment.join(\"" + environment + "\", ...)");
+        }
         if (stack == null) {
             String namespace = source.mirror.use().namespace();
             return finding(

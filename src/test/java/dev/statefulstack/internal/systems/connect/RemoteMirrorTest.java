@@ -80,6 +80,14 @@ class RemoteMirrorTest {
     }
 
     @Test
+    void theSourceIsAmongTheServers() {
+        assertThat(US.stack(CONNECT).servers())
+                .extracting(each -> each.environment() + ":" + each.namespace() + "/" + each.name() + " as "
+                        + each.login().name())
+                .containsExactly(":data/events as connect", "eu:data/events as connect-mirror");
+    }
+
+    @Test
     void theSourcesLoginOnlyReads() {
         assertThat(EU.yaml().lines().map(String::strip).filter(line -> line.matches("acl connect-mirror .* \\*")))
                 .containsExactlyInAnyOrder(
@@ -221,6 +229,7 @@ class RemoteMirrorTest {
                 arguments(CONNECT.mirrors(eu(SOURCE.replicas(-1)), EVENTS), unreachable, "fix those first"),
                 arguments(CONNECT.mirrors(Environment.only(SOURCE).secure(), EVENTS), unreachable, "Environment.of("),
                 arguments(CONNECT.mirrors(Environment.of("us", SOURCE), EVENTS), unreachable, ".mirrors(source)"),
+                arguments(CONNECT.mirrors(Environment.partOf("eu", SOURCE), EVENTS), unreachable, "Environment.join("),
                 arguments(CONNECT.mirrors(eu(in("us")), EVENTS), "connect-mirror-loop", "its own host names"),
                 arguments(CONNECT.mirrors((Environment) null, EVENTS), "null-argument", "pass a value"));
     }
